@@ -1,4 +1,4 @@
-internal import Foundation
+internal import FoundationEssentials
 internal import NIOCore
 
 /// Every cap of the local API. Its callers are this user's own programs and pages: the caps are
@@ -12,12 +12,19 @@ enum Limits {
     static let headers = 64
     /// Connections at once: some tabs, scripts and watchers; more wait in the backlog.
     static let connections = 512
+    /// Connections that wait there.
+    static let backlog: Int32 = 256
+    /// What one read takes of a connection. A stream keeps its buffer, so it begins small.
+    static let readBuffer = AdaptiveRecvByteBufferAllocator(
+        minimum: 512, initial: 512, maximum: 16 * 1024)
+    /// Bytes that wait for a full socket; all later events wait in the hub's log.
+    static let unsentBytes = ChannelOptions.Types.WriteBufferWaterMark(low: 1_024, high: 2_048)
     /// How long a connection may lie idle between two requests.
     static let idle = TimeAmount.seconds(60)
-    /// Events that wait for one slow reader, about 300 KiB, or 16 MiB of the longest actions; at
-    /// the next one it is cut off.
+    /// Events by which a reader may be behind; at the next one it is cut off. All readers share
+    /// them: about 3 MiB, or 48 MiB of the longest actions.
     static let eventsQueued = 1_024
-    /// Streams of events at once: each may hold a full queue.
+    /// Streams of events at once: each event costs a write for each.
     static let streams = 128
     /// A stream says this often that it is alive; proxies and clients give up after 30 to 60 s. Who
     /// has read nothing from one time to the next, though the socket is full, is cut off.

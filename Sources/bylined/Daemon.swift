@@ -88,7 +88,7 @@ struct Daemon {
             history: history, sinks: sinks, discovery: { finder.backend })
         let server = LocalServer(
             socketPath: location.socket, board: board, routes: newsroom.routes,
-            logger: logger, eventLoopGroup: node.eventLoop,
+            logger: logger, eventLoop: node.eventLoop,
             onListening: { settle.finish() })
         let reporter = ServiceManager().map {
             StateReporter(manager: $0, node: node, listening: listening)
@@ -101,13 +101,11 @@ struct Daemon {
             ])
         // Stopped from the last to the first: no more requests, then the goodbye, and at the end
         // what may wait for avahi-daemon.
-        let executor = LoopExecutor(node.eventLoop)
         let refresher = Refresher(newsroom: newsroom, budget: budget)
         var services = ServiceGroupConfiguration(
             services: [
                 finder, NodeService(node: node, hub: hub),
-                LoopService(service: refresher, executor: executor),
-                LoopService(service: server, executor: executor),
+                LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
             ] + (reporter.map { [$0] } ?? []),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
         services.maximumGracefulShutdownDuration = DaemonLimits.stopping

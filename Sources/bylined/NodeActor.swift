@@ -17,7 +17,7 @@ internal import Wire
 /// change of threads.
 actor NodeActor {
     /// Takes what became of a command, with the state at that moment.
-    private typealias Asker = (Result<Reply, Obstacle>, NewsroomState) -> Void
+    typealias Asker = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
     nonisolated let eventLoop: any EventLoop
     nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -136,15 +136,19 @@ actor NodeActor {
     func perform<Value: Sendable>(
         _ command: Command, answer: @escaping @Sendable (Reply, NewsroomState) -> Value
     ) async -> Result<Value, Obstacle> {
-        guard !isClosed else { return .failure(.stopped) }
-        requests += 1
-        let request = RequestID(requests)
-        return await withCheckedContinuation { continuation in
-            waiting[request] = { result, state in
+        await withCheckedContinuation { continuation in
+            begin(command) { result, state in
                 continuation.resume(returning: result.map { answer($0, state) })
             }
-            dispatch(.command(request, command))
         }
+    }
+
+    /// The same without a task: `asker` is called among the effects, in their order.
+    func begin(_ command: Command, for asker: @escaping Asker) {
+        guard !isClosed else { return asker(.failure(.stopped), store.state) }
+        requests += 1
+        waiting[RequestID(requests)] = asker
+        dispatch(.command(RequestID(requests), command))
     }
 
     /// The first that `selection` gives, now or after one of the next actions; nil when the task is
@@ -184,8 +188,8 @@ actor NodeActor {
     /// comes back, what happened after the event with this id.
     func subscribe(
         to hub: EventHub, _ filter: EventFilter, after id: String?, of daemon: DaemonSummary
-    ) -> AsyncStream<ToldEvent> {
-        if let id, let stream = hub.subscribe(after: id, where: filter.admits) { return stream }
+    ) -> EventHub.Cursor {
+        if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
         let first = Views(state: store.state).beginning(
             filter, of: daemon, isGap: id != nil)
         return hub.subscribe(startingWith: first, where: filter.admits)

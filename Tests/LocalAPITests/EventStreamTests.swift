@@ -119,17 +119,32 @@ import Testing
         }
     }
 
-    @Test func `a reader that was cut off is told so`() async throws {
+    @Test func `a reader that was cut off is told so, and the others are told all`() {
         let hub = EventHub(capacity: 4)
-        var stream = hub.subscribe(startingWith: [FakeNewsroom.snapshot([], [])])
-            .makeAsyncIterator()
-        for _ in 0..<10 { hub.publish(Self.claimed) }
-        #expect(hub.count == 0)
-        #expect(await stream.next()?.event?.name == .snapshot)
-        #expect(await stream.next()?.id != nil, "the end of the beginning")
-        #expect(await stream.next()?.event == Self.claimed)
-        #expect(await stream.next()?.event == .overflow)
-        #expect(await stream.next() == nil)
+        let slow = hub.subscribe(startingWith: [FakeNewsroom.snapshot([], [])])
+        let quick = hub.subscribe(startingWith: [])
+        #expect(quick.told()?.id != nil)
+        for behind in 1...10 {
+            hub.publish(Self.claimed)
+            #expect(quick.told()?.event == Self.claimed)
+            #expect(hub.count == (behind > 4 ? 1 : 2))
+        }
+        #expect(slow.told()?.event?.name == .snapshot)
+        #expect(slow.told()?.id != nil, "the end of the beginning")
+        #expect(slow.told()?.event == .overflow)
+        #expect(slow.hasEnded && !quick.hasEnded)
+    }
+
+    @Test func `a reader that pauses while its socket fills misses nothing`() async throws {
+        let events = (0..<1_000).map {
+            Event(.claimed, String(repeating: "x", count: 4_000), of: "article-\($0)")
+        }
+        try await TestServer.run { server async throws in
+            var stream = try await server.client.events().makeAsyncIterator()
+            _ = try await stream.next()
+            events.forEach(server.newsroom.hub.publish)
+            for event in events { try #require(try await stream.next()?.article == event.article) }
+        }
     }
 
     @Test func `the client throws when it was cut off`() async throws {

@@ -197,7 +197,7 @@ final class FakeNewsroom: Sendable {
     /// Time flies: whoever waits for less than a minute has waited at once.
     func keepWaiting(
         for article: String, _ request: LockRequest
-    ) async throws(APIError) -> Connection<LockAnswer> {
+    ) async throws(APIError) -> Feed {
         var first =
             request.acksOnly == true
             ? Self.pending(article) : try await wait(for: article, request)
@@ -214,7 +214,7 @@ final class FakeNewsroom: Sendable {
             waiting.withLock { $0.append(teller) }
         }
         noteWait.yield(request)
-        return Connection(answers)
+        return Feed(answers)
     }
 
     /// Tells all who wait how it goes on; the last answer ends it.
@@ -296,11 +296,11 @@ final class FakeNewsroom: Sendable {
         return CheckAnswer(outcome, "Grace holds it", lock: lock)
     }
 
-    func openSession(_ request: SessionRequest) async throws(APIError) -> Connection<ToldEvent> {
+    func openSession(_ request: SessionRequest) async throws(APIError) -> Feed {
         let id = request.session ?? Self.session
         if id == "full" { throw .limit("enough sessions; close some") }
         let events = hub.subscribe(startingWith: [Self.opened(id)])
-        return Connection(events) { [noteClosing] in noteClosing.yield(id) }
+        return Feed(events) { [noteClosing] in noteClosing.yield(id) }
     }
 
     func report(
@@ -326,7 +326,7 @@ final class FakeNewsroom: Sendable {
 
     func events(
         _ filter: EventFilter, after id: String?
-    ) async throws(APIError) -> AsyncStream<ToldEvent> {
+    ) async throws(APIError) -> EventHub.Cursor {
         defer { noteSubscription.yield() }
         if let id, let stream = hub.subscribe(after: id, where: filter.admits) { return stream }
         let snapshot = Self.snapshot(try await presence(), try await locks(desk: filter.desk))

@@ -28,49 +28,56 @@ import Testing
         }
     }
 
-    @Test func `every place within the window goes on, and none beyond it`() async throws {
+    @Test func `every place within the window goes on, and none beyond it`() throws {
         for count in 0..<40 {
             let hub = EventHub(capacity: 32)
-            var reader = hub.subscribe(startingWith: []).makeAsyncIterator()
-            var ids = [try #require(await reader.next()?.id)]
+            let reader = hub.subscribe(startingWith: [])
+            var ids = [try #require(reader.told()?.id)]
             for number in 0..<count {
                 hub.publish(event(number))
-                ids.append(try #require(await reader.next()?.id))
+                ids.append(try #require(reader.told()?.id))
             }
             for (place, id) in ids.enumerated() {
-                guard let stream = hub.subscribe(after: id) else {
+                guard let again = hub.subscribe(after: id) else {
                     #expect(count - place > 8, "the last eight are kept")
                     continue
                 }
-                var again = stream.makeAsyncIterator()
                 for number in place..<count {
-                    let told = await again.next()
-                    #expect(told == ToldEvent(event(number), id: ids[number + 1]))
+                    let told = again.told()
+                    #expect(told?.event == event(number) && told?.id == ids[number + 1])
                 }
-                #expect(await again.next() == ToldEvent(id: ids.last))
+                let last = again.told()
+                #expect(last?.event == nil && last?.id == ids.last)
             }
         }
     }
 
-    @Test func `after a gap every reader begins anew`() async throws {
+    @Test func `after a gap every reader begins anew`() throws {
         let hub = EventHub()
-        var reader = hub.subscribe(startingWith: []).makeAsyncIterator()
-        let id = try #require(await reader.next()?.id)
+        let reader = hub.subscribe(startingWith: [])
+        let id = try #require(reader.told()?.id)
         hub.beginAnew()
-        #expect(await reader.next() == ToldEvent(.overflow))
-        #expect(await reader.next() == nil && hub.count == 0)
+        #expect(reader.told()?.event == .overflow)
+        #expect(reader.hasEnded && hub.count == 0)
         #expect(hub.subscribe(after: id) == nil)
     }
 
-    @Test func `an id of another run, or of nobody's, leads to a new snapshot`() async throws {
+    @Test func `an id of another run, or of nobody's, leads to a new snapshot`() throws {
         let hub = EventHub()
-        var other = EventHub().subscribe(startingWith: []).makeAsyncIterator()
-        let foreign = try #require(await other.next()?.id)
-        var own = hub.subscribe(startingWith: []).makeAsyncIterator()
-        let run = try #require(await own.next()?.id?.split(separator: "-").first)
+        let other = EventHub().subscribe(startingWith: [])
+        let foreign = try #require(other.told()?.id)
+        let own = hub.subscribe(startingWith: [])
+        let run = try #require(own.told()?.id?.split(separator: "-").first)
         for id in [foreign, "", "-", "1", "x-y-z", "\(run)-1", "\(run)-\(UInt64.max)", "\(run)--1"]
         {
             #expect(hub.subscribe(after: id).map { _ in id } == nil)
         }
     }
+}
+
+extension EventHub.Cursor {
+    /// Takes what comes next, if anything does.
+    func told() -> ToldEvent? { if case .tell(let told) = next() { told } else { nil } }
+
+    var hasEnded: Bool { if case .end = next() { true } else { false } }
 }

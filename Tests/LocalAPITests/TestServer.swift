@@ -43,7 +43,7 @@ struct TestServer {
         let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let server = LocalServer(
             socketPath: socket, board: board, routes: newsroom.routes, logger: quiet,
-            eventLoopGroup: .singletonMultiThreadedEventLoopGroup, pace: pace, version: version,
+            eventLoop: MultiThreadedEventLoopGroup.singleton.next(), pace: pace, version: version,
             onListening: { noteListening.yield() })
         let services = ServiceGroup(
             configuration: ServiceGroupConfiguration(services: [server], logger: quiet))

@@ -25,7 +25,7 @@ extension RuleTests {
             good: ["internal import FoundationEssentials", "internal import Vocabulary"]),
         Example(
             .imports, "Sources/LocalAPI/Route.swift", bad: ["import Newsroom"],
-            good: ["public import BylineClient", "import Hummingbird"]),
+            good: ["public import BylineClient", "import NIOHTTP1"]),
         Example(
             .clocks, reducer,
             bad: ["let now = ContinuousClock.now", "let now = Date()", "DispatchTime.now()"],

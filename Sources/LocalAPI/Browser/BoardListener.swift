@@ -1,7 +1,7 @@
 internal import Glibc
-internal import Hummingbird
 internal import Logging
 internal import NIOCore
+internal import NIOPosix
 
 /// Serves the board at 127.0.0.1, where no other machine can reach it. That it cannot is no reason
 /// to end: locks are kept without it, too.
@@ -35,16 +35,18 @@ struct BoardListener: Sendable {
 
     private func serve(at port: UInt16, _ onSettled: @escaping @Sendable () -> Void) async throws {
         let board = api.board
-        let application = api.application(
-            at: .hostname("127.0.0.1", port: Int(port)), gate: BrowserGate(board: board),
-            owner: PeerCheck.ofLoopback
-        ) { channel in
+        let listener = Listener(
+            responder: Responder(api: api, gate: BrowserGate(board: board)),
+            owner: PeerCheck.ofLoopback)
+        try await listener.run { socket in
+            let address = try SocketAddress(ipAddress: "127.0.0.1", port: Int(port))
+            let channel = try await socket.bind(to: address).get()
             let port = channel.localAddress?.port ?? Int(port)
             board.note(.listening(port: port))
             board.keys.note(port: UInt16(port))
             onSettled()
+            return channel
         }
-        try await application.run()
     }
 
     private static func message(_ port: UInt16, _ error: any Error) -> String {

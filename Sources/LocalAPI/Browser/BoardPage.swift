@@ -1,6 +1,6 @@
 internal import BylineClient
-internal import Hummingbird
 internal import NIOCore
+internal import NIOHTTP1
 
 /// The board's page, and the module for other pages: files that the program carries in itself.
 enum BoardPage {
@@ -10,20 +10,18 @@ enum BoardPage {
     }
 
     /// Whether the page has a file of that name, such as `board.js`.
-    static func has(_ name: Substring) -> Bool {
-        !name.isEmpty && files[String(name)] != nil
+    static func has(_ name: String) -> Bool {
+        !name.isEmpty && files[name] != nil
     }
 
     /// The file that a call asks for.
     static func file(for call: Call) -> Response {
-        guard let file = files[String(call.request.uri.path.dropFirst())] else {
+        guard let file = files[String(call.request.path.dropFirst())] else {
             return Response(status: .notFound)
         }
         var headers = headers
-        headers[.contentType] = file.type
-        return Response(
-            status: .ok, headers: headers,
-            body: ResponseBody(byteBuffer: ByteBuffer(bytes: file.bytes)))
+        headers.add(name: "Content-Type", value: file.type)
+        return Response(headers: headers, body: .bytes(ByteBuffer(bytes: file.bytes)))
     }
 
     private static let files: [String: File] = [
@@ -48,22 +46,13 @@ enum BoardPage {
 
     /// The page is its own script and style and talks to its own daemon, whatever text of other
     /// members gets into it; nobody frames it, and nobody learns its address.
-    private static var headers: HTTPFields {
-        var headers = HTTPFields()
-        for (name, value) in [
-            (
-                "Content-Security-Policy",
-                "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
-                    + "img-src 'self' data:; base-uri 'none'; form-action 'none'; "
-                    + "frame-ancestors 'none'"
-            ),
-            ("Referrer-Policy", "no-referrer"),
-            ("Cross-Origin-Opener-Policy", "same-origin"),
-            ("Cross-Origin-Resource-Policy", "same-origin"),
-            ("X-Frame-Options", "DENY"),
-        ] {
-            headers.append(named: name, value)
-        }
-        return headers
-    }
+    private static let headers: HTTPHeaders = [
+        "Content-Security-Policy":
+            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+            + "img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+        "Referrer-Policy": "no-referrer",
+        "Cross-Origin-Opener-Policy": "same-origin",
+        "Cross-Origin-Resource-Policy": "same-origin",
+        "X-Frame-Options": "DENY",
+    ]
 }

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import Hummingbird
+internal import NIOHTTP1
 
 /// The board's: for browsers on this machine, where any page may knock.
 ///
@@ -21,18 +21,18 @@ struct BrowserGate: Gate {
             throw .unavailable("the board is about to start; ask again")
         }
         let hosts = ["127.0.0.1:\(port)", "localhost:\(port)"]
-        let host = request.head.authority ?? ""
+        // Two Host fields come as one text, which is no name of the board's.
+        let host = request.field("host") ?? ""
         let misdirected = APIError(
             .misdirected,
             "this is \(hosts.joined(separator: " or ")), and not "
                 + "\"\(host.prefix(Limits.quotedCharacters))\"; run `byline board` for a link")
         let isLabelled = Self.isLabelled(host, port: port)
         let isOwn = hosts.contains(host) || isLabelled && host.hasPrefix(Board.hostPrefix)
-        // A second Host field is left among the headers.
-        guard isOwn || isLabelled, request.field("host") == nil else { throw misdirected }
+        guard isOwn || isLabelled else { throw misdirected }
         let isAllowed = try checkOrigin(of: request, at: host)
         guard isOwn || isAllowed else { throw misdirected }
-        if isAllowed, request.method == .options { return Self.preflight(request) }
+        if isAllowed, request.method == .OPTIONS { return Self.preflight(request) }
         return nil
     }
 
@@ -43,7 +43,7 @@ struct BrowserGate: Gate {
         let isOpen = route.map { $0.use == .boardBeforeToken } ?? !Self.isOfTheAPI(request)
         if isOpen { return }
         try authorizeToken(of: request)
-        guard let route, let origin = request.headers[.origin], board.allows(origin),
+        guard let route, let origin = request.field("origin"), board.allows(origin),
             !route.isForOtherPages
         else { return }
         throw .forbidden(
@@ -52,7 +52,7 @@ struct BrowserGate: Gate {
     }
 
     private func authorizeToken(of request: Request) throws(APIError) {
-        let words = (request.headers[.authorization] ?? "").split(separator: " ")
+        let words = (request.field("authorization") ?? "").split(separator: " ")
         guard words.count == 2, words[0].lowercased() == "bearer", board.keys.admits(words[1])
         else {
             throw APIError(
@@ -65,12 +65,12 @@ struct BrowserGate: Gate {
     }
 
     func finish(_ response: inout Response, to request: Request) {
-        response.headers[.cacheControl] = "no-store"
-        response.headers[.xContentTypeOptions] = "nosniff"
-        if response.status == .unauthorized { response.headers[.wwwAuthenticate] = "Bearer" }
-        guard let origin = request.headers[.origin], board.allows(origin) else { return }
-        response.headers[.accessControlAllowOrigin] = origin
-        response.headers[.vary] = "Origin"
+        response.headers.replaceOrAdd(name: "Cache-Control", value: "no-store")
+        response.headers.add(name: "X-Content-Type-Options", value: "nosniff")
+        if response.status == .unauthorized { response.headers.add(name: "WWW-Authenticate", value: "Bearer") }
+        guard let origin = request.field("origin"), board.allows(origin) else { return }
+        response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
+        response.headers.add(name: "Vary", value: "Origin")
     }
 
     /// Whether a host is `LABEL.localhost`, which browsers take for this machine (RFC 6761, section
@@ -86,7 +86,7 @@ struct BrowserGate: Gate {
     private func checkOrigin(
         of request: Request, at host: String
     ) throws(APIError) -> Bool {
-        if let origin = request.headers[.origin] {
+        if let origin = request.field("origin") {
             if board.allows(origin) { return true }
             guard origin == "http://\(host)" else {
                 throw .forbidden(
@@ -104,8 +104,8 @@ struct BrowserGate: Gate {
 
     private func checkType(of request: Request) throws(APIError) {
         // Before any other method that may change something, browsers ask.
-        guard request.method == .post else { return }
-        let type = request.headers[.contentType] ?? ""
+        guard request.method == .POST else { return }
+        let type = request.field("content-type") ?? ""
         let essence = type.prefix { $0 != ";" }.lowercased()
         guard essence.split(separator: " ") == ["application/json"] else {
             throw APIError(
@@ -116,36 +116,19 @@ struct BrowserGate: Gate {
 
     /// What a browser asks before another page's request (Fetch Standard, section 4.8).
     private static func preflight(_ request: Request) -> Response {
-        var headers: HTTPFields = [
-            .accessControlAllowMethods: "GET, POST, DELETE",
-            .accessControlAllowHeaders: "Authorization, Content-Type, Last-Event-ID",
-            .accessControlMaxAge: "600",
+        var headers: HTTPHeaders = [
+            "Access-Control-Allow-Methods": "GET, POST, DELETE",
+            "Access-Control-Allow-Headers": "Authorization, Content-Type, Last-Event-ID",
+            "Access-Control-Max-Age": "600",
         ]
         // A page from elsewhere that asks this machine, see Private Network Access (WICG).
         if request.field("access-control-request-private-network") == "true" {
-            headers.append(named: "Access-Control-Allow-Private-Network", "true")
+            headers.add(name: "Access-Control-Allow-Private-Network", value: "true")
         }
         return Response(status: .noContent, headers: headers)
     }
 
     private static func isOfTheAPI(_ request: Request) -> Bool {
-        request.uri.path.split(separator: "/").first == "v1"
-    }
-}
-
-extension Request {
-    /// A header by its lower-case name, for those that have no constant; all of them, where there
-    /// are several (RFC 9110, section 5.3).
-    func field(_ name: String) -> String? {
-        let values = headers.filter { $0.name.canonicalName == name }.map(\.value)
-        return values.isEmpty ? nil : values.joined(separator: ", ")
-    }
-}
-
-extension HTTPFields {
-    /// Adds a header that has no constant; `name` is a literal token (RFC 9110, section 5.1).
-    mutating func append(named name: String, _ value: String) {
-        guard let name = Element.Name(name) else { return }
-        append(Element(name: name, value: value))
+        request.path.split(separator: "/").first == "v1"
     }
 }

@@ -1,153 +1,163 @@
 public import BylineClient
 internal import Synchronization
 
-/// Hands each event to every subscriber, through a bounded buffer for each: one that does not keep
-/// up gets ``Event/overflow`` as its last event, and costs nothing from then on.
+/// The last events, in one log for all readers. A reader has a cursor in it and no queue, so a slow
+/// one costs nobody else anything, and whoever comes back goes on where it was.
 ///
-/// It keeps the last events, so that whoever comes back goes on where it was.
+/// A reader that falls out of the log gets ``Event/overflow`` as its last event.
 public final class EventHub: Sendable {
-    private typealias Filter = @Sendable (Event) -> Bool
+    /// One reader's place in the log.
+    public struct Cursor: Sendable {
+        enum Step {
+            case tell(ToldEvent)
+            case wait
+            case end
+        }
 
-    private struct Subscriber {
-        let continuation: AsyncStream<ToldEvent>.Continuation
-        let wants: Filter
+        fileprivate let hub: EventHub
+        fileprivate let key: UInt64
+
+        /// Takes what comes next.
+        func next() -> Step { hub.state.withLock { $0.next(for: key) } }
+
+        /// Has `wake` called, by whoever publishes, whenever there may be something next.
+        func onNews(_ wake: @escaping @Sendable () -> Void) {
+            hub.state.withLock { $0.readers[key]?.wake = wake }
+        }
+
+        /// Nobody reads any more.
+        func close() { _ = hub.state.withLock { $0.readers.removeValue(forKey: key) } }
+    }
+
+    private struct Reader {
+        /// What it is told before all else, the last first.
+        var beginning: [ToldEvent]
+        /// The number of the last event that it has passed; nil once it is cut off.
+        var place: Int?
+        let wants: @Sendable (Event) -> Bool
+        var wake: @Sendable () -> Void = {}
+
+        mutating func cutOff() {
+            if place.take() != nil { beginning.insert(ToldEvent(.overflow), at: 0) }
+        }
     }
 
     private struct State {
-        var subscribers: [UInt64: Subscriber] = [:]
-        var next: UInt64 = 0
-        var isFinished = false
+        var readers: [UInt64: Reader] = [:]
+        var lastKey: UInt64 = 0
+        /// How many events there were when the hub finished; nil until then.
+        var end: Int?
         /// How many events there were.
-        var count: UInt64 = 0
+        var count = 0
         /// The last of them.
-        var kept: [Event] = []
+        var log: [ToldEvent] = []
         /// Ids of another run's events, or from before a gap, mean nothing here.
         var run = EventHub.newRun
 
-        func id(_ number: UInt64) -> String { "\(run)-\(number)" }
+        var lastID: String { run + "-" + String(count) }
+
+        mutating func next(for key: UInt64) -> Cursor.Step {
+            if let told = readers[key]?.beginning.popLast() { return .tell(told) }
+            guard let reader = readers[key], var place = reader.place else { return .end }
+            defer { readers[key]?.place = place }
+            while place < end ?? count {
+                let told = log[log.count - (count - place)]
+                place += 1
+                if told.event.map(reader.wants) == true { return .tell(told) }
+            }
+            return end == nil ? .wait : .end
+        }
+
+        /// Forgets what neither the slowest reader needs nor one who comes back.
+        mutating func trim(capacity: Int) {
+            var needed = capacity / 4
+            for (key, reader) in readers {
+                let behind = count - (reader.place ?? count)
+                if behind > capacity { readers[key]?.cutOff() } else { needed = max(needed, behind) }
+            }
+            log.removeFirst(max(0, log.count - needed))
+        }
     }
 
     private let capacity: Int
-    /// So many events are kept at least; twice as many leave room in a subscriber's buffer.
-    private let window: Int
     private let state = Mutex(State())
 
-    /// A hub without subscribers, each of whom may have so many events waiting.
-    package init(capacity: Int? = nil) {
-        let capacity = capacity ?? Limits.eventsQueued
-        precondition(capacity >= 4, "room for the snapshot, its end, an event and the overflow")
-        self.capacity = capacity
-        window = capacity / 4
-    }
+    /// A hub without readers, each of whom may be so many events behind. A quarter of them is kept
+    /// for whoever comes back.
+    package init(capacity: Int? = nil) { self.capacity = capacity ?? Limits.eventsQueued }
 
-    /// How many subscribers there are.
-    public var count: Int { state.withLock { $0.subscribers.count } }
+    /// How many readers follow it.
+    public var count: Int { state.withLock { $0.readers.values.count { $0.place != nil } } }
 
     /// How many have subscribed so far.
-    public var beginnings: UInt64 { state.withLock { $0.next } }
+    public var beginnings: UInt64 { state.withLock { $0.lastKey } }
 
-    /// A stream that begins with `first` (a snapshot, then what this subscriber was not told yet)
-    /// and goes on with every event published from now on.
+    /// A cursor that begins with `first` (a snapshot, then what this reader was not told yet) and
+    /// goes on with every event published from now on.
     /// Call it where no event can come between taking the snapshot and this call.
     ///
     /// - Parameter wants: picks from those.
     public func subscribe(
         startingWith first: [Event],
         where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
-    ) -> AsyncStream<ToldEvent> {
-        let (stream, continuation) = makeStream()
-        state.withLock { state in
-            add(continuation, startingWith: first.map { ToldEvent($0) }, wants, to: &state)
-        }
-        return stream
+    ) -> Cursor {
+        state.withLock { add(startingWith: first.map { ToldEvent($0) }, wants, to: &$0) }
     }
 
-    /// A stream of every event after the one with this id; nil where some of them are not kept.
+    /// A cursor at every event after the one with this id; nil where some of them are not kept.
     public func subscribe(
         after id: String, where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
-    ) -> AsyncStream<ToldEvent>? {
+    ) -> Cursor? {
         let parts = id.split(separator: "-")
-        guard parts.count == 2, let last = UInt64(parts[1]) else { return nil }
-        let (stream, continuation) = makeStream()
-        let isKept = state.withLock { state in
-            guard parts[0] == state.run, last <= state.count,
-                state.count - last <= state.kept.count
-            else { return false }
-            let missed = state.kept.suffix(Int(state.count - last))
-            let told = zip((last + 1)..., missed).filter { wants($1) }.map { number, event in
-                ToldEvent(event, id: state.id(number))
+        guard parts.count == 2, let last = Int(parts[1]) else { return nil }
+        return state.withLock { state in
+            guard parts[0] == state.run, (0...state.log.count).contains(state.count - last) else {
+                return nil
             }
-            add(continuation, startingWith: told, wants, to: &state)
-            return true
+            let missed = state.log.suffix(state.count - last)
+            return add(
+                startingWith: missed.filter { $0.event.map(wants) == true }, wants, to: &state)
         }
-        return isKept ? stream : nil
     }
 
-    /// Gives `event` to every subscriber, and ends those whose buffer is full. Never waits.
-    /// Call it from one place: two callers at once may be told apart in either order.
+    /// Adds `event` to the log, and wakes its readers. Never waits.
     public func publish(_ event: Event) {
-        let (subscribers, id) = state.withLock { state in
+        change { state in
             state.count += 1
-            if state.kept.count == 2 * window { state.kept.removeFirst(window) }
-            state.kept.append(event)
-            return (state.subscribers, state.id(state.count))
-        }
-        let told = ToldEvent(event, id: id)
-        for subscriber in subscribers.values where subscriber.wants(event) {
-            let continuation = subscriber.continuation
-            switch continuation.yield(told) {
-            case .enqueued(let remaining) where remaining > 1: break
-            case .terminated: break
-            default:
-                continuation.yield(ToldEvent(.overflow))
-                continuation.finish()
-            }
+            state.log.append(ToldEvent(event, id: state.lastID))
+            state.trim(capacity: capacity)
         }
     }
 
-    /// Has every subscriber begin anew: not all that happened was published.
+    /// Has every reader begin anew: not all that happened was published.
     public func beginAnew() {
-        let subscribers = state.withLock { state in
-            (state.run, state.kept) = (Self.newRun, [])
-            defer { state.subscribers = [:] }
-            return state.subscribers
-        }
-        for subscriber in subscribers.values {
-            subscriber.continuation.yield(ToldEvent(.overflow))
-            subscriber.continuation.finish()
+        change { state in
+            (state.run, state.log) = (Self.newRun, [])
+            for key in state.readers.keys { state.readers[key]?.cutOff() }
         }
     }
 
-    /// Ends every stream, after what is buffered; new ones end after their snapshot.
-    public func finish() {
-        let subscribers = state.withLock { state in
-            state.isFinished = true
-            return state.subscribers
-        }
-        for subscriber in subscribers.values { subscriber.continuation.finish() }
-    }
+    /// Ends every stream, after what was published; new ones end after their beginning.
+    public func finish() { change { $0.end = $0.end ?? $0.count } }
 
     private static var newRun: String { String(UInt64.random(in: .min ... .max), radix: 16) }
 
-    private func makeStream() -> (AsyncStream<ToldEvent>, AsyncStream<ToldEvent>.Continuation) {
-        AsyncStream<ToldEvent>.makeStream(bufferingPolicy: .bufferingOldest(capacity))
+    private func change(_ body: (inout State) -> Void) {
+        let wakers = state.withLock { state in
+            body(&state)
+            return state.readers.values.map(\.wake)
+        }
+        for wake in wakers { wake() }
     }
 
-    /// Within the lock: what is published next comes after what the stream begins with.
     private func add(
-        _ continuation: AsyncStream<ToldEvent>.Continuation, startingWith first: [ToldEvent],
-        _ wants: @escaping Filter, to state: inout State
-    ) {
-        for told in first { continuation.yield(told) }
-        continuation.yield(ToldEvent(id: state.id(state.count)))
-        guard !state.isFinished else { return continuation.finish() }
-        state.next += 1
-        let key = state.next
-        state.subscribers[key] = Subscriber(continuation: continuation, wants: wants)
-        continuation.onTermination = { [weak self] _ in self?.unsubscribe(key) }
-    }
-
-    private func unsubscribe(_ key: UInt64) {
-        _ = state.withLock { $0.subscribers.removeValue(forKey: key) }
+        startingWith first: [ToldEvent], _ wants: @escaping @Sendable (Event) -> Bool,
+        to state: inout State
+    ) -> Cursor {
+        state.lastKey += 1
+        state.readers[state.lastKey] = Reader(
+            beginning: [ToldEvent(id: state.lastID)] + first.reversed(), place: state.count,
+            wants: wants)
+        return Cursor(hub: self, key: state.lastKey)
     }
 }

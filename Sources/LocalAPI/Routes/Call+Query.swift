@@ -1,6 +1,4 @@
 public import BylineClient
-internal import Foundation
-internal import Hummingbird
 
 /// The part of a URL after its question mark (RFC 3986, section 3.4), as `name=value` pairs that
 /// are percent-encoded as paths are. A name that a route does not know is refused: a filter with a
@@ -81,7 +79,7 @@ extension Call {
     private func fields(_ known: Set<String>) throws(APIError) -> [String: String] {
         var fields: [String: String] = [:]
         let names = known.sorted().joined(separator: ", ")
-        for pair in (request.uri.query ?? "").split(separator: "&") {
+        for pair in request.query.split(separator: "&") {
             let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let decoded = parts.compactMap { PathSegment.decode($0) }
             guard parts.count == 2, decoded.count == 2 else {

@@ -1,24 +1,20 @@
 public import BylineClient
 internal import Foundation
-internal import Hummingbird
 internal import NIOCore
 
 /// One request on its way through a route.
 public struct Call: Sendable {
     let request: Request
-    let context: LocalContext
-    let board: Board
-    let streams: EventStreams
+    let api: ServedAPI
     /// The article of the path, in normal form C, with 1 to 256 bytes and no control characters;
     /// empty for routes without one.
     public let article: String
     /// The session of the path, as it came; empty for routes without one.
     public let session: String
-    /// The whole body; empty for routes that take none.
-    let body: ByteBuffer
 
     /// The body as `Value`; no body is as good as `{}`.
     public func decode<Value: Decodable>(_ type: Value.Type) throws(APIError) -> Value {
+        let body = request.body
         let data = body.readableBytes == 0 ? Data("{}".utf8) : Data(body.readableBytesView)
         do {
             return try APICoding.decode(type, from: data)

@@ -1,6 +1,6 @@
 public import BylineClient
-internal import Hummingbird
 internal import NIOCore
+internal import NIOHTTP1
 
 /// One route of the local API, with what it does. The daemon gives ``LocalServer`` its table of
 /// them; the board's own are here.
@@ -28,9 +28,10 @@ public struct Route: Sendable {
     let method: Method
     /// What stands between its slashes. `{article}` and `{session}` stand for any one, `{file}` for
     /// those of the board's page.
-    let path: [Substring]
+    let path: [String]
     let use: Use
-    let answer: @Sendable (Call) async throws -> Response
+    /// Called on the API's loop; throws, or keeps the promise.
+    let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
     /// A route that answers in JSON what `body` gives. An ``APIError`` has a status of its own.
     ///
@@ -55,8 +56,8 @@ public struct Route: Sendable {
     ) {
         self.init(.get, pattern, for: .all) { call in
             Response(
-                status: .ok, headers: [.contentType: "text/plain; version=0.0.4; charset=utf-8"],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: try await body(call))))
+                headers: ["Content-Type": "text/plain; version=0.0.4; charset=utf-8"],
+                body: .bytes(ByteBuffer(string: try await body(call))))
         }
     }
 
@@ -67,6 +68,22 @@ public struct Route: Sendable {
     ) {
         self.init(.post, "/v1/locks/{article}/\(verb.rawValue)") { call in
             try await body(call.article, call.decode(LockRequest.self))
+        }
+    }
+
+    /// Takes the answer to a request about one article, once.
+    public typealias Respond = @Sendable (Result<LockAnswer, APIError>) -> Void
+
+    /// The route of a request about one article that needs no task: `body` is called on the
+    /// server's loop, and throws or responds. The answer is in the socket when `respond` returns.
+    public init(
+        immediate verb: LockRequest.Verb,
+        _ body: @escaping @Sendable (_ article: String, LockRequest, @escaping Respond) throws -> Void
+    ) {
+        self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", .all) { call, promise in
+            try body(call.article, call.decode(LockRequest.self)) { answer in
+                promise.completeWith(Result { try .json(answer.get()) })
+            }
         }
     }
 
@@ -81,12 +98,12 @@ public struct Route: Sendable {
     }
 
     /// A route whose answer goes on for as long as it is read.
-    public init<Item: StreamItem>(
+    public init(
         streaming method: Method, _ pattern: String,
-        _ body: @escaping @Sendable (Call) async throws -> Connection<Item>
+        _ body: @escaping @Sendable (Call) async throws -> Feed
     ) {
         self.init(method, pattern, for: .all) { call in
-            try await call.streams.response(to: call, body)
+            try await call.api.streams.response { try await body(call) }
         }
     }
 
@@ -96,16 +113,15 @@ public struct Route: Sendable {
         _ verb: LockRequest.Verb,
         _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> LockAnswer,
         streaming:
-            @escaping @Sendable (_ article: String, LockRequest) async throws ->
-            Connection<LockAnswer>
+            @escaping @Sendable (_ article: String, LockRequest) async throws -> Feed
     ) {
         self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", for: .all) { call in
             let request = try call.decode(LockRequest.self)
-            guard call.request.headers[.accept]?.contains("text/event-stream") == true else {
+            guard call.request.field("accept")?.contains("text/event-stream") == true else {
                 return try .json(await body(call.article, request))
             }
-            return try await call.streams.response(to: call) {
-                try await streaming($0.article, request)
+            return try await call.api.streams.response {
+                try await streaming(call.article, request)
             }
         }
     }
@@ -114,25 +130,40 @@ public struct Route: Sendable {
         _ method: Method, _ pattern: String, for use: Use,
         answer: @escaping @Sendable (Call) async throws -> Response
     ) {
+        self.init(method, pattern, use) { call, promise in
+            Task(executorPreference: call.api.executor) {
+                do {
+                    promise.succeed(try await answer(call))
+                } catch {
+                    promise.fail(error)
+                }
+            }
+        }
+    }
+
+    private init(
+        _ method: Method, _ pattern: String, _ use: Use,
+        answer: @escaping @Sendable (Call, EventLoopPromise<Response>) throws -> Void
+    ) {
         self.method = method
         self.use = use
         self.answer = answer
-        path = Self.segments(of: pattern)
+        path = Self.segments(of: pattern[...])
     }
 
     /// Whether a page from elsewhere that was allowed by name may use it: to edit its articles, and
     /// not to let people in or to speak for the editor elsewhere.
     var isForOtherPages: Bool { path.count > 1 && Self.ofOtherPages.contains(path[1]) }
 
-    private static let ofOtherPages: Set<Substring> = [
+    private static let ofOtherPages: Set<String> = [
         "locks", "presence", "events", "sessions", "actions",
     ]
 
     /// What the board needs beside the daemon's routes.
     static let board: [Route] = [
-        Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.board.link()) },
+        Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.api.board.link()) },
         Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
-            try .json(call.board.token(call.decode(BoardTokenRequest.self)))
+            try .json(call.api.board.token(call.decode(BoardTokenRequest.self)))
         },
         Route(.get, "/", for: .boardBeforeToken) { BoardPage.file(for: $0) },
         Route(.get, "/{file}", for: .boardBeforeToken) { BoardPage.file(for: $0) },
@@ -145,16 +176,17 @@ public struct Route: Sendable {
     }
 
     /// What stands between a path's slashes; of `/` that is one empty segment.
-    static func segments(of path: String) -> [Substring] {
-        Array(path.split(separator: "/", omittingEmptySubsequences: false).dropFirst())
+    static func segments(of path: Substring) -> [String] {
+        path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+            .dropFirst().map { String(Substring($0)) }
     }
 
     /// The raw segment of the article or session (empty when the path has none), or nil when
     /// `segments` are not this route's. Segments are matched as they came: an encoded slash
     /// belongs to its article.
-    func match(_ segments: [Substring]) -> Substring? {
+    func match(_ segments: [String]) -> String? {
         guard segments.count == path.count else { return nil }
-        var named: Substring = ""
+        var named = ""
         for (step, segment) in zip(path, segments) {
             switch step {
             case "{article}", "{session}": named = segment

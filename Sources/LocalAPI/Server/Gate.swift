@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import Hummingbird
+internal import NIOHTTP1
 
 /// What differs between the listeners: whom they let in, and what their answers carry.
 protocol Gate: Sendable {
@@ -23,7 +23,7 @@ struct SocketGate: Gate {
 
     /// A page that finds a way to the socket, through a proxy say, must not speak for its reader.
     func admit(_ request: Request) throws(APIError) -> Response? {
-        guard request.headers.contains(.origin) || request.headers.contains(.referer) else {
+        guard request.field("origin") != nil || request.field("referer") != nil else {
             return nil
         }
         throw .forbidden(
@@ -35,6 +35,6 @@ struct SocketGate: Gate {
     func authorize(_ request: Request, for route: Route?) throws(APIError) {}
 
     func finish(_ response: inout Response, to request: Request) {
-        response.headers[.server] = "bylined/\(version)"
+        response.headers.add(name: "Server", value: "bylined/" + version)
     }
 }

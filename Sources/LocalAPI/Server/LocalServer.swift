@@ -1,6 +1,5 @@
 internal import BylineClient
 internal import Glibc
-internal import Hummingbird
 package import Logging
 package import NIOCore
 internal import NIOPosix
@@ -21,16 +20,15 @@ public struct LocalServer: Service {
     /// `routes` beside the board's, and calls `onListening` as soon as the socket can be reached.
     package init(
         socketPath: String, board: Board, routes: [Route], logger: Logger,
-        eventLoopGroup: any EventLoopGroup, pace: StreamPace = StreamPace(),
+        eventLoop: any EventLoop, pace: StreamPace = StreamPace(),
         version: String = Version.current,
         onListening: @escaping @Sendable () async -> Void = {}
     ) {
         self.socketPath = socketPath
         self.version = version
         api = ServedAPI(
-            routes: routes + Route.board, board: board, streams: EventStreams(pace: pace),
-            logger: logger,
-            eventLoopGroup: eventLoopGroup)
+            routes: routes + Route.board, board: board, pace: pace, logger: logger,
+            eventLoop: eventLoop)
         self.onListening = onListening
     }
 
@@ -51,17 +49,20 @@ public struct LocalServer: Service {
     }
 
     private func runSocket() async throws {
-        let (path, onListening) = (socketPath, onListening)
-        let application = api.application(
-            at: .unixDomainSocket(path: path), gate: SocketGate(version: version),
-            owner: PeerCheck.ofSocket
-        ) { _ in
-            // Nobody else may connect.
-            chmod(path, 0o600)
-            await onListening()
-        }
+        let path = socketPath
+        let listener = Listener(
+            responder: Responder(api: api, gate: SocketGate(version: version)),
+            owner: PeerCheck.ofSocket)
         do {
-            try await application.run()
+            try await listener.run { socket in
+                let channel = try await socket.bind(
+                    unixDomainSocketPath: path, cleanupExistingSocketFile: true
+                ).get()
+                // Nobody else may connect.
+                chmod(path, 0o600)
+                await onListening()
+                return channel
+            }
         } catch is UnixDomainSocketPathWrongType {
             throw Obstacle(
                 "\(path) is not a socket, so it is left alone; move it away and start again")

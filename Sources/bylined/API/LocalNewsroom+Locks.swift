@@ -9,16 +9,16 @@ extension LocalNewsroom {
     /// Holding, waiting, asking, and whether a save is permitted.
     var lockRoutes: [Route] {
         [
-            Route(.claim) { article, request in
-                try await perform(
+            Route(immediate: .claim) { article, request, respond in
+                perform(
                     .claim(
                         try id(article), try details(request), offline: request.offline == true),
-                    having: try revision(request.revision))
+                    having: try revision(request.revision), respond)
             },
             Route(.take, take),
-            Route(.release) { article, request in
-                try await perform(
-                    .release(try id(article), revision: try revision(request.revision)))
+            Route(immediate: .release) { article, request, respond in
+                perform(
+                    .release(try id(article), revision: try revision(request.revision)), respond)
             },
             Route(.check, check),
             Route(.wait, wait, streaming: keepWaiting),

@@ -11,10 +11,10 @@ extension LocalNewsroom {
             Route(streaming: .post, "/v1/sessions") { call in
                 let request = try call.decode(SessionRequest.self)
                 let id = try sessionID(request.session) ?? .random
-                let stream = try await open(id, agent: request.agent) { articles, state in
+                let cursor = try await open(id, agent: request.agent) { articles, state in
                     events(of: id, with: articles, state)
                 }
-                return Connection(stream) { close(id) }
+                return Feed(cursor) { close(id) }
             },
             Route(.post, "/v1/sessions/{session}/activity") { call in
                 try await report(call.session, call.decode(ActivityRequest.self))
@@ -101,7 +101,7 @@ extension LocalNewsroom {
 
     private func events(
         of id: SessionID, with articles: [ArticleID], _ state: NewsroomState
-    ) -> AsyncStream<ToldEvent> {
+    ) -> EventHub.Cursor {
         let views = Views(state: state)
         let session = id.description
         let unverified = articles.filter { state.lock(of: $0)?.condition == .unverified }

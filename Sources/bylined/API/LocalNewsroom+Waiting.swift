@@ -14,7 +14,7 @@ extension LocalNewsroom {
     /// begins; the stream is a connection of the session that the waiting ends with.
     func keepWaiting(
         for article: String, _ request: LockRequest
-    ) async throws(APIError) -> Connection<LockAnswer> {
+    ) async throws(APIError) -> Feed {
         let session = try sessionID(request.session) ?? .random
         let entry = try entry(article, request, in: session)
         let (article, copy) = (try id(article), try revision(request.revision))
@@ -32,7 +32,7 @@ extension LocalNewsroom {
         do throws(APIError) {
             try await progress.begin()
             // Whoever asks again is told what went wrong later.
-            return Connection(AsyncStream { try? await progress.next() }, onClose: close)
+            return Feed(AsyncStream { try? await progress.next() }, onClose: close)
         } catch {
             close()
             throw error

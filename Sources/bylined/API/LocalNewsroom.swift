@@ -2,6 +2,7 @@ internal import BylineClient
 internal import Foundation
 internal import Hooks
 internal import LocalAPI
+internal import NIOCore
 internal import Newsroom
 internal import Replication
 internal import Storage
@@ -55,9 +56,9 @@ struct LocalNewsroom: Sendable {
                 let query = try call.eventQuery()
                 let close = try await open(query.sessions)
                 let daemon = await summary(of: node.read { $0 })
-                let stream = await node.subscribe(
+                let cursor = await node.subscribe(
                     to: hub, query.filter, after: query.after, of: daemon)
-                return Connection(stream, onClose: close)
+                return Feed(cursor, onClose: close)
             },
         ]
     }
@@ -116,11 +117,26 @@ struct LocalNewsroom: Sendable {
     func perform(
         _ command: Command, having revision: Text? = nil
     ) async throws(APIError) -> LockAnswer {
-        try await ask(command) { reply, state in
-            Result { () throws(APIError) in
-                try Views(state: state).answer(to: command, reply, having: revision)
+        try await withCheckedContinuation { continuation in
+            node.eventLoop.execute {
+                perform(command, having: revision) { continuation.resume(returning: $0) }
             }
         }.get()
+    }
+
+    /// The same on the node's loop. The answer leaves before the packet does.
+    func perform(
+        _ command: Command, having revision: Text? = nil, _ respond: @escaping Route.Respond
+    ) {
+        node.assumeIsolated { node in
+            node.begin(command) { reply, state in
+                respond(
+                    Result { () throws(APIError) in
+                        let reply = try reply.mapError { APIError.internal("\($0)") }.get()
+                        return try Views(state: state).answer(to: command, reply, having: revision)
+                    })
+            }
+        }
     }
 
     func ask<Value: Sendable>(

@@ -5,11 +5,12 @@
 /// it, not where one is told apart. Names are compared as text, so that one name with two meanings
 /// hides a dead one.
 enum DeadCode {
-    /// Others call or name these: NIO's handlers, Hummingbird, ArgumentParser, the runtime.
+    /// Others call or name these: NIO's handlers, ArgumentParser, the runtime.
     static let expectedByLibraries: Set<String> = [
-        "InboundIn", "InboundOut", "channelActive", "channelInactive", "channelRead",
-        "channelReadComplete", "decodeLast", "didTerminate", "errorCaught", "produceMore",
-        "respond", "unownedExecutor", "userInboundEventTriggered", "validate",
+        "InboundIn", "InboundOut", "OutboundIn", "OutboundOut", "channelActive", "channelInactive",
+        "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
+        "didTerminate", "errorCaught", "handlerAdded", "handlerRemoved", "produceMore",
+        "unownedExecutor", "userInboundEventTriggered", "validate",
     ]
 
     /// What other packages import; its public declarations are used there.

@@ -1,18 +1,5 @@
-internal import NIOCore
+internal import LocalAPI
 internal import ServiceLifecycle
-
-/// Runs tasks on an event loop: requests are answered where the store lives, without a change of
-/// threads.
-final class LoopExecutor: TaskExecutor {
-    private let eventLoop: any EventLoop
-
-    init(_ eventLoop: any EventLoop) { self.eventLoop = eventLoop }
-
-    func enqueue(_ job: consuming ExecutorJob) {
-        let job = UnownedJob(job)
-        eventLoop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-    }
-}
 
 /// A service whose tasks run on an event loop.
 struct LoopService: Service {

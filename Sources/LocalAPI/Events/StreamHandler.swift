@@ -1,0 +1,122 @@
+internal import BylineClient
+internal import NIOCore
+internal import NIOHTTP1
+
+/// Writes a feed to its reader, no faster than that reads.
+///
+/// An event goes from the hub to the socket within the call that publishes it. A reader hears from
+/// time to time that the stream is alive, and one that stands still is cut off.
+final class StreamHandler: ChannelInboundHandler {
+    typealias InboundIn = Any
+    typealias OutboundOut = HTTPServerResponsePart
+
+    private let source: Feed.Source
+    private let api: ServedAPI
+    private let isDismissed: Bool
+    private var pulse: RepeatedTask?
+    private var answering: Task<Void, any Error>?
+    private var isDraining = false
+    private var hasEnded = false
+    /// The socket has taken nothing since the last pulse, not even its sign of life.
+    private var isStill = false
+
+    /// - Parameter isDismissed: the reader has left already, or the daemon stops.
+    init(_ source: Feed.Source, of api: ServedAPI, isDismissed: Bool) {
+        self.source = source
+        self.api = api
+        self.isDismissed = isDismissed
+    }
+
+    func handlerAdded(context: ChannelHandlerContext) {
+        let loop = context.eventLoop
+        let bound = NIOLoopBound((handler: self, context: context), eventLoop: loop)
+        let period = TimeAmount(api.streams.pace.heartbeat)
+        pulse = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
+            bound.value.handler.beat(bound.value.context)
+        }
+        switch source {
+        case .events(let cursor):
+            let drain = { @Sendable in bound.value.handler.drain(bound.value.context) }
+            cursor.onNews { loop.inEventLoop ? drain() : loop.execute(drain) }
+            drain()
+        case .answers(let answers):
+            answering = Task(executorPreference: api.executor) {
+                for await answer in answers {
+                    let lines = ByteBuffer(event: answer.outcome.rawValue, data: answer)
+                    try await loop.flatSubmit {
+                        bound.value.handler.send(lines, bound.value.context)
+                    }.get()
+                }
+                loop.execute { bound.value.handler.end(bound.value.context) }
+            }
+        }
+        context.flush()
+        if isDismissed { dismiss(context) }
+    }
+
+    func handlerRemoved(context: ChannelHandlerContext) {
+        hasEnded = true
+        pulse.take()?.cancel()
+        answering.take()?.cancel()
+    }
+
+    /// A reader has nothing more to say.
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {}
+
+    func channelWritabilityChanged(context: ChannelHandlerContext) {
+        guard context.channel.isWritable else { return }
+        isStill = false
+        drain(context)
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        switch event {
+        case is ChannelShouldQuiesceEvent, ChannelEvent.inputClosed: dismiss(context)
+        default: context.fireUserInboundEventTriggered(event)
+        }
+    }
+
+    private func drain(_ context: ChannelHandlerContext) {
+        guard case .events(let cursor) = source, !isDraining else { return }
+        isDraining = true
+        defer { isDraining = false }
+        while !hasEnded, context.channel.isWritable {
+            switch cursor.next() {
+            case .tell(let told):
+                context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(told.lines))), promise: nil)
+            case .wait: return
+            case .end: end(context)
+            }
+        }
+    }
+
+    /// Done once the socket has the lines.
+    private func send(
+        _ lines: ByteBuffer, _ context: ChannelHandlerContext
+    ) -> EventLoopFuture<Void> {
+        guard !hasEnded else { return api.eventLoop.makeFailedFuture(ChannelError.outputClosed) }
+        return context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(lines))))
+    }
+
+    private func beat(_ context: ChannelHandlerContext) {
+        guard !isStill else { return context.close(promise: nil) }
+        isStill = true
+        send(ByteBuffer(staticString: ": still here\n\n"), context).assumeIsolated().whenSuccess {
+            self.isStill = false
+        }
+    }
+
+    private func end(_ context: ChannelHandlerContext) {
+        guard !hasEnded else { return }
+        hasEnded = true
+        context.writeAndFlush(wrapOutboundOut(.end(nil))).assumeIsolated().whenComplete { _ in
+            context.close(promise: nil)
+        }
+    }
+
+    /// Ends the stream now: in order, unless its reader is behind.
+    private func dismiss(_ context: ChannelHandlerContext) {
+        end(context)
+        context.close(promise: nil)
+    }
+}

@@ -1,0 +1,92 @@
+internal import NIOCore
+internal import NIOHTTP1
+internal import NIOPosix
+internal import ServiceLifecycle
+
+/// One listening socket of the API. It and all its connections live on the API's event loop.
+struct Listener: Sendable {
+    let responder: Responder
+    let owner: PeerCheck.Owner
+
+    /// Serves this user's connections until graceful shutdown, which ends streams and lets other
+    /// answers finish.
+    ///
+    /// - Parameter bind: gives the socket its address.
+    func run(_ bind: (ServerBootstrap) async throws -> any Channel) async throws {
+        let eventLoop = responder.api.eventLoop
+        let connections = NIOLoopBoundBox.makeBoxSendingValue(Connections(), eventLoop: eventLoop)
+        let channel = try await bind(
+            ServerBootstrap(group: eventLoop)
+                .serverChannelOption(.backlog, value: Limits.backlog)
+                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+                .serverChannelOption(.maxMessagesPerRead, value: 1)
+                .serverChannelInitializer { channel in
+                    eventLoop.makeCompletedFuture {
+                        try channel.pipeline.syncOperations.addHandler(connections.value)
+                    }
+                }
+                .childChannelOption(.allowRemoteHalfClosure, value: true)
+                .childChannelOption(.recvAllocator, value: Limits.readBuffer)
+                .childChannelOption(.writeBufferWaterMark, value: Limits.unsentBytes)
+                .childChannelInitializer { channel in
+                    eventLoop.makeCompletedFuture { try prepare(channel) }
+                })
+        try? await gracefulShutdown()
+        try? await channel.close()
+        try await withTaskCancellationHandler {
+            let ends = eventLoop.submit { connections.value.end(gracefully: true) }
+            for end in try await ends.get() { try await end.get() }
+        } onCancel: {
+            eventLoop.execute { _ = connections.value.end(gracefully: false) }
+        }
+    }
+
+    private func prepare(_ channel: any Channel) throws {
+        var limits = NIOHTTPDecoderLimitConfiguration()
+        limits.maxHeaderFieldSize = Limits.headerBytes
+        limits.maxHeaderListSize = Limits.headerBytes
+        limits.maxHeaderFieldCount = Limits.headers
+        let parsers: [any RemovableChannelHandler] = [
+            PeerCheck(logger: responder.api.logger, owner: owner),
+            ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits)),
+            IdleStateHandler(readTimeout: responder.api.streams.pace.idle),
+        ]
+        try channel.pipeline.syncOperations.addHandlers(
+            [HTTPResponseEncoder()] + parsers + [RequestHandler(responder, after: parsers)])
+    }
+}
+
+/// The open connections of a listener. Those beyond their cap wait in the kernel's backlog.
+private final class Connections: ChannelDuplexHandler {
+    typealias InboundIn = any Channel
+    typealias OutboundIn = Never
+
+    private var open: [ObjectIdentifier: any Channel] = [:]
+
+    func read(context: ChannelHandlerContext) {
+        if open.count < Limits.connections { context.read() }
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let channel = unwrapInboundIn(data)
+        let id = ObjectIdentifier(channel)
+        open[id] = channel
+        channel.closeFuture.assumeIsolated().whenComplete { _ in
+            self.open[id] = nil
+            self.read(context: context)
+        }
+        context.fireChannelRead(data)
+    }
+
+    /// Has all of them end; gives their ends.
+    func end(gracefully: Bool) -> [EventLoopFuture<Void>] {
+        open.values.map { channel in
+            if gracefully {
+                channel.pipeline.fireUserInboundEventTriggered(ChannelShouldQuiesceEvent())
+            } else {
+                channel.close(promise: nil)
+            }
+            return channel.closeFuture
+        }
+    }
+}

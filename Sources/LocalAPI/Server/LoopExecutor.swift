@@ -1,0 +1,14 @@
+package import NIOCore
+
+/// Runs tasks on an event loop: requests are answered where the store lives, without a change of
+/// threads.
+package final class LoopExecutor: TaskExecutor {
+    private let eventLoop: any EventLoop
+
+    package init(_ eventLoop: any EventLoop) { self.eventLoop = eventLoop }
+
+    package func enqueue(_ job: consuming ExecutorJob) {
+        let job = UnownedJob(job)
+        eventLoop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+    }
+}

@@ -1,0 +1,134 @@
+internal import BylineClient
+internal import NIOCore
+internal import NIOHTTP1
+
+/// The requests of one connection: reads each to its end, and answers them in their order.
+///
+/// The store may give an answer in the middle of a dispatch. So the next request begins on the
+/// loop's next turn, never within the write of an answer.
+final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias OutboundIn = Never
+    typealias OutboundOut = HTTPServerResponsePart
+
+    private enum Phase { case idle, answering, writing }
+
+    private let responder: Responder
+    /// The handlers before this one, which a stream has no use for.
+    private let parsers: [any RemovableChannelHandler]
+    private var phase = Phase.idle
+    private var reading: Request?
+    /// Requests that were sent ahead (RFC 9112, section 9.3.2): at most one read's.
+    private var waiting: [Request] = []
+    private var isReadWanted = false
+    /// No request follows those that are here.
+    private var isEnding = false
+
+    init(_ responder: Responder, after parsers: [any RemovableChannelHandler]) {
+        self.responder = responder
+        self.parsers = parsers
+    }
+
+    func read(context: ChannelHandlerContext) {
+        isReadWanted = !waiting.isEmpty
+        if waiting.isEmpty { context.read() }
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        switch unwrapInboundIn(data) {
+        case .head(let head): reading = isEnding ? nil : Request(head: head)
+        case .body(let bytes):
+            reading?.body.writeImmutableBuffer(bytes)
+            guard reading?.body.readableBytes ?? 0 > Limits.bodyBytes else { return }
+            reading?.bodyFailure = APIError(
+                .tooLarge, "the request's body has more than \(Limits.bodyBytes) bytes; send less")
+            endRequest(context)
+        case .end: endRequest(context)
+        }
+    }
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        guard error is HTTPParserError else { return context.close(promise: nil) }
+        guard !isEnding else { return }
+        isEnding = true
+        if reading == nil, phase == .idle {
+            let cause = "the request is no valid HTTP/1.1 (\(error)); correct it"
+            let head = HTTPRequestHead(version: .http1_1, method: .GET, uri: "")
+            return write(.refusal(.badRequest(cause)), to: head, context)
+        }
+        // Such as an unknown Transfer-Encoding, which the parser tells of with the body only.
+        reading?.bodyFailure = .badRequest(
+            "the request's body is no valid HTTP (\(error)); send it with its Content-Length")
+        endRequest(context)
+    }
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        switch event {
+        case is IdleStateHandler.IdleStateEvent where phase != .answering:
+            context.close(promise: nil)
+        case is ChannelShouldQuiesceEvent, ChannelEvent.inputClosed:
+            isEnding = true
+            answerNext(context)
+        default: context.fireUserInboundEventTriggered(event)
+        }
+    }
+
+    private func endRequest(_ context: ChannelHandlerContext) {
+        if let request = reading.take() { waiting.append(request) }
+        answerNext(context)
+    }
+
+    private func answerNext(_ context: ChannelHandlerContext) {
+        guard phase == .idle, context.channel.isActive else { return }
+        guard !waiting.isEmpty else {
+            if isEnding { context.close(promise: nil) }
+            return
+        }
+        phase = .answering
+        let request = waiting.removeFirst()
+        if isReadWanted { read(context: context) }
+        responder.respond(to: request) { self.write($0, to: request.head, context) }
+    }
+
+    private func write(
+        _ response: Response, to request: HTTPRequestHead, _ context: ChannelHandlerContext
+    ) {
+        phase = .writing
+        var head = HTTPResponseHead(
+            version: request.version, status: response.status, headers: response.headers)
+        switch response.body {
+        case .stream(let feed): stream(feed, after: head, context)
+        case .bytes(let bytes):
+            let goesOn = request.isKeepAlive && request.version == .http1_1
+            if !goesOn { (isEnding, waiting, reading) = (true, [], nil) }
+            if isEnding, waiting.isEmpty { head.headers.add(name: "Connection", value: "close") }
+            head.headers.add(name: "Content-Length", value: String(bytes.readableBytes))
+            context.write(wrapOutboundOut(.head(head)), promise: nil)
+            // RFC 9110, section 9.3.2: whoever asks with HEAD takes a body for the next answer.
+            if request.method != .HEAD {
+                context.write(wrapOutboundOut(.body(.byteBuffer(bytes))), promise: nil)
+            }
+            context.writeAndFlush(wrapOutboundOut(.end(nil))).assumeIsolated().whenSuccess {
+                context.eventLoop.assumeIsolated().execute {
+                    self.phase = .idle
+                    self.answerNext(context)
+                }
+            }
+        }
+    }
+
+    /// Leaves the connection to a stream.
+    private func stream(
+        _ feed: Feed, after head: HTTPResponseHead, _ context: ChannelHandlerContext
+    ) {
+        guard context.channel.isActive else { return feed.close() }
+        context.channel.closeFuture.whenComplete { _ in feed.close() }
+        context.write(wrapOutboundOut(.head(head)), promise: nil)
+        let pipeline = context.pipeline.syncOperations
+        let handler = StreamHandler(feed.source, of: responder.api, isDismissed: isEnding)
+        // It fails only once the connection has closed.
+        try? pipeline.addHandler(handler)
+        for parser in parsers + [self] { pipeline.removeHandler(parser, promise: nil) }
+        pipeline.read()
+    }
+}

@@ -1,0 +1,95 @@
+import BylineClient
+import Foundation
+import NIOCore
+import TestSupport
+import Testing
+
+@testable import LocalAPI
+
+/// What HTTP/1.1 lets a client do with its connection.
+@Suite(.timeLimit(.minutes(1))) struct ConnectionTests {
+    private static func kept(_ line: String, body: String = "") -> String {
+        RawConnection.request(line, body: body).replacing("Connection: close\r\n", with: "")
+    }
+
+    private static func statuses(_ answers: String) -> [Substring] {
+        answers.components(separatedBy: "HTTP/1.1 ").dropFirst().map { $0.prefix(3) }
+    }
+
+    /// What a client in Python prints, whose `connect()` gives a socket.
+    private static func said(by client: String, to server: TestServer) async throws -> String {
+        let script = """
+            import socket
+            def connect():
+                one = socket.socket(socket.AF_UNIX); one.connect("\(server.socket)"); return one
+            status = b"GET /v1/status HTTP/1.1\\r\\n\\r\\n"
+            \(client)
+            """
+        return try await Command(["python3", "-c", script]).result().output
+    }
+
+    @Test func `requests that are sent ahead are answered in their order`() async throws {
+        let round = Self.kept("GET /v1/status") + Self.kept("GET /nowhere")
+        let requests = String(repeating: round, count: 100) + RawConnection.request("PUT /v1/locks")
+        try await TestServer.run { server async throws in
+            let answers = try await RawConnection.exchange(server.socket, requests)
+            #expect(Self.statuses(answers) == (0..<100).flatMap { _ in ["200", "404"] } + ["405"])
+        }
+    }
+
+    @Test func `the rest of a body that is too large is not taken for requests`() async throws {
+        let body = String(repeating: Self.kept("GET /nowhere"), count: 3_000)
+        let requests =
+            Self.kept("POST /v1/locks/a/claim", body: body)
+            + RawConnection.request("GET /v1/status")
+        try await TestServer.run { server async throws in
+            let answers = try await RawConnection.exchange(server.socket, requests)
+            #expect(Self.statuses(answers) == ["413", "200"])
+        }
+    }
+
+    @Test func `a client that has closed its half is answered`() async throws {
+        let client = """
+            one = connect(); one.sendall(status * 2); one.shutdown(socket.SHUT_WR)
+            print(one.makefile().read())
+            """
+        try await TestServer.run { server async throws in
+            #expect(Self.statuses(try await Self.said(by: client, to: server)) == ["200", "200"])
+        }
+    }
+
+    @Test func `a connection beyond the cap is answered once another closes`() async throws {
+        let client = """
+            held = [connect() for _ in range(\(Limits.connections))]
+            last = connect(); last.sendall(status)
+            for one in held[-3:]: one.sendall(status); one.recv(9999)
+            try: print(last.recv(9999, socket.MSG_DONTWAIT))
+            except BlockingIOError: held[0].close(); print("later", last.recv(12).decode())
+            """
+        try await TestServer.run { server async throws in
+            #expect(try await Self.said(by: client, to: server).hasPrefix("later HTTP/1.1 200"))
+        }
+    }
+
+    @Test(arguments: ["", "GET /v1/sta", "POST /v1/invites HTTP/1.1\r\nContent-Length: 9\r\n\r\n{"])
+    func `a client that falls silent is hung up on`(request: String) async throws {
+        var pace = StreamPace()
+        pace.idle = .milliseconds(20)
+        try await TestServer.run(pace: pace) { server async throws in
+            #expect(try await RawConnection.exchange(server.socket, request) == "")
+        }
+    }
+
+    @Test func `a daemon that stops does not wait for an idle connection`() async throws {
+        var pace = StreamPace()
+        pace.idle = .hours(1)
+        try await TestServer.run(pace: pace) { server async throws in
+            try await RawConnection.open(server.socket) { inbound, outbound in
+                try await outbound.write(ByteBuffer(string: Self.kept("GET /v1/status")))
+                _ = try await inbound.next()
+                await server.stop()
+                while try await inbound.next() != nil {}
+            }
+        }
+    }
+}

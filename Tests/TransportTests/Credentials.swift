@@ -1,5 +1,4 @@
 import Crypto
-import CryptoExtras
 import NIOCore
 import NIOSSL
 import Replication
@@ -53,7 +52,7 @@ struct Credentials {
 
     private func privateKey() throws -> NIOSSLPrivateKey {
         guard shown != nil else {
-            return try NIOSSLPrivateKey(bytes: Array(key.derRepresentation), format: .der)
+            return try NIOSSLPrivateKey(bytes: KeyEnvelope.privateKey(key), format: .der)
         }
         // BoringSSL refuses a pair that does not match; a key of one's own making it cannot check.
         return NIOSSLPrivateKey(customPrivateKey: ForeignSigner(key: key))

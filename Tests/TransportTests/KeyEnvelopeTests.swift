@@ -1,6 +1,7 @@
 import Crypto
 import NIOSSL
 import Replication
+import TestSupport
 import Testing
 
 @testable import Transport
@@ -15,6 +16,19 @@ struct KeyEnvelopeTests {
         #expect(TLSIdentity.member(in: certificate) == member)
         #expect(certificate._subjectAlternativeNames().isEmpty)
         #expect("\(certificate)".contains("common_name=byline"))
+    }
+
+    @Test func `another library reads the certificate, and finds it signed by the key`() throws {
+        let key = Curve25519.Signing.PrivateKey()
+        let script = """
+            from cryptography import x509
+            from cryptography.hazmat.primitives.serialization import load_der_private_key
+            shown = x509.load_der_x509_certificate(bytes(\(try KeyEnvelope.certificate(of: key))))
+            for owner in shown, load_der_private_key(bytes(\(KeyEnvelope.privateKey(key))), None):
+                owner.public_key().verify(shown.signature, shown.tbs_certificate_bytes)
+            print(shown.not_valid_before.year, shown.not_valid_after.year)
+            """
+        #expect(try Command.run("/usr/bin/python3", "-c", script).hasPrefix("1970 9999"))
     }
 
     @Test func `key info that is cut, lengthened or of another kind holds no key`() {

@@ -1,46 +1,55 @@
 internal import Crypto
-internal import CryptoExtras
 internal import FoundationEssentials
 internal import Replication
-internal import X509
 
-/// A member's Ed25519 key as TLS shows it (RFC 8410).
+/// A member's Ed25519 key as TLS shows it, in DER (RFC 8410).
+///
+/// All but key and signature is the same for every member, so these are templates. BoringSSL parses
+/// what peers show.
 enum KeyEnvelope {
-    /// A self-signed certificate of the key in DER. It names nobody, and is valid at all times:
-    /// clocks in a newsroom may be wrong, and nothing is decided by them.
+    /// A self-signed certificate of the key (RFC 5280, section 4.1). It names nobody, and is valid
+    /// at all times: clocks in a newsroom may be wrong, and nothing is decided by them.
     static func certificate(of key: Curve25519.Signing.PrivateKey) throws -> [UInt8] {
-        let signer = Certificate.PrivateKey(key)
-        let name = try DistinguishedName { CommonName("byline") }
-        let lastSecondOf9999 = Date(timeIntervalSince1970: 253_402_300_799)
-        let certificate = try Certificate(
-            version: .v3, serialNumber: Certificate.SerialNumber(), publicKey: signer.publicKey,
-            notValidBefore: Date(timeIntervalSince1970: 0), notValidAfter: lastSecondOf9999,
-            issuer: name, subject: name, signatureAlgorithm: .ed25519,
-            extensions: Certificate.Extensions(), issuerPrivateKey: signer)
-        // Certificate ::= SEQUENCE { tbsCertificate, signatureAlgorithm, signatureValue } (RFC
-        // 5280, section 4.1). It is put together here because X509 gives the whole only as a type
-        // of SwiftASN1, which would be one more dependency for this one line.
-        let signed = certificate.tbsCertificateBytes
-        let signature = try key.signature(for: signed)
-        let algorithm: [UInt8] = [0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70]
-        return sequence(signed + algorithm + [0x03, UInt8(signature.count + 1), 0x00] + signature)
+        let commonName = der(.identifier, [0x55, 0x04, 0x03])
+        let name = der(.sequence, der(.set, der(.sequence, commonName, der(.text, "byline"))))
+        let validity = der(
+            .sequence, der(.shortTime, "700101000000Z"), der(.time, "99991231235959Z"))
+        let signed = der(
+            .sequence, der(.version, der(.integer, [2])), der(.integer, [1]), ed25519, name,
+            validity, name, keyInfo(Array(key.publicKey.rawRepresentation)))
+        let signature = Array(try key.signature(for: signed))
+        return der(.sequence, signed, ed25519, der(.bits, [0], signature))
+    }
+
+    /// The private key as PKCS #8 has it (RFC 8410, section 7).
+    static func privateKey(_ key: Curve25519.Signing.PrivateKey) -> [UInt8] {
+        let secret = der(.octets, Array(key.rawRepresentation))
+        return der(.sequence, der(.integer, [0]), ed25519, der(.octets, secret))
     }
 
     /// The raw key in a SubjectPublicKeyInfo, or nil if that holds no Ed25519 key.
     static func publicKey(inKeyInfo info: [UInt8]) -> Bytes32? {
-        (try? Curve25519.Signing.PublicKey(derRepresentation: info)).flatMap {
-            Bytes32($0.rawRepresentation)
-        }
+        let key = Array(info.suffix(Bytes32.count))
+        return info == keyInfo(key) ? Bytes32(key) : nil
     }
 
-    /// A DER SEQUENCE of up to 65,535 bytes; its length takes the shortest form.
-    private static func sequence(_ body: [UInt8]) -> [UInt8] {
-        let length: [UInt8]
-        switch body.count {
-        case ..<0x80: length = [UInt8(body.count)]
-        case ..<0x100: length = [0x81, UInt8(body.count)]
-        default: length = [0x82, UInt8(body.count >> 8), UInt8(body.count & 0xff)]
-        }
-        return [0x30] + length + body
+    private static let ed25519 = der(.sequence, der(.identifier, [0x2b, 0x65, 0x70]))
+
+    private static func keyInfo(_ key: [UInt8]) -> [UInt8] {
+        der(.sequence, ed25519, der(.bits, [0], key))
+    }
+
+    private enum Tag: UInt8 {
+        case integer = 0x02, bits = 0x03, octets = 0x04, identifier = 0x06, text = 0x0c
+        case shortTime = 0x17, time = 0x18, sequence = 0x30, set = 0x31, version = 0xa0
+    }
+
+    private static func der(_ tag: Tag, _ text: String) -> [UInt8] { der(tag, Array(text.utf8)) }
+
+    /// One value of up to 255 bytes (X.690, section 8.1); the longest here has 210.
+    private static func der(_ tag: Tag, _ parts: [UInt8]...) -> [UInt8] {
+        let body = Array(parts.joined())
+        let head: [UInt8] = body.count < 0x80 ? [tag.rawValue] : [tag.rawValue, 0x81]
+        return head + [UInt8(body.count)] + body
     }
 }

@@ -1,5 +1,4 @@
 internal import Crypto
-internal import CryptoExtras
 internal import NIOCore
 internal import NIOSSL
 internal import Replication
@@ -22,7 +21,7 @@ struct TLSIdentity {
             let certificate = try NIOSSLCertificate(
                 bytes: try KeyEnvelope.certificate(of: key), format: .der)
             let privateKey = try NIOSSLPrivateKey(
-                bytes: Array(key.derRepresentation), format: .der)
+                bytes: KeyEnvelope.privateKey(key), format: .der)
             var configuration = TLSConfiguration.makeServerConfiguration(
                 certificateChain: [.certificate(certificate)], privateKey: .privateKey(privateKey))
             Self.restrict(&configuration)

@@ -59,7 +59,9 @@ build_tested() {
     # SwiftPM looks for them beside the compiler.
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
-    SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang swift build "${release[@]}" \
+    # Compilers spend a tenth of their time in malloc, and more on finding their pages.
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216 \
+        SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang swift build "${release[@]}" \
         -debug-info-format none --explicit-target-dependency-import-check error "$@"
 }
 

@@ -14,21 +14,10 @@ final class Browser {
     ]
 
     /// Why there is none on this machine; nil when there is one.
-    static let problem: String? = {
-        let log = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID()).log")
-        let profile = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())")
-        defer { for file in [log, profile] { try? FileManager.default.removeItem(at: file) } }
-        let command = ["timeout", "20", "chromium"] + options
-        let isThere = ["/usr/bin/chromium", "/usr/bin/chromedriver"].allSatisfy {
-            FileManager.default.isExecutableFile(atPath: $0)
-        }
-        guard isThere else { return "Debian's chromium and chromium-driver are not installed" }
-        let run = try? Command.start(
-            command + ["--user-data-dir=\(profile.path)", "--dump-dom", "about:blank"],
-            lab: "browser", output: log, errors: log)
-        if run?.wait() == .exit(0) { return nil }
-        return "chromium does not run here: \((try? Command.text(of: log)) ?? "")"
-    }()
+    static let problem =
+        ["/usr/bin/chromium", "/usr/bin/chromedriver"]
+            .allSatisfy(FileManager.default.isExecutableFile)
+        ? nil : "Debian's chromium and chromium-driver are not installed"
 
     /// Starts it with a profile of its own, on an empty page.
     init(on host: Host) async throws {

@@ -7,7 +7,7 @@ internal import Synchronization
 /// Runs the executables in the home's directory `hooks` when something happens, each with the
 /// event as JSON on its standard input, the same as `byline watch --json` prints.
 ///
-/// Nothing here waits for anything on the caller's thread. Hooks run in a few lanes, a thread each;
+/// The caller's thread waits for no hook. Hooks run in a few lanes, a thread each;
 /// an article keeps to one lane, so that what happens to it is told in order.
 public final class HookRunner: Sendable {
     private let directory: String
@@ -20,8 +20,6 @@ public final class HookRunner: Sendable {
 
     private struct State {
         var waiting = 0
-        /// Whether there was a directory of hooks when last looked.
-        var isInUse = false
         var isClosed = false
         /// When those that run while the daemon stops must be done.
         var closing: ContinuousClock.Instant?
@@ -64,15 +62,16 @@ public final class HookRunner: Sendable {
         state.withLock { $0.problems.sorted { $0.key < $1.key }.map(\.value) }
     }
 
-    /// Has the hooks of an event run, in their turn; never waits.
+    /// Has the hooks of an event run, in their turn, if there is a directory of hooks.
     public func take(_ event: Event) {
         let names = HookName.names(for: event)
-        guard !names.isEmpty, let article = event.article else { return }
+        guard !names.isEmpty, let article = event.article, access(directory, F_OK) == 0 else {
+            return
+        }
         let isTaken = state.withLock { state in
             guard !state.isClosed else { return false }
-            // Without a directory one event at a time goes to look for it.
-            guard state.waiting < (state.isInUse ? HookLimits.waiting : 1) else {
-                if state.isInUse { state.counts.dropped += 1 }
+            guard state.waiting < HookLimits.waiting else {
+                state.counts.dropped += 1
                 return false
             }
             state.waiting += 1
@@ -101,12 +100,7 @@ public final class HookRunner: Sendable {
     // MARK: In a lane
 
     private func run(_ names: [String], _ event: Event, _ article: String) {
-        let isThere = access(directory, F_OK) == 0
-        let goesOn = state.withLock { state in
-            state.isInUse = isThere
-            return isThere && !state.isClosed
-        }
-        guard goesOn else { return }
+        guard !state.withLock({ $0.isClosed }) else { return }
         for name in names {
             do throws(Obstacle) {
                 guard let path = try HookFile.path(of: name, in: directory) else {

@@ -64,17 +64,19 @@ public struct Bytes32: Hashable, Comparable, Sendable {
     /// whoever makes keys that share 64 bits gets a table no larger than its cap, and slower.
     public func hash(into hasher: inout Hasher) { hasher.combine(words.0) }
 
-    /// What dictionaries and sets ask: one multiplication by a secret seed, as in wyhash. Members
-    /// are looked up some fifty times for each packet, and the standard library's hash takes twenty
-    /// times as long.
-    public func _rawHashValue(seed: Int) -> Int {
-        let word = words.0 ^ UInt64(bitPattern: Int64(seed)) ^ 0xa076_1d64_78bd_642f
-        let product = word.multipliedFullWidth(by: 0xe703_7ed1_a0b4_28db)
-        return Int(truncatingIfNeeded: product.high ^ product.low)
-    }
+    /// What dictionaries and sets ask.
+    public func _rawHashValue(seed: Int) -> Int { words.0.quickHash(seed: seed) }
 }
 
 extension UInt64 {
+    /// One multiplication by a secret seed, as in wyhash. Members and links are looked up some
+    /// fifty times for each packet, and the standard library's hash takes twenty times as long.
+    @inlinable package func quickHash(seed: Int) -> Int {
+        let word = self ^ UInt64(bitPattern: Int64(seed)) ^ 0xa076_1d64_78bd_642f
+        let product = word.multipliedFullWidth(by: 0xe703_7ed1_a0b4_28db)
+        return Int(truncatingIfNeeded: product.high ^ product.low)
+    }
+
     /// 16 lower-case hexadecimal digits.
     package var hex: String { withUnsafeBytes(of: bigEndian, Array.init).hex }
 }

@@ -23,7 +23,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// What they must come to, by the newest of them.
     private var signed = Census()
     /// The sum of the marks of the entries held.
-    private var marks: UInt64 = 0
+    package private(set) var marks: UInt64 = 0
 
     /// An empty log of one run.
     public init(instance: Instance) {

@@ -94,7 +94,8 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
 
     /// What this node holds, in brief.
     public var digest: Digest {
-        Digest(namespaces.compactMapValues(\.progress))
+        // A key path in a generic type would be made anew at each call.
+        Digest(namespaces.compactMapValues { $0.progress })
     }
 
     /// The members of whom a node with this digest is as far and holds something else, in order:

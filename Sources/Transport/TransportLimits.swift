@@ -79,4 +79,7 @@ public enum TransportLimits {
     /// The receive buffer of a datagram, in bytes: over `NewsroomLimits.datagramBytes`, so that a
     /// longer datagram is seen to be longer instead of being cut to a size that passes.
     static let datagramBufferBytes = 2_048
+    /// Datagrams read in one turn of the loop, which answers one request of each program. With too
+    /// few, members claim faster than they hear each other, and links must bring what was lost.
+    static let datagramsAtOnce: UInt = 32
 }

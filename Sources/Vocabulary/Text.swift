@@ -14,7 +14,8 @@ public struct Text: Hashable, Sendable, CustomStringConvertible {
         let bytes = Array(string.utf8)
         guard !bytes.isEmpty else { throw .empty }
         guard bytes.count <= limit else { throw .tooLong(bytes: bytes.count, limit: limit) }
-        for scalar in string.unicodeScalars where scalar.properties.generalCategory == .control {
+        for scalar in string.unicodeScalars
+        where scalar.value < 0x20 || (0x7F...0x9F).contains(scalar.value) {
             throw .controlCharacter(scalar.value)
         }
         utf8 = bytes

@@ -62,19 +62,17 @@ struct Daemon {
         let hub = EventHub()
         let sinks = EventSinks(
             hooks: HookRunner(of: location, logger: logger),
-            notifier: options.noNotify ? nil : Notifier(logger: logger))
+            notifier: options.noNotify ? nil : Notifier(logger: logger), logger: logger)
         defer { sinks.close() }
         let budget = NewsBudget()
         let recent = RecentEvents()
-        await node.start(boot, over: transport) { [logger] announcement, state in
+        await node.start(boot, over: transport) { announcement, state in
             guard budget.admits(announcement, in: state),
                 let event = Views(state: state).event(announcement)
             else { return }
             hub.publish(event)
             recent.note(event, in: state)
-            sinks.tell(event)
-            // What applications say is theirs, and may be a lot.
-            logger.log(level: event.action == nil ? .info : .debug, "\(event.text)")
+            sinks.tell(event, on: node.eventLoop)
         }
         let finder = Finder(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,

@@ -29,6 +29,10 @@ enum DaemonLimits {
     static let newsGap = Span.seconds(30)
     /// Lines of the log that wait for whoever reads them; more are dropped.
     static let logLines = 10_000
+    /// For how long events gather for the log, hooks and the desktop: nobody sees the delay.
+    static let sinkPause = Duration.milliseconds(100)
+    /// Events that wait for these, as when the home's file system hangs; more are dropped.
+    static let sinkEvents = 10_000
     /// Members that a sentence names.
     static let namedMembers = 5
     /// Interfaces that a sentence names.

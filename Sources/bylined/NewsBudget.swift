@@ -47,7 +47,8 @@ extension Announcement {
     fileprivate var claimant: MemberID? {
         switch self {
         case .claimed(let claim), .released(let claim), .pending(let claim), .withdrawn(let claim),
-            .orphaned(let claim), .restored(let claim), .taken(let claim, from: _):
+            .uncertified(let claim), .orphaned(let claim), .restored(let claim),
+            .taken(let claim, from: _):
             claim.member
         default: nil
         }

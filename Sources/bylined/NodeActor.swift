@@ -1,6 +1,5 @@
 internal import BylineClient
 internal import Discovery
-internal import LocalAPI
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
@@ -182,17 +181,6 @@ actor NodeActor {
         dispatch(.discovered(hints))
         let known = store.state.linkTable.addresses.addresses
         return services.filter { endpoints($0).contains { known[$0] != nil } }
-    }
-
-    /// What whoever watches is told: how things are, and then what happens; or, for a reader who
-    /// comes back, what happened after the event with this id.
-    func subscribe(
-        to hub: EventHub, _ filter: EventFilter, after id: String?, of daemon: DaemonSummary
-    ) -> EventHub.Cursor {
-        if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
-        let first = Views(state: store.state).beginning(
-            filter, of: daemon, isGap: id != nil)
-        return hub.subscribe(startingWith: first, where: filter.admits)
     }
 
     // MARK: In

@@ -68,7 +68,7 @@ struct ReplayCommand: ParsableCommand {
             let json = try JSONEncoder().encode(export)
             return try StandardStream.output.write(String(decoding: json, as: UTF8.self) + "\n")
         }
-        let digest = state.digest(hash: signer.hash).hex
+        let digest = state.summary(hash: signer.hash).hex
         try StandardStream.output.write("\(steps.count) actions; state digest \(digest)\n")
     }
 

@@ -51,6 +51,11 @@ import Testing
         case nil: return (.claimed(claim), "\(holder) claimed budget")
         case .claimed?: return (.released(claim), "budget was released; it is free")
         case .released?:
+            return (
+                .uncertified(claim),
+                "the claim of budget by \(holder) needs a majority anew; nobody holds it meanwhile"
+            )
+        case .uncertified?:
             return (.offered(claim, to: me), "budget was released, and goes to you")
         case .offered?: return (.given(claim, by: claim.member), "\(holder) left budget to you")
         case .given(_, by: .some)?:

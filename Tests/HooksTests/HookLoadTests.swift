@@ -16,12 +16,9 @@ import Testing
             "on-claimed",
             "echo + >> runs; while [ ! -e go ]; do sleep 0.02; done; echo - >> runs")
         let runner = try home.runner()
-        // The first look finds that there are hooks; until then one event at a time is taken.
-        runner.take(Events.claimed("first"))
-        #expect(await eventually { home.text("runs") == "+\n" })
         let articles = (0..<HookLimits.waiting + 100).map { "article-\($0)" }
         for article in articles { runner.take(Events.claimed(article)) }
-        #expect(runner.counts.dropped == 101)
+        #expect(runner.counts.dropped == 100)
         #expect(await eventually { home.text("runs") == "+\n+\n+\n+\n" })
         try Data().write(to: URL(fileURLWithPath: home.path + "/go"))
         #expect(await eventually { runner.counts.done > 20 })

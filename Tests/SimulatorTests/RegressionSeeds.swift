@@ -38,6 +38,7 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
                 540_022: "a removed machine got the key from who had forgotten its removal",
                 522_493: "a promise that was forgotten beyond the cap was given again",
                 600_039: "a promise that was forgotten with its article's claims was given again",
+                47_011_313: "a recorded datagram reminded a member of a claim that it had released",
                 41_000_547: "one of three machines with one key was told that it is alone",
             ]),
         runs(
@@ -96,8 +97,12 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
             .quorum, .all, sessions: true, lines: true,
             [
                 513_987: "who had got its article stood in line again with its next claim",
+                47_010_979: "a holder whose certificate fell was told of a release",
                 3_000_458: "whose session ended while it lied to others was held to that session",
             ]),
+        runs(
+            .advisory, .all, sessions: true, lines: true,
+            [47_005_977: "a claim went past the line while a lock had vanished with a crash"]),
         runs(
             .advisory, .none, nodes: 8,
             [

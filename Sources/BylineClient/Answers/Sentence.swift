@@ -12,7 +12,7 @@ extension String {
     }
 
     /// Whether it is printable ASCII, as most text is: that is seen at once.
-    private var isPlain: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
+    var isPlain: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
 
     /// The same with each such character as an escape of JSON's (RFC 8259, section 7), so that
     /// nothing is lost; line feeds stay.

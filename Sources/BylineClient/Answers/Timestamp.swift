@@ -1,4 +1,5 @@
 public import FoundationEssentials
+internal import Glibc
 
 /// A wall time for people to read, in milliseconds: RFC 3339 in UTC in JSON, for example
 /// `2025-11-23T14:03:07.250Z`. Nothing is decided by it.
@@ -35,10 +36,21 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
 
     /// RFC 3339 in UTC with milliseconds.
     public var description: String {
-        // Whole seconds only: a formatter given a Double fraction may print one millisecond less.
-        let seconds = Date(timeIntervalSince1970: Double(milliseconds / 1_000))
-        let fraction = String(1_000 + milliseconds % 1_000).dropFirst()
-        return "\(Date.ISO8601FormatStyle().format(seconds).dropLast()).\(fraction)Z"
+        // Foundation's formatter takes longer than all else of an event.
+        var (seconds, utc) = (time_t(milliseconds / 1_000), tm())
+        gmtime_r(&seconds, &utc)
+        var text = Array("0000-00-00T00:00:00.000Z".utf8)
+        for (number, end) in [
+            (utc.tm_year + 1_900, 3), (utc.tm_mon + 1, 6), (utc.tm_mday, 9), (utc.tm_hour, 12),
+            (utc.tm_min, 15), (utc.tm_sec, 18), (Int32(milliseconds % 1_000), 22),
+        ] {
+            var (rest, place) = (number, end)
+            while rest > 0 {
+                text[place] += UInt8(rest % 10)
+                (rest, place) = (rest / 10, place - 1)
+            }
+        }
+        return String(decoding: text, as: UTF8.self)
     }
 
     /// Earlier before later.

@@ -17,7 +17,9 @@ public enum ArticleName {
                     + "example your CMS's id instead of the headline")
         }
         let scalars = article.unicodeScalars
-        if let control = scalars.first(where: { $0.properties.generalCategory == .control }) {
+        if let control = scalars.first(where: {
+            $0.value < 0x20 || (0x7F...0x9F).contains($0.value)
+        }) {
             throw Obstacle(
                 "the article id has the control character \(code(control)); leave it out")
         }
@@ -42,6 +44,7 @@ public enum ArticleName {
         where end.properties.isWhitespace || end.properties.isJoinControl {
             return end
         }
+        guard !article.isPlain else { return nil }
         for character in article {
             let base = character.unicodeScalars.first
             for scalar in character.unicodeScalars

@@ -3,5 +3,5 @@
 
 extension String {
     /// The text in Unicode's normal form C (UAX #15): two keyboards' "é" become one.
-    package var normalFormC: String { String(UnicodeScalarView(_nfc)) }
+    package var normalFormC: String { isPlain ? self : String(UnicodeScalarView(_nfc)) }
 }

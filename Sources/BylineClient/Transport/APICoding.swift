@@ -1,6 +1,6 @@
 public import FoundationEssentials
 
-/// The one way in which the API's types become JSON and back.
+/// How the API's types become JSON and back.
 public enum APICoding {
     /// JSON with sorted keys: on one line, or laid out for people.
     public static func encode(_ value: some Encodable, isPretty: Bool = false) throws -> Data {

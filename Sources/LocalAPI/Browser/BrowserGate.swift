@@ -67,7 +67,9 @@ struct BrowserGate: Gate {
     func finish(_ response: inout Response, to request: Request) {
         response.headers.replaceOrAdd(name: "Cache-Control", value: "no-store")
         response.headers.add(name: "X-Content-Type-Options", value: "nosniff")
-        if response.status == .unauthorized { response.headers.add(name: "WWW-Authenticate", value: "Bearer") }
+        if response.status == .unauthorized {
+            response.headers.add(name: "WWW-Authenticate", value: "Bearer")
+        }
         guard let origin = request.field("origin"), board.allows(origin) else { return }
         response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
         response.headers.add(name: "Vary", value: "Origin")

@@ -73,7 +73,11 @@ public final class EventHub: Sendable {
             var needed = capacity / 4
             for (key, reader) in readers {
                 let behind = count - (reader.place ?? count)
-                if behind > capacity { readers[key]?.cutOff() } else { needed = max(needed, behind) }
+                if behind > capacity {
+                    readers[key]?.cutOff()
+                } else {
+                    needed = max(needed, behind)
+                }
             }
             log.removeFirst(max(0, log.count - needed))
         }

@@ -78,7 +78,8 @@ public struct Route: Sendable {
     /// server's loop, and throws or responds. The answer is in the socket when `respond` returns.
     public init(
         immediate verb: LockRequest.Verb,
-        _ body: @escaping @Sendable (_ article: String, LockRequest, @escaping Respond) throws -> Void
+        _ body:
+            @escaping @Sendable (_ article: String, LockRequest, @escaping Respond) throws -> Void
     ) {
         self.init(.post, "/v1/locks/{article}/\(verb.rawValue)", .all) { call, promise in
             try body(call.article, call.decode(LockRequest.self)) { answer in

@@ -24,6 +24,13 @@ struct Response: Sendable {
             body: .bytes(ByteBuffer(bytes: try APICoding.encode(value))))
     }
 
+    /// The same, by the shortest way.
+    static func json(_ answer: LockAnswer) throws -> Response {
+        Response(
+            status: .init(statusCode: answer.status), headers: ["Content-Type": "application/json"],
+            body: .bytes(ByteBuffer(bytes: try JSONWriter.bytes(of: answer))))
+    }
+
     /// An error in its one shape (RFC 9457).
     static func refusal(_ error: APIError) -> Response {
         // Two strings always encode; if not, the status still says it.

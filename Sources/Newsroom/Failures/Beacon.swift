@@ -1,7 +1,9 @@
 public import Replication
 
 /// A member's signed sign of life, once a second.
-public struct Beacon: Hashable, Sendable, Codable {
+///
+/// It never changes, and is a class because each is passed on dozens of times.
+public final class Beacon: Hashable, Sendable, Codable {
     /// Whose.
     public let member: MemberID
     /// Which run of its daemon.
@@ -53,6 +55,12 @@ public struct Beacon: Hashable, Sendable, Codable {
 }
 
 extension Beacon {
+    /// Whether both were signed as the same bytes, which all else is read from.
+    public static func == (one: Beacon, other: Beacon) -> Bool { one.statement == other.statement }
+
+    /// Feeds the statement.
+    public func hash(into hasher: inout Hasher) { hasher.combine(statement) }
+
     /// What an echo names it by.
     public var mark: BeaconMark { BeaconMark(of: statement) }
 }
@@ -64,6 +72,9 @@ public struct BeaconMark: Hashable, Sendable, Codable {
 
     /// A mark that was read.
     public init(_ value: UInt64) { self.value = value }
+
+    /// What dictionaries and sets ask.
+    public func _rawHashValue(seed: Int) -> Int { value.quickHash(seed: seed) }
 
     /// The mark of a signed statement.
     public init(of statement: SignedStatement) {

@@ -21,6 +21,8 @@ struct PeerWatch: Hashable, Sendable, Codable {
     }
 
     private(set) var peers: [MemberID: Peer] = [:]
+    /// How many of them are here.
+    private(set) var hereCount = 0
     /// The first moment at which a walk can find anything, by `Walk`.
     private var dues = [Moment](repeating: .distantPast, count: Walk.allCases.count)
 
@@ -32,6 +34,7 @@ struct PeerWatch: Hashable, Sendable, Codable {
             return change(&peer)
         }
         let result = changing(&peers[member, default: Peer()])
+        hereCount += (after.status == .here ? 1 : 0) - (before.status == .here ? 1 : 0)
         if !after.isAlike(before) {
             lookAgain()
         }
@@ -39,7 +42,9 @@ struct PeerWatch: Hashable, Sendable, Codable {
     }
 
     mutating func forget(_ member: MemberID) {
-        if peers.removeValue(forKey: member) != nil { lookAgain() }
+        guard let peer = peers.removeValue(forKey: member) else { return }
+        if peer.status == .here { hereCount -= 1 }
+        lookAgain()
     }
 
     /// Something else has changed that a walk heeds: the roster, or what this node hears at all.

@@ -78,7 +78,7 @@ extension NewsroomState {
         }
         if detector.peers[other]?.status == .here { return NewsroomLimits.dialPauseHeard }
         guard !roster.isLarge else { return NewsroomLimits.dialPauseMax }
-        let here = detector.peers.values.count { $0.status == .here }  // order-free: a count
+        let here = detector.watch.hereCount
         let shared = NewsroomLimits.dialPause * Int64(max(0, roster.members.count - 1 - here))
         return min(max(NewsroomLimits.dialPauseHeard, shared), NewsroomLimits.dialPauseMax)
     }

@@ -16,6 +16,9 @@ extension NewsroomState {
             || waitQueue.isCrowded
         let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
         guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return }
+        // order-free: any of them
+        let isOld = lockTable.releases.values.contains { moment - $0 > NewsroomLimits.horizon }
+        guard isCrowded || isOld || waitQueue.isToCollect(at: moment) else { return }
         // order-free: a set comes out
         var dead = Set(
             lockTable.releases.filter {

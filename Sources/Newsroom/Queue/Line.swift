@@ -26,7 +26,13 @@ extension NewsroomState {
 
     /// Whom a vacant article is kept for; nil when anybody may claim it.
     public func heir(of article: ArticleID) -> MemberID? {
-        guard let vacancy = waitQueue.vacancies[article] else { return nil }
+        var vacancy = waitQueue.vacancies[article]
+        if lockTable.vanished[article] != nil {
+            // Its lock may come back, so no turn has begun. Nobody goes past the line meanwhile.
+            let last = lockTable.contests[article]?.deciding?.claim
+            vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
+        }
+        guard let vacancy else { return nil }
         let offer = vacancy.offer.flatMap { stands($0, article) ? $0 : nil }
         return vacancy.heir(by: offer, then: line(of: article), at: moment)
     }

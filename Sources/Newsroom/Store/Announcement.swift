@@ -6,6 +6,9 @@ public enum Announcement: Hashable, Sendable {
     case claimed(Claim)
     /// Nobody has the article any more; this was the last claim.
     case released(Claim)
+    /// Nobody has the article, though its holder did not give it up: the claim's certificate counts
+    /// no more, and it waits for acks again (policy `quorum`).
+    case uncertified(Claim)
     /// Nobody has the article any more, and its last holder left it to this member.
     case offered(Claim, to: MemberID)
     /// This member has the article, which that one left to it; or which it waited for, and which is

@@ -26,9 +26,7 @@ extension NewsroomState {
         case (let before?, nil):
             // A loss is told by its notice, which is on disk first.
             if before.claim.member != member || !wasLost(before.claim) {
-                let heir = lockTable.contests[article]?.deciding?.claim.offer?.member
-                out.add(
-                    .notify(heir.map { .offered(before.claim, to: $0) } ?? .released(before.claim)))
+                out.add(.notify(end(of: before.claim)))
             }
         case (nil, let after?):
             out.add(.notify(.claimed(after)))
@@ -38,6 +36,15 @@ extension NewsroomState {
         if let after, after.member == member, before?.claim.member != member {
             announceGift(after, &out)
         }
+    }
+
+    /// Why nobody holds an article any more.
+    private func end(of lock: Claim) -> Announcement {
+        if pendingClaim(lock.article, of: lock.member)?.since == lock.since {
+            return .uncertified(lock)
+        }
+        let heir = lockTable.contests[lock.article]?.deciding?.claim.offer?.member
+        return heir.map { .offered(lock, to: $0) } ?? .released(lock)
     }
 
     /// Whether watchers know a lock as orphaned. While cut off nobody is judged absent, and after

@@ -209,7 +209,8 @@ extension NewsroomState {
         var fresh: [NewsroomEntry] = []
         for entry in entries {
             if entry.member == member {
-                recall(entry, &out)
+                // Colleagues remind over links. A datagram may be anybody's recording, of any age.
+                if source != nil { recall(entry, &out) }
                 meetTwin(entry.instance, &out)
                 continue
             }

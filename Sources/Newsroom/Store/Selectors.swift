@@ -55,14 +55,16 @@ extension NewsroomState {
     /// The lock of an article, or nil when it is free.
     public func lock(of article: ArticleID) -> LockView? {
         guard let lock = lockTable.contests[article]?.lock else { return nil }
-        let here = membersHere
         let isCounted = lock.claim.member == member && !needsMajority
-        let voters = (lockTable.voters(for: lock.claim) ?? []).union([member])
+        // order-free: a count
+        let voters = lockTable.voters(for: lock.claim)?.count {
+            detector.peers[$0]?.status == .here
+        }
         return LockView(
             claim: lock.claim, condition: condition(of: lock.claim),
             isEstablished: lock.isEstablished,
-            seenBy: isCounted ? voters.intersection(here).count : nil,
-            membersHere: here.count)
+            seenBy: isCounted ? 1 + (voters ?? 0) : nil,
+            membersHere: 1 + detector.watch.hereCount)
     }
 
     /// The claims of an article that wait for the acks of a majority, the first to go on first.
@@ -92,23 +94,22 @@ extension NewsroomState {
     public var locks: [LockView] { lockTable.contests.keys.sorted().compactMap { lock(of: $0) } }
 
     /// Every member of the roster, by id.
-    public var presence: [PresenceView] {
-        var editing: [MemberID: [ArticleID]] = [:]
-        for article in lockTable.contests.keys.sorted() {
-            if let holder = lockTable.lock(of: article)?.member {
-                editing[holder, default: []].append(article)
-            }
+    public var presence: [PresenceView] { roster.orderedIDs.compactMap(presence(of:)) }
+
+    /// One member of the roster; nil for any other key.
+    public func presence(of id: MemberID) -> PresenceView? {
+        guard let known = roster.members[id] else { return nil }
+        var editing: [ArticleID] = []
+        // order-free: sorted
+        for case .claim(let article) in (replica.namespaces[id]?.current?.entries ?? [:]).keys
+        where lockTable.lock(of: article)?.member == id {
+            editing.append(article)
         }
-        return roster.orderedIDs.compactMap { id in
-            roster.members[id].map { member in
-                PresenceView(
-                    member: member,
-                    status: id == self.member ? .here : detector.peers[id]?.status ?? .gone,
-                    editing: editing[id] ?? [],
-                    heard: id == self.member ? now.wall : detector.peers[id]?.heardWall,
-                    activity: activity(of: id))
-            }
-        }
+        return PresenceView(
+            member: known, status: id == member ? .here : detector.peers[id]?.status ?? .gone,
+            editing: editing.sorted(),
+            heard: id == member ? now.wall : detector.peers[id]?.heardWall,
+            activity: activity(of: id))
     }
 
     /// The members whose beacons come, and this one.
@@ -116,8 +117,19 @@ extension NewsroomState {
         Set(roster.members.keys.filter { $0 == member || detector.peers[$0]?.status == .here })
     }
 
-    /// The digest of all that is replicated: equal on two nodes exactly when they hold the same.
-    public func digest(hash: ([UInt8]) -> Bytes32) -> Bytes32 {
+    /// A digest of all that is replicated, for people to compare: equal on two nodes that hold the
+    /// same, and else hardly ever by chance. It hashes the sums that each write keeps up to date.
+    public func summary(hash: ([UInt8]) -> Bytes32) -> Bytes32 {
+        var bytes = facts.digest.bytes
+        for author in replica.namespaces.keys.sorted() {
+            guard let marks = replica.namespaces[author]?.current?.marks else { continue }
+            bytes += author.key.bytes + marks.hex.utf8
+        }
+        return hash(bytes)
+    }
+
+    /// The digest of every fact and entry, for checkers, which trust no sum.
+    package func digest(hash: ([UInt8]) -> Bytes32) -> Bytes32 {
         var bytes: [UInt8] = []
         for fact in facts.ordered {
             bytes += fact.id.digest.bytes

@@ -3,7 +3,7 @@ internal import Replication
 
 /// Each run tells its subscribers every member's application actions once, in each author's order,
 /// and nothing is said of one before its author's disk has it.
-struct Actions: Checker {
+final class Actions: Checker {
     private struct Ear: Hashable {
         let host: Int
         let author: MemberID
@@ -15,7 +15,7 @@ struct Actions: Checker {
     private var heard: [Ear: [LamportStamp]] = [:]
     private var doubtful: Set<Int> = []
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .carriesOut(let host, .answer(_, .emitted(let id))) where !host.hasMisbehaved:
             // Who floods the others with versions hides its own actions among them.
@@ -30,7 +30,7 @@ struct Actions: Checker {
         }
     }
 
-    private mutating func deliver(
+    private func deliver(
         _ action: ApplicationAction, _ host: Host, _ simulation: Simulation
     ) {
         let ear = Ear(host: host.index, author: action.id.member)

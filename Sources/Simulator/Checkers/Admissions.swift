@@ -3,20 +3,21 @@ internal import Replication
 
 /// I6: nobody whom an admin admitted is out because somebody else used the same code, unless
 /// another admin admitted that one.
-struct Admissions: Checker {
+final class Admissions: Checker {
     private struct Look {
         let digest: Bytes32
         let admitted: Set<MemberID>
     }
 
     /// What each node knew of it when its facts changed last.
-    private var looks: [Int: Look] = [:]
+    private var looks = PerHost<Look>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         if case .starts(let host, _) = observation { looks[host.index] = nil }
-        guard let host = simulation.changedHost, let facts = host.process?.state.facts,
-            looks[host.index]?.digest != facts.digest
+        guard let host = simulation.changedHost, let process = host.process,
+            looks[host.index]?.digest != process.state.facts.digest
         else { return }
+        let facts = process.state.facts
         for member in (looks[host.index]?.admitted ?? []).sorted()
         where facts.loss(of: member) == .inviteUsed && !hasRival(member, facts, simulation) {
             simulation.fail(

@@ -2,11 +2,11 @@ internal import Newsroom
 internal import Replication
 
 /// I10: memory and queues stay within their caps, and nothing is kept that is of no use.
-struct Caps: Checker {
+final class Caps: Checker {
     /// The facts that each host was last seen with, by their digest.
-    private var facts: [Int: Bytes32] = [:]
+    private var facts = PerHost<Bytes32>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, let event, _) = observation, let process = host.process
         else { return }
         // No run is long enough for more; any clock beyond took one word's whole distance.
@@ -18,7 +18,7 @@ struct Caps: Checker {
         if case .tick = event { look(at: process, of: host, simulation) }
     }
 
-    private mutating func look(at process: Process, of host: Host, _ simulation: Simulation) {
+    private func look(at process: Process, of host: Host, _ simulation: Simulation) {
         func check(_ count: Int, _ cap: Int, _ what: String) {
             if count > cap {
                 simulation.fail(.caps, "node \(host.index) keeps \(count) \(what), over \(cap)")
@@ -31,7 +31,7 @@ struct Caps: Checker {
             process.state.linkTable.addresses.addresses.count, NewsroomLimits.addresses, "addresses"
         )
         check(process.state.inbox.notices.count, NewsroomLimits.notices, "notices")
-        if facts.updateValue(process.state.facts.digest, forKey: host.index)
+        if exchange(&facts[host.index], with: process.state.facts.digest)
             != process.state.facts.digest
         {
             for (author, count) in factsByAuthor(process) {  // order-free: any of them

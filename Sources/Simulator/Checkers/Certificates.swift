@@ -6,11 +6,11 @@ internal import Replication
 ///
 /// Claims are noted when their claimants say them. A late ack may certify a claim of a lower term
 /// that one of a higher term names; that one never decides, so only what is named counts.
-struct Certificates: Checker {
+final class Certificates: Checker {
     private var certified: [ArticleID: [Term: Claim]] = [:]
     private var named: [StampID: [StampID]] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         guard simulation.options.policy == .quorum,
             case .carriesOut(let host, let effect) = observation,
             host.newsroom == simulation.founded.newsroom
@@ -26,7 +26,7 @@ struct Certificates: Checker {
         }
     }
 
-    private mutating func said(
+    private func said(
         _ entry: NewsroomEntry, _ host: Host, _ simulation: Simulation
     ) {
         guard entry.member == host.member, case .claim(let claim) = entry.payload.body else {
@@ -36,7 +36,7 @@ struct Certificates: Checker {
         if claim.certificate != nil && claim.past == nil { certified(claim, simulation) }
     }
 
-    private mutating func certified(_ claim: Claim, _ simulation: Simulation) {
+    private func certified(_ claim: Claim, _ simulation: Simulation) {
         // Whoever lost its promises with its disk, or never kept them, is excused with all that
         // follows: no protocol of majorities stands that.
         guard simulation.hosts.allSatisfy({ !$0.isTainted && !$0.hasMisbehaved }) else { return }

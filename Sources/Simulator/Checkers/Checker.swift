@@ -3,9 +3,9 @@ internal import Replication
 internal import Wire
 
 /// Watches a run for one property; one file a property.
-protocol Checker {
+protocol Checker: AnyObject {
     /// Looks at what happened; what is wrong it tells the simulation.
-    mutating func observe(_ observation: Observation, in simulation: Simulation)
+    func observe(_ observation: Observation, in simulation: Simulation)
 }
 
 /// What checkers see, as it happens.

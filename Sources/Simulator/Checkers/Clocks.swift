@@ -3,8 +3,8 @@ internal import Replication
 
 /// A node's clock is never behind what it has taken in (Lamport 1978, "Logical Clocks"): else its
 /// next claim would lose against one that it knows.
-struct Clocks: Checker {
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+final class Clocks: Checker {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, let event, _) = observation, let process = host.process else {
             return
         }

@@ -3,26 +3,26 @@ internal import Replication
 
 /// Once two machines with one key have met, everybody knows, neither saves or claims, and nobody
 /// else notices more of them than that: no lock of theirs is released and claimed anew.
-struct Clones: Checker {
+final class Clones: Checker {
     /// The runs of the machines that share a key, while they do and nothing else goes wrong.
     private var runs: [Int: Instance] = [:]
     private var cloned: Set<MemberID> = []
     /// The machines of the newsroom then: one that was removed hears nothing of it.
     private var members: Set<Int> = []
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .clonesMet: begin(simulation)
         case .stopped(let host) where cloned.remove(host.member) != nil: runs[host.index] = nil
         case .reduced(let host, _, _) where !cloned.isEmpty && members.contains(host.index):
             look(at: host, simulation)
-        case .carriesOut(let host, .notify(let announcement)) where !cloned.isEmpty:
+        case .carriesOut(let host, .notify(let announcement)) where members.contains(host.index):
             hear(announcement, host, simulation)
         default: return
         }
     }
 
-    private mutating func begin(_ simulation: Simulation) {
+    private func begin(_ simulation: Simulation) {
         let hosts = simulation.newsroomHosts
         members = Set(hosts.map(\.index))
         for host in hosts {
@@ -40,7 +40,10 @@ struct Clones: Checker {
     }
 
     private func look(at host: Host, _ simulation: Simulation) {
-        guard let state = host.process?.state else { return }
+        host.process?.ask { look(at: $0, of: host, simulation) }
+    }
+
+    private func look(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
         if cloned.contains(host.member), let run = runs[host.index], run != state.instance {
             simulation.fail(.clones, "node \(host.index) goes on above its twin again")
         }

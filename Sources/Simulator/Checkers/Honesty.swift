@@ -6,7 +6,7 @@ internal import Replication
 ///
 /// Machines whose disk was put back or cloned have lost what they promised: of them only the first
 /// is asked.
-struct Honesty: Checker {
+final class Honesty: Checker {
     private struct Write: Hashable {
         let member: MemberID
         let instance: Instance
@@ -23,7 +23,7 @@ struct Honesty: Checker {
     private var claims: [StampID: UInt64] = [:]
     private var promises: [Promise: StampID] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .carriesOut(let host, .multicast(let message)) where !host.hasMisbehaved,
             .carriesOut(let host, .send(let message, _)) where !host.hasMisbehaved:
@@ -43,7 +43,7 @@ struct Honesty: Checker {
         simulation.hosts.contains { $0.member == claim.member && $0.hasMisbehaved }
     }
 
-    private mutating func hear(_ message: Message, _ host: Host, _ simulation: Simulation) {
+    private func hear(_ message: Message, _ host: Host, _ simulation: Simulation) {
         switch message {
         case .entries(let entries):
             for entry in entries { wrote(entry, host, simulation) }
@@ -68,7 +68,7 @@ struct Honesty: Checker {
         }
     }
 
-    private mutating func wrote(
+    private func wrote(
         _ entry: NewsroomEntry, _ host: Host, _ simulation: Simulation
     ) {
         guard entry.member == host.member else { return }
@@ -97,7 +97,7 @@ struct Honesty: Checker {
         }
     }
 
-    private mutating func acked(
+    private func acked(
         _ claim: StampID, _ article: ArticleID, _ term: Term, _ host: Host,
         _ simulation: Simulation
     ) {

@@ -3,7 +3,7 @@ internal import Replication
 
 /// Waiting and handing over: no waiter is lost, whose turn it is gets the article, and nobody else
 /// claims what is left to somebody who is here.
-struct Lines: Checker {
+final class Lines: Checker {
     private struct Wait {
         /// The wish's stamp.
         let stamp: LamportStamp
@@ -17,14 +17,14 @@ struct Lines: Checker {
     }
 
     /// What each machine's daemon was heard to wait for.
-    private var waits: [Int: [ArticleID: Wait]] = [:]
+    private var waits = PerHost<[ArticleID: Wait]>()
     /// What each node was told is left to somebody.
-    private var offered: [Int: [ArticleID: Offered]] = [:]
+    private var offered = PerHost<[ArticleID: Offered]>()
     /// The releases that their heirs have answered with a claim. Once that is dropped, as it is
     /// beyond the horizon, such a release decides again, and leaves nobody anything.
-    private var answered: [Int: Set<StampID>] = [:]
+    private var answered = PerHost<Set<StampID>>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, let boot): start(host, boot)
         case .stopped(let host), .tainted(let host): forget(host)
@@ -38,14 +38,14 @@ struct Lines: Checker {
         }
     }
 
-    private mutating func forget(_ host: Host) {
+    private func forget(_ host: Host) {
         waits[host.index] = nil
         offered[host.index] = nil
         answered[host.index] = nil
     }
 
     /// A run waits for what its disk holds.
-    private mutating func start(_ host: Host, _ boot: Boot) {
+    private func start(_ host: Host, _ boot: Boot) {
         forget(host)
         // order-free: a dictionary comes out
         for wait in boot.waits {
@@ -77,7 +77,7 @@ struct Lines: Checker {
         }
     }
 
-    private mutating func follow(_ host: Host, _ process: Process) {
+    private func follow(_ host: Host, _ process: Process) {
         if !process.state.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
             // order-free: a dictionary comes out
             waits[host.index] = process.state.waitQueue.waits.mapValues {

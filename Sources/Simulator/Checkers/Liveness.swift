@@ -4,8 +4,8 @@ internal import Wire
 
 /// What must come to pass once faults have stopped: a connected core converges in ten seconds, and
 /// in the end every lock has one living, acknowledged holder.
-struct Liveness: Checker {
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+final class Liveness: Checker {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .converged: converged("10 s after the last fault", simulation)
         case .finished:

@@ -5,7 +5,7 @@ internal import Replication
 ///
 /// An editor's spell at an article begins with the answer "held", and ends with the answer
 /// "released" or with the notice of its loss; never with both, never with neither.
-struct Notices: Checker {
+final class Notices: Checker {
     private enum End {
         case released
         case lost
@@ -44,7 +44,7 @@ struct Notices: Checker {
     /// The locks as each node's watchers know them from announcements alone.
     private var watched: [Int: [ArticleID: MemberID]] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         if absences.endBeyondHorizon(observation), case .reduced(let host, _, _) = observation {
             back(host)
         }
@@ -71,7 +71,7 @@ struct Notices: Checker {
         }
     }
 
-    private mutating func note(_ command: Command) {
+    private func note(_ command: Command) {
         switch command {
         // Whoever goes on under a fresh key claims by itself, too.
         case .wait, .give, .ask, .answer, .rekey: hasLines = true
@@ -79,7 +79,7 @@ struct Notices: Checker {
         }
     }
 
-    private mutating func carriesOut(_ effect: Effect, _ host: Host, _ simulation: Simulation) {
+    private func carriesOut(_ effect: Effect, _ host: Host, _ simulation: Simulation) {
         switch effect {
         case .answer(let request, .diskRefused):
             if let command = host.process?.waiting[request] { failed(command, host) }
@@ -94,7 +94,7 @@ struct Notices: Checker {
     private func isWatched(_ host: Host) -> Bool { !host.hasMisbehaved && !host.isTainted }
 
     /// Whoever was away beyond the horizon, or was removed, has dropped its claims.
-    private mutating func back(_ host: Host) {
+    private func back(_ host: Host) {
         dropped[host.index] = host.process?.state.instance.start
         for place in (spells[host.index] ?? []).indices where spells[host.index]?[place].end == nil
         {
@@ -102,7 +102,7 @@ struct Notices: Checker {
         }
     }
 
-    private mutating func noteWinners(_ effects: [Effect], _ host: Host) {
+    private func noteWinners(_ effects: [Effect], _ host: Host) {
         for case .write(_, let records) in effects {
             for case .notice(let notice) in records {
                 winnerHeld[notice.claim] = notice.winner.map { isHolder($0, host) } ?? false
@@ -112,7 +112,7 @@ struct Notices: Checker {
 
     /// The disk took nothing. Until it does, a crash forgets a release or a notice that the editor
     /// has already heard of: the daemon would rather tell twice than never.
-    private mutating func refused(_ records: [Record], _ host: Host) {
+    private func refused(_ records: [Record], _ host: Host) {
         for record in records {
             switch record {
             case .ownClaim(let claim, _): doubts[host.index, default: []].insert(claim.article)
@@ -123,14 +123,14 @@ struct Notices: Checker {
     }
 
     /// The disk took nothing, and the editor was told so; what the daemon had claimed may stand.
-    private mutating func failed(_ command: Command, _ host: Host) {
+    private func failed(_ command: Command, _ host: Host) {
         if case .unwait = command { return }
         if let article = command.requirements.article {
             doubts[host.index, default: []].insert(article)
         }
     }
 
-    private mutating func answered(_ reply: Reply, _ host: Host) {
+    private func answered(_ reply: Reply, _ host: Host) {
         switch reply {
         case .held(let claim), .pending(let claim): began(claim, host)
         case .released(let claim):
@@ -147,7 +147,7 @@ struct Notices: Checker {
         }
     }
 
-    private mutating func began(_ claim: Claim, _ host: Host, end: End? = nil) {
+    private func began(_ claim: Claim, _ host: Host, end: End? = nil) {
         // Claiming what one holds changes nothing; what was released may be told of late.
         if let place = place(of: claim.id, claim.article, host),
             let spell = spells[host.index]?[place],
@@ -173,7 +173,7 @@ struct Notices: Checker {
             at: later ?? spells[host.index]?.count ?? 0)
     }
 
-    private mutating func announced(
+    private func announced(
         _ announcement: Announcement, _ host: Host, _ simulation: Simulation
     ) {
         let index = host.index
@@ -196,14 +196,14 @@ struct Notices: Checker {
             }
             watched[index, default: [:]][claim.article] = claim.member
             if hasLines && claim.member == host.member { began(claim, host) }
-        case .released(let claim), .offered(let claim, _):
+        case .released(let claim), .offered(let claim, _), .uncertified(let claim):
             if watched[index]?[claim.article] == nil {
                 simulation.fail(
                     .notices,
                     "node \(index) announces \(TraceText.name(claim)) as released, which was free")
             }
             watched[index, default: [:]][claim.article] = nil
-            ended(claim, host, simulation)
+            if announcement != .uncertified(claim) { ended(claim, host, simulation) }
         case .lost(let notice): lost(notice, host, simulation)
         case .withdrawn(let claim): ended(claim, host, simulation)
         case .pending(let claim):
@@ -216,21 +216,17 @@ struct Notices: Checker {
     }
 
     /// What goes with its session is not asked back.
-    private mutating func ended(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
+    private func ended(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
         guard simulation.options.hasSessions, claim.member == host.member,
             let place = place(of: claim.id, claim.article, host),
             spells[host.index]?[place].end == nil
         else { return }
-        // A claim whose certificate lost a voter to a removal waits again, and is no less held.
-        let own = host.process?.state.lockTable.contests[claim.article]?.contenders[host.member]?
-            .claim
-        if own?.id == claim.id && own?.isHeld == true { return }
         spells[host.index]?[place].end = .released
     }
 
     /// What goes with its session may be claimed again at once, if who ended it waits in line;
     /// then nothing is announced.
-    private mutating func written(_ records: [Record], _ host: Host) {
+    private func written(_ records: [Record], _ host: Host) {
         for case .notice(let notice) in records { noticed.insert(notice.claim) }
         for case .ownClaim(let claim, _) in records
         where !claim.isHeld && !noticed.contains(claim.id) {
@@ -242,7 +238,7 @@ struct Notices: Checker {
         }
     }
 
-    private mutating func lost(_ notice: Notice, _ host: Host, _ simulation: Simulation) {
+    private func lost(_ notice: Notice, _ host: Host, _ simulation: Simulation) {
         let index = host.index
         let name = TraceText.name(notice.claim)
         if !told.insert(notice.claim).inserted && !retold.contains(notice.claim) {
@@ -273,7 +269,7 @@ struct Notices: Checker {
     }
 
     /// What a run begins with is what its disk holds, whatever was answered before.
-    private mutating func started(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
+    private func started(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
         let index = host.index
         watched[index] = [:]
         let wall = host.clock.time(at: simulation.now).wall.millisecondsSinceEpoch

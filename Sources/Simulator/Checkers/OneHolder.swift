@@ -2,8 +2,8 @@ internal import Newsroom
 internal import Replication
 
 /// I2: an article has one holder in a state, and the holder is a member.
-struct OneHolder: Checker {
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+final class OneHolder: Checker {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .reduced:
             guard let host = simulation.changedHost, let process = host.process else { return }

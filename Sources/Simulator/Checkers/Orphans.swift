@@ -2,7 +2,7 @@ internal import Newsroom
 internal import Replication
 
 /// I9: nobody takes an orphan while any peer that it can reach holds a fresh beacon of the holder.
-struct Orphans: Checker {
+final class Orphans: Checker {
     private struct Sight: Hashable {
         let of: MemberID
         let by: Int
@@ -11,7 +11,7 @@ struct Orphans: Checker {
     /// Since when a node shows a member as here.
     private var here: [Sight: Instant] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _), .stopped(let host):
             here = here.filter { $0.key.by != host.index }

@@ -3,7 +3,7 @@ internal import Replication
 
 /// What was answered as failed was not done: this node has written nothing that was asked for, so
 /// that nothing is permitted now, and nothing happens by itself once the disk has room.
-struct Refused: Checker {
+final class Refused: Checker {
     private struct Progress {
         var instance: Instance
         var version: Version
@@ -13,7 +13,7 @@ struct Refused: Checker {
     /// Commands that have written something and are not answered yet.
     private var done: [Int: Set<RequestID>] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _):
             progress[host.index] = nil

@@ -3,7 +3,7 @@ internal import Newsroom
 /// Of two holders in a row, only the first may save what was made from one revision: once it has
 /// released the article with another one, the next holder's node permits no older copy, for as long
 /// as that tenure lasts.
-struct Revisions: Checker {
+final class Revisions: Checker {
     /// What a node knows.
     private struct Known {
         /// The articles that others released with a revision, as they were before what happens now.
@@ -12,14 +12,14 @@ struct Revisions: Checker {
         var successors: [ArticleID: WallTime] = [:]
     }
 
-    private var known: [Int: Known] = [:]
+    private var known = PerHost<Known>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _), .tainted(let host): known[host.index] = nil
         case .reduced(let host, let event, _):
             guard simulation.changedHost != nil, let process = host.process else { return }
-            var known = known.removeValue(forKey: host.index) ?? Known()
+            var known = known[host.index].take() ?? Known()
             // order-free: each article on its own
             for (article, contest) in process.state.lockTable.contests {
                 look(at: article, contest, event, host, process, &known, simulation)

@@ -7,24 +7,24 @@ internal import Replication
 /// An article's derived state follows from the members' newest claims of it and from the roster. So
 /// after every event each article of the node is looked up by exactly these: whoever had the same
 /// before, in this run or an earlier one, must have derived the same.
-struct SameState: Checker {
+final class SameState: Checker {
     private var known: [UInt64: UInt64] = [:]
     /// The mark of each node's sources and derived state when they were last looked at.
-    private var looks: [Int: UInt64] = [:]
+    private var looks = PerHost<UInt64>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         guard let host = simulation.changedHost, let process = host.process,
             host.newsroom == simulation.founded.newsroom
         else { return }
         look(at: process, of: host, simulation)
     }
 
-    private mutating func look(
+    private func look(
         at process: Process, of host: Host, _ simulation: Simulation
     ) {
         // Most events change nothing of it.
         let mark = mark(of: process)
-        guard looks.updateValue(mark, forKey: host.index) != mark else { return }
+        guard exchange(&looks[host.index], with: mark) != mark else { return }
         for article in process.state.lockTable.contests.keys.sorted() {
             check(article, process, host, simulation)
         }
@@ -65,7 +65,7 @@ struct SameState: Checker {
         return mixer.value
     }
 
-    private mutating func check(
+    private func check(
         _ article: ArticleID, _ process: Process, _ host: Host, _ simulation: Simulation
     ) {
         var source = Mixer()

@@ -2,7 +2,7 @@ internal import Newsroom
 
 /// What sessions claimed is released in time after the last connection of the last of them closed,
 /// and not before, by its own count of connections and claims. DESIGN section 3.
-struct Sessions: Checker {
+final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>
         /// The editor claimed it besides, or before: no session ends it.
@@ -29,7 +29,7 @@ struct Sessions: Checker {
 
     private var runs: [Int: Run] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, let boot): start(host, boot, simulation)
         case .stopped(let host): runs[host.index] = nil
@@ -50,7 +50,7 @@ struct Sessions: Checker {
         }
     }
 
-    private mutating func start(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
+    private func start(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
         var run = Run(
             number: host.runs, start: host.clock.time(at: simulation.now).monotonic)
         for claim in boot.ownClaims where claim.isHeld {
@@ -61,7 +61,7 @@ struct Sessions: Checker {
         runs[host.index] = run
     }
 
-    private mutating func note(
+    private func note(
         _ event: Event, _ effects: [Effect], _ host: Host, _ state: NewsroomState
     ) {
         switch event {
@@ -83,7 +83,7 @@ struct Sessions: Checker {
         }
     }
 
-    private mutating func answered(
+    private func answered(
         _ command: Command, _ reply: Reply, _ host: Host, isNew: (Claim) -> Bool
     ) {
         switch (command, reply) {
@@ -106,7 +106,7 @@ struct Sessions: Checker {
     }
 
     /// An article of which nothing is noted is the daemon's own.
-    private mutating func claimed(
+    private func claimed(
         _ claim: Claim, isNew: Bool, in session: SessionID?, _ host: Host
     ) {
         var owned = runs[host.index]?.owned[claim.article]
@@ -122,14 +122,14 @@ struct Sessions: Checker {
     }
 
     /// A session that is over has nothing, should it ever come back.
-    private mutating func forget(_ id: SessionID, _ host: Host) {
+    private func forget(_ id: SessionID, _ host: Host) {
         for article in runs[host.index]?.owned.keys.sorted() ?? [] {
             runs[host.index]?.owned[article]?.sessions.remove(id)
         }
     }
 
     /// Time ends sessions, at the next tick.
-    private mutating func forgetAbandoned(_ host: Host, _ state: NewsroomState) {
+    private func forgetAbandoned(_ host: Host, _ state: NewsroomState) {
         guard let run = runs[host.index] else { return }
         // order-free: sorted
         for id in Set(run.owned.values.flatMap(\.sessions)).sorted() {
@@ -170,7 +170,7 @@ struct Sessions: Checker {
     }
 
     /// Only what such an event itself releases is its doing: much else ends a claim in between.
-    private mutating func lookAgain(_ host: Host, _ state: NewsroomState) {
+    private func lookAgain(_ host: Host, _ state: NewsroomState) {
         for article in (runs[host.index]?.owned.keys.sorted() ?? []) {
             let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
             let since = runs[host.index]?.owned[article]?.since

@@ -3,7 +3,7 @@ internal import Replication
 
 /// Beacons count as signs of life only above all that was heard of their run, and only of a run
 /// that a link has shown to be alive: what somebody recorded raises nobody.
-struct SignsOfLife: Checker {
+final class SignsOfLife: Checker {
     /// What a node has heard of a member.
     private struct Sight {
         /// The runs that links have shown to be alive, each with the highest beacon that counted.
@@ -12,11 +12,11 @@ struct SignsOfLife: Checker {
         var heard: Moment?
     }
 
-    private var sights: [Int: [MemberID: Sight]] = [:]
+    private var sights = PerHost<[MemberID: Sight]>()
     /// When beacons were signed, by their marks: what echoes one was signed later.
     private var signed: [BeaconMark: Instant] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _): sights[host.index] = [:]
         case .reduced(let host, let event, _):
@@ -33,7 +33,7 @@ struct SignsOfLife: Checker {
             case .message, .linkUp, .started: break
             default: return
             }
-            var seen = sights.removeValue(forKey: host.index) ?? [:]
+            var seen = sights[host.index].take() ?? [:]
             for (member, peer) in process.state.detector.peers {  // order-free: each on its own
                 seen[member, default: Sight()].heard = peer.heard
             }
@@ -56,7 +56,7 @@ struct SignsOfLife: Checker {
         }
     }
 
-    private mutating func judge(
+    private func judge(
         _ beacons: [Beacon], _ linked: MemberID?, _ process: Process, _ host: Host,
         _ simulation: Simulation
     ) {
@@ -64,20 +64,20 @@ struct SignsOfLife: Checker {
         for beacon in beacons where signed[beacon.mark] == nil {
             signed[beacon.mark] = simulation.now
         }
-        var fresh: Set<MemberID> = []
+        var fresh: [MemberID] = []
         for beacon in beacons {
-            var sight = sights[host.index]?[beacon.member] ?? Sight()
-            let isProven = linked == beacon.member || echoesNews(beacon, simulation)
-            guard let highest = sight.proven[beacon.instance] ?? (isProven ? 0 : nil) else {
+            let known = sights[host.index]?[beacon.member]?.proven[beacon.instance]
+            guard known != nil || linked == beacon.member || echoesNews(beacon, simulation) else {
                 continue
             }
-            if beacon.counter > highest || linked == beacon.member { fresh.insert(beacon.member) }
+            let highest = known ?? 0
+            if beacon.counter > highest || linked == beacon.member { fresh.append(beacon.member) }
             // One that the node did not count, as before a greeting was complete, may come again.
             let peer = process.state.detector.peers[beacon.member]
             let isCounted =
                 peer?.instance == beacon.instance && peer?.counter ?? 0 >= beacon.counter
-            sight.proven[beacon.instance] = isCounted ? max(beacon.counter, highest) : highest
-            sights[host.index]?[beacon.member] = sight
+            sights[host.index]?[beacon.member, default: Sight()].proven[beacon.instance] =
+                isCounted ? max(beacon.counter, highest) : highest
         }
         for beacon in beacons where !fresh.contains(beacon.member) {
             guard let now = process.state.detector.peers[beacon.member]?.heard,

@@ -3,15 +3,15 @@ internal import Replication
 internal import Wire
 
 /// I6: a foreign or removed key changes nothing, and nobody speaks in another's name.
-struct Strangers: Checker {
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+final class Strangers: Checker {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         if case .finished = observation { checkKeys(simulation) }
         guard let host = simulation.changedHost, let process = host.process else { return }
         if case .reduced(_, let event, _) = observation,
             simulation.options.faults.contains(.byzantine)
         {
             for entry in event.said?.carried ?? [] {
-                verify(entry, process.state, host, simulation)
+                process.ask { verify(entry, $0, host, simulation) }
             }
         }
         look(at: process, of: host, simulation)

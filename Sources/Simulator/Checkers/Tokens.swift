@@ -5,7 +5,7 @@ internal import Replication
 /// its token beats every token that a rival may have shown to the CMS. Until then two sides may
 /// have one token for two claims: no node permits a save under the one that it does not know as the
 /// lock.
-struct Tokens: Checker {
+final class Tokens: Checker {
     /// The tokens that holders may have shown, and who did.
     private var shown: [ArticleID: Set<StampID>] = [:]
     /// The articles of which two claims had one token: few, and none of the others is looked at.
@@ -14,7 +14,7 @@ struct Tokens: Checker {
     /// When claims were released, by their owner's clock.
     private var released: [StampID: Moment] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         guard simulation.options.policy == .advisory else { return }
         let isBack = absences.endBeyondHorizon(observation)
         switch observation {
@@ -46,7 +46,7 @@ struct Tokens: Checker {
         }
     }
 
-    private mutating func note(_ process: Process) {
+    private func note(_ process: Process) {
         // order-free: a set
         for contest in process.state.lockTable.contests.values {
             guard let lock = contest.lock?.claim, lock.member == process.state.member else {
@@ -81,14 +81,14 @@ struct Tokens: Checker {
         }
     }
 
-    private mutating func forget(_ host: Host) {
+    private func forget(_ host: Host) {
         for article in shown.keys.sorted() {
             shown[article] = shown[article]?.filter { $0.member != host.member }
         }
     }
 
     /// What was never written was shown for a blink of the disk: nothing can be promised of it.
-    private mutating func forgetUnwritten(by host: Host) {
+    private func forgetUnwritten(by host: Host) {
         for article in shown.keys.sorted() {
             let written = host.disk.ownClaim(article)?.id
             shown[article] = shown[article]?.filter {

@@ -3,7 +3,7 @@ internal import Replication
 
 /// I7, its other half: what an editor was told of losses and answers and has not seen is there
 /// after every restart, what it has seen is not shown again, and no answer is told twice.
-struct Unseen: Checker {
+final class Unseen: Checker {
     private struct Pile {
         /// Told, on disk, and not said to be seen.
         var unseen: Set<StampID> = []
@@ -15,7 +15,7 @@ struct Unseen: Checker {
     /// Of these the disk may say the one or the other.
     private var asked: [Int: Set<StampID>] = [:]
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .carriesOut(let host, .notify(.lost(let notice))):
             // A disk that refused it is excused: told all the same, it may be forgotten.
@@ -41,7 +41,7 @@ struct Unseen: Checker {
         }
     }
 
-    private mutating func told(
+    private func told(
         _ heard: HeardAnswer, _ host: Host, _ simulation: Simulation
     ) {
         guard host.disk.holdsAnswer(to: heard.answer.ask) else { return }

@@ -3,7 +3,7 @@ internal import Replication
 
 /// I8: no node shows "held by me" while it hears nobody, or after a suspend or a restart before it
 /// heard what happened meanwhile, without saying unverified.
-struct Unverified: Checker {
+final class Unverified: Checker {
     private struct Run {
         /// The last word from anybody.
         var heard: Instant
@@ -20,10 +20,10 @@ struct Unverified: Checker {
         var hint: UInt64?
     }
 
-    private var runs: [Int: Run] = [:]
-    private var lastEvent: [Int: Instant] = [:]
+    private var runs = PerHost<Run>()
+    private var lastEvent = PerHost<Instant>()
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _):
             runs[host.index] = Run(
@@ -51,7 +51,7 @@ struct Unverified: Checker {
         }
     }
 
-    private mutating func hear(_ event: Event, _ host: Host, _ simulation: Simulation) {
+    private func hear(_ event: Event, _ host: Host, _ simulation: Simulation) {
         lastEvent[host.index] = simulation.now
         switch event {
         case .networkChanged: runs[host.index]?.isElsewhere = true
@@ -83,7 +83,7 @@ struct Unverified: Checker {
         if beacons.contains(where: { own.contains($0.digestHint) }) { run.blindSince = nil }
     }
 
-    private mutating func look(at host: Host, _ simulation: Simulation) {
+    private func look(at host: Host, _ simulation: Simulation) {
         guard let process = host.process, let run = runs[host.index], host.isHonest,
             run.blindSince != nil || simulation.now - run.heard > Unverified.patience
         else { return }

@@ -3,12 +3,12 @@ internal import Replication
 
 /// Who votes under the policy `quorum`: no configuration has two successors, whoever looks; and
 /// once faults have stopped all members for good vote, where a majority is left to agree to it.
-struct Voters: Checker {
+final class Voters: Checker {
     private var next: [FactID: FactID] = [:]
     /// After these the recovery key has decided: alone, and whatever others had decided unheard.
     private var recovered: Set<FactID> = []
 
-    mutating func observe(_ observation: Observation, in simulation: Simulation) {
+    func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .reduced:
             guard let host = simulation.changedHost, let state = host.process?.state,
@@ -20,7 +20,7 @@ struct Voters: Checker {
         }
     }
 
-    private mutating func follow(
+    private func follow(
         _ decided: ArraySlice<VoterChain.Decided>, _ host: Host, _ simulation: Simulation
     ) {
         let facts = host.process?.state.facts.facts ?? [:]

@@ -168,8 +168,8 @@ public final class Simulation {
     /// Shows the checkers what happened.
     func observe(_ observation: Observation) {
         changedHost = observation.changedHost
-        for index in checkers.indices where violation == nil {
-            checkers[index].observe(observation, in: self)
+        for checker in checkers where violation == nil {
+            checker.observe(observation, in: self)
         }
     }
 

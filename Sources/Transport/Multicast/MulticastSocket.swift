@@ -48,6 +48,7 @@ final class MulticastSocket {
                 value: FixedSizeRecvByteBufferAllocator(
                     capacity: TransportLimits.datagramBufferBytes)
             )
+            .channelOption(.maxMessagesPerRead, value: TransportLimits.datagramsAtOnce)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandler(bound.value)

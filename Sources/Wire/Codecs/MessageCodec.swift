@@ -36,7 +36,7 @@ public struct MessageCodec: Sendable {
 
     /// The envelope of a message. Statements travel exactly as they were signed.
     public static func encode(_ message: Message) -> [UInt8] {
-        envelope(message).wireBytes
+        LoneStatement(message)?.envelope ?? envelope(message).wireBytes
     }
 
     /// Whether a statement is known, so that it is left out before its signature is verified.
@@ -52,6 +52,9 @@ public struct MessageCodec: Sendable {
         _ bytes: [UInt8], from sender: Sender, _ isKnown: IsKnown
     ) throws(WireError) -> Message {
         guard bytes.count <= NewsroomLimits.frameBytes else { throw .tooLarge }
+        if sender == .member, let lone = LoneStatement(envelope: bytes) {
+            return try message(lone, isKnown)
+        }
         let envelope = try Byline_V1_Envelope(wireBytes: bytes)
         guard sender == .member || MessageCodec.isForStrangers(envelope) else {
             throw .notForStrangers
@@ -60,11 +63,14 @@ public struct MessageCodec: Sendable {
         case .entries(let field):
             return .entries(try entries(field.entries, isKnown))
         case .beacons(let field):
-            let beacons = try beacons(field.beacons, isKnown)
+            let beacons = try Self.each(of: field.beacons) { one throws(WireError) in
+                try beacon(one, isKnown)
+            }
             return field.ago == 0
                 ? .beacons(beacons) : .heardBeacons(beacons, ago: .milliseconds(Int64(field.ago)))
         case .acks(let field):
-            return .acks(try acks(field.acks, isKnown))
+            return .acks(
+                try Self.each(of: field.acks) { one throws(WireError) in try ack(one, isKnown) })
         case .plainAcks(let field):
             guard field.acks.count <= WireLimits.statementsPerMessage else { throw .tooMany }
             return .plainAcks(
@@ -116,6 +122,16 @@ extension MessageCodec {
         }
     }
 
+    private mutating func message(
+        _ lone: LoneStatement, _ isKnown: IsKnown
+    ) throws(WireError) -> Message {
+        switch lone.kind {
+        case .entry: .entries(try entry(lone.statement, isKnown).fresh.map { [$0] } ?? [])
+        case .beacon: .beacons(try beacon(lone.statement, isKnown).map { [$0] } ?? [])
+        case .ack: .acks(try ack(lone.statement, isKnown).map { [$0] } ?? [])
+        }
+    }
+
     private mutating func entries(
         _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
     ) throws(WireError) -> [NewsroomEntry] {
@@ -128,52 +144,53 @@ extension MessageCodec {
     private mutating func entry(
         _ statement: SignedStatement, _ isKnown: IsKnown
     ) throws(WireError) -> (said: NewsroomEntry, fresh: NewsroomEntry?) {
-        let (entry, parsed) = try read(statement, EntryCodec.value)
+        if case .entry(let entry) = memory.recall(statement) {
+            return (entry, isKnown(.entry(entry)) ? nil : entry)
+        }
+        let parsed = try ParsedStatement(statement, in: newsroom)
+        let entry = try EntryCodec.value(of: parsed)
         guard !isKnown(.entry(entry)) else { return (entry, nil) }
-        guard let parsed else { return (entry, entry) }
         let fresh = try verified(entry, parsed)
-        memory.remember(fresh, statement)
+        memory.remember(.entry(fresh), statement)
         return (entry, fresh)
     }
 
-    private func beacons(
-        _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
-    ) throws(WireError) -> [Beacon] {
-        try MessageCodec.each(of: fields) { (statement) throws(WireError) in
-            let (beacon, parsed) = try read(statement, BeaconCodec.value)
-            guard !isKnown(.beacon(beacon)) else { return nil }
-            if let parsed {
-                try parsed.verify(by: verifier)
-                memory.remember(beacon, statement)
-            }
-            return beacon
+    private func beacon(
+        _ statement: SignedStatement, _ isKnown: IsKnown
+    ) throws(WireError) -> Beacon? {
+        if case .beacon(let beacon) = memory.recall(statement) {
+            return isKnown(.beacon(beacon)) ? nil : beacon
         }
+        let parsed = try ParsedStatement(statement, in: newsroom)
+        let beacon = try BeaconCodec.value(of: parsed)
+        guard !isKnown(.beacon(beacon)) else { return nil }
+        try parsed.verify(by: verifier)
+        memory.remember(.beacon(beacon), statement)
+        return beacon
     }
 
-    private mutating func acks(
-        _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
-    ) throws(WireError) -> [Ack] {
-        try MessageCodec.each(of: fields) { (statement) throws(WireError) in
-            let (ack, parsed) = try read(statement, AckCodec.value)
-            guard !isKnown(.ack(ack)) else { return nil }
-            if let parsed {
-                try certificates.verify(parsed)
-                memory.remember(ack, statement)
-            }
-            return ack
-        }
+    private mutating func ack(
+        _ statement: SignedStatement, _ isKnown: IsKnown
+    ) throws(WireError) -> Ack? {
+        if case .ack(let ack) = memory.recall(statement) { return isKnown(.ack(ack)) ? nil : ack }
+        let parsed = try ParsedStatement(statement, in: newsroom)
+        let ack = try AckCodec.value(of: parsed)
+        guard !isKnown(.ack(ack)) else { return nil }
+        try certificates.verify(parsed)
+        memory.remember(.ack(ack), statement)
+        return ack
     }
 
     private func facts(
         _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
     ) throws(WireError) -> [Fact] {
         try MessageCodec.each(of: fields) { (statement) throws(WireError) in
-            if let fact = memory.recall(statement) as? Fact {
+            if case .fact(let fact) = memory.recall(statement) {
                 return isKnown(.fact(fact.id)) ? nil : fact
             }
             if isKnown(.fact(FactID(Bytes32(sha256: statement.content)))) { return nil }
             let fact = try FactCodec.decode(statement, newsroom: newsroom)
-            memory.remember(fact, statement)
+            memory.remember(.fact(fact), statement)
             return fact
         }
     }
@@ -189,15 +206,6 @@ extension MessageCodec {
             if let value = try read(SignedStatement(field: field)) { values.append(value) }
         }
         return values
-    }
-
-    /// What a statement says; with the parsed statement where it is yet to be verified.
-    private func read<Value>(
-        _ statement: SignedStatement, _ value: (ParsedStatement) throws(WireError) -> Value
-    ) throws(WireError) -> (Value, ParsedStatement?) {
-        if let value = memory.recall(statement) as? Value { return (value, nil) }
-        let parsed = try ParsedStatement(statement, in: newsroom)
-        return (try value(parsed), parsed)
     }
 
     private mutating func ackRefusal(

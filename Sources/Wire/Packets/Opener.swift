@@ -34,7 +34,8 @@ public struct Opener: Sendable {
                 known
                 ?? multicastKey(
                     self.key, newsroom: newsroom, member: sender.member, instance: sender.instance)
-            let sealed = header.nonce + packet.dropFirst(PacketHeader.byteCount)
+            // The header ends with the nonce.
+            let sealed = packet.dropFirst(PacketHeader.byteCount - PacketHeader.nonceBytes)
             guard let box = try? ChaChaPoly.SealedBox(combined: sealed),
                 let payload = try? ChaChaPoly.open(
                     box, using: key, authenticating: packet.prefix(PacketHeader.byteCount))

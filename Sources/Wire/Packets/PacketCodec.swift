@@ -8,6 +8,7 @@ public struct PacketCodec: ~Copyable, Sendable {
     private var codec: MessageCodec
     private var opener: Opener?
     private var sealer: Sealer?
+    private var lastSealed: [UInt8]?
     private var key: NewsroomKey?
     private var keyChanged: Moment?
     private var instance: Instance?
@@ -44,6 +45,7 @@ public struct PacketCodec: ~Copyable, Sendable {
         guard let newsroomKey else { return }
         if instance != running {
             instance = running
+            lastSealed = nil
             sealer = Sealer(
                 newsroom: newsroom, member: member, instance: running, key: newsroomKey)
         } else if key != newsroomKey {
@@ -70,13 +72,16 @@ public struct PacketCodec: ~Copyable, Sendable {
 
     /// The datagram for an envelope, or nil before the newsroom's key is known.
     public mutating func seal(_ envelope: [UInt8]) throws(WireError) -> [UInt8]? {
-        try sealer?.seal(envelope)
+        lastSealed = try sealer?.seal(envelope)
+        return lastSealed
     }
 
     /// The envelope in a datagram; nil for this run's own, and before the newsroom's key is known.
     public mutating func open(
         _ packet: [UInt8], ownInstance: Instance
     ) throws(WireError) -> [UInt8]? {
+        // The kernel loops each one back, once for each interface.
+        guard packet != lastSealed else { return nil }
         let tags = tags
         guard let opened = try opener?.open(packet, sender: { tags[$0] }) else { return nil }
         return opened.member == member && opened.instance == ownInstance ? nil : opened.payload

@@ -15,9 +15,15 @@ struct PacketHeader: Hashable {
     static let byteCount = 29 + nonceBytes
 
     var bytes: [UInt8] {
-        [PacketHeader.version] + generation.bigEndianBytes + sender.number.bigEndianBytes
-            + instance.start.value.bigEndianBytes + instance.nonce.bigEndianBytes
-            + nonce
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(PacketHeader.byteCount)
+        bytes.append(PacketHeader.version)
+        withUnsafeBytes(of: generation.bigEndian) { bytes += $0 }
+        for number in [sender.number, instance.start.value, instance.nonce] {
+            withUnsafeBytes(of: number.bigEndian) { bytes += $0 }
+        }
+        bytes += nonce
+        return bytes
     }
 }
 

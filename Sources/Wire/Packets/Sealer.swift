@@ -15,7 +15,8 @@ public struct Sealer: Sendable {
     private let tag: MemberTag
     private var generation: UInt32
     private var key: SymmetricKey
-    private var nonceKey: SymmetricKey
+    /// Keyed, and given nothing yet.
+    private var nonces: HMAC<SHA256>
 
     /// Seals for one run of a member.
     public init(newsroom: NewsroomID, member: MemberID, instance: Instance, key: NewsroomKey) {
@@ -25,8 +26,9 @@ public struct Sealer: Sendable {
         tag = MemberTag(member, in: newsroom)
         generation = key.generation
         self.key = multicastKey(key, newsroom: newsroom, member: member, instance: instance)
-        nonceKey = multicastKey(
-            key, newsroom: newsroom, member: member, instance: instance, use: "byline nonce")
+        nonces = HMAC(
+            key: multicastKey(
+                key, newsroom: newsroom, member: member, instance: instance, use: "byline nonce"))
     }
 
     /// Seals under another generation of the newsroom's key from now on.
@@ -39,16 +41,17 @@ public struct Sealer: Sendable {
     /// - Throws: `tooLarge` beyond `WireLimits.datagramPayloadBytes`.
     public func seal(_ payload: [UInt8]) throws(WireError) -> [UInt8] {
         guard payload.count <= WireLimits.datagramPayloadBytes else { throw .tooLarge }
-        let digest = HMAC<SHA256>.authenticationCode(for: payload, using: nonceKey)
+        var mac = nonces
+        mac.update(data: payload)
         let header = PacketHeader(
             generation: generation, sender: tag, instance: instance,
-            nonce: Array(digest.prefix(PacketHeader.nonceBytes)))
+            nonce: mac.finalize().withUnsafeBytes { Array($0.prefix(PacketHeader.nonceBytes)) })
         let clear = header.bytes
         do {
             let box = try ChaChaPoly.seal(
                 payload, using: key, nonce: ChaChaPoly.Nonce(data: header.nonce),
                 authenticating: clear)
-            return clear + Array(box.ciphertext) + Array(box.tag)
+            return box.combined.withUnsafeBytes { clear + $0.dropFirst(PacketHeader.nonceBytes) }
         } catch {
             throw .unsealable
         }

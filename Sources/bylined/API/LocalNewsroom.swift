@@ -56,15 +56,25 @@ struct LocalNewsroom: Sendable {
                 let query = try call.eventQuery()
                 let close = try await open(query.sessions)
                 let daemon = await summary(of: node.read { $0 })
-                let cursor = await node.subscribe(
-                    to: hub, query.filter, after: query.after, of: daemon)
+                let cursor = await node.read { subscribe(query, of: daemon, in: $0) }
                 return Feed(cursor, onClose: close)
             },
         ]
     }
 
+    /// What whoever watches is told: how things are, and then what happens; or, for a reader who
+    /// comes back, what happened after its last event.
+    private func subscribe(
+        _ query: Call.EventQuery, of daemon: DaemonSummary, in state: NewsroomState
+    ) -> EventHub.Cursor {
+        let (filter, id) = (query.filter, query.after)
+        if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
+        let first = Views(state: state).beginning(filter, of: daemon, isGap: id != nil)
+        return hub.subscribe(startingWith: first, where: filter.admits)
+    }
+
     private func status() async throws(APIError) -> Status {
-        // A copy: the digest hashes all that is held, which would keep the node's loop busy.
+        // A copy: warnings look at all members and facts, which would keep the node's loop busy.
         let state = await node.read { $0 }
         let views = Views(state: state)
         let me = views.holder(state.member)
@@ -75,7 +85,7 @@ struct LocalNewsroom: Sendable {
                 member: me.member, editor: me.editor, device: me.device),
             peers: state.membersHere.count - 1, members: state.roster.members.count,
             cutOff: summary.cutOff, discovery: discovery(),
-            stateDigest: state.digest(
+            stateDigest: state.summary(
                 hash: Signer(identity: identity, newsroom: state.newsroom).hash
             ).hex,
             pending: state.ownPending.map(\.claim.article.description),

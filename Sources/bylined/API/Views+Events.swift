@@ -12,6 +12,9 @@ extension Views {
         switch announcement {
         case .claimed(let claim): return change(.claimed, claim)
         case .released(let claim): return change(.released, claim)
+        case .uncertified(let claim):
+            let text = "the claim of \(claim.article) by \(holder(of: claim)) needs a majority anew"
+            return event(.released, text + "; nobody holds it meanwhile", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
         case .unverified(let claim): return change(.unverified, claim)
@@ -160,7 +163,7 @@ extension Views {
     }
 
     private func member(_ id: MemberID, isHere: Bool) -> Event? {
-        state.presence.first { $0.member.id == id }.map { .member(presence($0), isHere: isHere) }
+        state.presence(of: id).map { .member(presence($0), isHere: isHere) }
     }
 
     // MARK: Questions

@@ -5,12 +5,12 @@
 /// it, not where one is told apart. Names are compared as text, so that one name with two meanings
 /// hides a dead one.
 enum DeadCode {
-    /// Others call or name these: NIO's handlers, ArgumentParser, the runtime.
+    /// Others call or name these: NIO's handlers, Codable, ArgumentParser, the runtime.
     static let expectedByLibraries: Set<String> = [
         "InboundIn", "InboundOut", "OutboundIn", "OutboundOut", "channelActive", "channelInactive",
         "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
         "didTerminate", "errorCaught", "handlerAdded", "handlerRemoved", "produceMore",
-        "unownedExecutor", "userInboundEventTriggered", "validate",
+        "unownedExecutor", "userInboundEventTriggered", "validate", "superEncoder", "userInfo",
     ]
 
     /// What other packages import; its public declarations are used there.

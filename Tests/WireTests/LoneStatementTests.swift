@@ -1,0 +1,48 @@
+import Newsroom
+import Testing
+
+@testable import Wire
+
+/// The short way for one statement, held against SwiftProtobuf.
+@Suite struct LoneStatementTests {
+    private func envelope(_ kind: LoneStatement.Kind, _ statement: SignedStatement) -> [UInt8] {
+        Byline_V1_Envelope.filled {
+            switch kind {
+            case .entry: $0.entries.entries = [statement.field]
+            case .beacon: $0.beacons.beacons = [statement.field]
+            case .ack: $0.acks.acks = [statement.field]
+            }
+        }.wireBytes
+    }
+
+    private func statement(_ size: Int) -> SignedStatement {
+        var random = SplitMix64(seed: UInt64(size))
+        return SignedStatement(
+            content: randomBytes(size, using: &random), signature: randomBytes(64, using: &random))
+    }
+
+    @Test(arguments: [LoneStatement.Kind.entry, .beacon, .ack])
+    func `it reads and writes the library's bytes`(kind: LoneStatement.Kind) throws {
+        for statement in (Array(1...300) + [16_000]).map(statement) {
+            let bytes = envelope(kind, statement)
+            let lone = try #require(LoneStatement(envelope: bytes))
+            #expect(lone.kind == kind && lone.statement == statement && lone.envelope == bytes)
+        }
+        for message in try House().messages() {
+            #expect(MessageCodec.encode(message) == MessageCodec.envelope(message).wireBytes)
+        }
+    }
+
+    @Test(arguments: [1, 58, 60, 128, 16_400])
+    func `it takes no bytes that the library would not write`(size: Int) {
+        let good = envelope(.beacon, statement(size))
+        var spoiled = (0..<80).map { Array(good.dropLast($0)) } + [good + [0x10, 1]]
+        for place in Array(0..<10) + [good.count - 66, good.count - 65] {
+            spoiled += (0...255).map { Array(good[..<place]) + [$0] + good[(place + 1)...] }
+        }
+        for bytes in spoiled {
+            guard let lone = LoneStatement(envelope: bytes) else { continue }
+            #expect(envelope(lone.kind, lone.statement) == bytes)
+        }
+    }
+}

@@ -56,12 +56,11 @@ public final class Store<R: Reducer> {
             !isDispatching, "dispatched within a dispatch; queue the action with enqueue(_:)")
         isDispatching = true
         defer { isDispatching = false }
-        queue.append(action)
-        while !queue.isEmpty {
-            // Step 1: take the action that has waited longest.
-            let action = queue.removeFirst()
+        var first = Optional(action)
+        // Step 1: take the action that has waited longest.
+        while let action = first.take() ?? (queue.count > 0 ? queue.removeFirst() : nil) {
             // Step 2: reduce it; the state is new from here on.
-            let effects = reduce(action, through: middleware[...])
+            let effects = reduce(action, from: 0)
             // Step 3: carry out every effect. What one brings about is queued.
             carryOut(action, effects)
             // Step 4: tell subscribers what has changed. Only then comes the next action.
@@ -101,18 +100,17 @@ public final class Store<R: Reducer> {
     }
 
     private func tellSubscribers() {
-        guard !subscribers.isEmpty else { return }
+        guard subscribers.count > 0 else { return }
         for subscriber in subscribers where !subscriber.subscription.isOver {
             subscriber.hear(state)
         }
         subscribers.removeAll { $0.subscription.isOver }
     }
 
-    private func reduce(
-        _ action: R.Action, through rest: ArraySlice<Middleware<R.State, R.Action, R.Effect>>
-    ) -> [R.Effect] {
-        guard let first = rest.first else { return reducer.reduce(&state, action) }
-        return first({ state }, action) { reduce($0, through: rest.dropFirst()) }
+    /// Through the middleware from this place on.
+    private func reduce(_ action: R.Action, from place: Int) -> [R.Effect] {
+        guard place < middleware.count else { return reducer.reduce(&state, action) }
+        return middleware[place]({ state }, action) { reduce($0, from: place + 1) }
     }
 }
 

@@ -82,4 +82,7 @@ public enum TransportLimits {
     /// Datagrams read in one turn of the loop, which answers one request of each program. With too
     /// few, members claim faster than they hear each other, and links must bring what was lost.
     static let datagramsAtOnce: UInt = 32
+    /// Room in the kernel for datagrams that are not read yet, if it grants so much: a thousand
+    /// claims, as of a program that takes a whole edition.
+    static let unreadDatagramBytes: CInt = 1_024 * 1_024
 }

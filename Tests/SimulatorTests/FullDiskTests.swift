@@ -55,6 +55,21 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
     }
 
+    @Test func nobodyGoesPastTheLineWhenACrashLosesTheLock() {
+        let disk = cluster[0].disk
+        cluster[0].claim(article)
+        cluster.run(.seconds(1))
+        cluster[1].wait(for: article)
+        cluster.run(.seconds(1))
+        cluster.crash(0)
+        cluster.restore(disk, to: 0)
+        cluster.start(0)
+        cluster.run(.seconds(1))
+        #expect(cluster[2].claim(article) == .kept(for: cluster[1].member))
+        cluster.run(.seconds(5))
+        #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[1].member })
+    }
+
     /// What it says needs stamps that only the disk can allow, once others went on above them.
     @Test func whoCanSayNothingMoreVouchesForNothing() {
         cluster[0].claim(article)

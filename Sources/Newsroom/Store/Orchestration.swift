@@ -257,7 +257,7 @@ extension NewsroomState {
                 linkTable.note(delta, of: log, on: source)
             }
         }
-        if !fresh.isEmpty { linkTable.goesOn(on: source) }
+        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.goesOn(on: source) }
         noteSynced(with: source, &out)
         settle(out.touched, &out)
         // Whole windows of actions that came late are not pushed from link to link.

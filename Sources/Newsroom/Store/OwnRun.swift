@@ -75,10 +75,20 @@ extension NewsroomState {
         }
         // order-free: sorted
         for author in Set(entries.map(\.member)).sorted() {
-            out.send(
-                .entries(entries.filter { $0.member == author }),
-                to: relayLinks(of: author, from: source))
+            let news = entries.filter { $0.member == author }
+            let path = source == nil || news.allSatisfy(hasOvertakenDatagram) ? nil : source
+            out.send(.entries(news), to: relayLinks(of: author, from: path).filter { $0 != source })
         }
+    }
+
+    /// Whether multicast is about to bring what a link has brought, or the beacon that tells all of
+    /// it. That shows nobody behind; passed on, it would make a busy newsroom busier.
+    func hasOvertakenDatagram(_ entry: NewsroomEntry) -> Bool {
+        guard detector.peers[entry.member]?.feed.isHeardByMulticast == true,
+            let beacon = detector.currentBeacon(of: entry.member)
+        else { return false }
+        return beacon.instance == entry.instance && beacon.version < entry.version
+            && entry.payload.statement.fitsDatagram
     }
 
     /// This member's newest claims, held and released, by article.

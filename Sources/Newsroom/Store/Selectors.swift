@@ -94,21 +94,25 @@ extension NewsroomState {
     public var locks: [LockView] { lockTable.contests.keys.sorted().compactMap { lock(of: $0) } }
 
     /// Every member of the roster, by id.
-    public var presence: [PresenceView] { roster.orderedIDs.compactMap(presence(of:)) }
+    public var presence: [PresenceView] { roster.orderedIDs.compactMap { presence(of: $0) } }
 
     /// One member of the roster; nil for any other key.
     public func presence(of id: MemberID) -> PresenceView? {
-        guard let known = roster.members[id] else { return nil }
         var editing: [ArticleID] = []
         // order-free: sorted
         for case .claim(let article) in (replica.namespaces[id]?.current?.entries ?? [:]).keys
         where lockTable.lock(of: article)?.member == id {
             editing.append(article)
         }
+        return presence(of: id, editing: editing.sorted())
+    }
+
+    /// The same, for a caller that knows its articles or has no use for them.
+    public func presence(of id: MemberID, editing: [ArticleID]) -> PresenceView? {
+        guard let known = roster.members[id] else { return nil }
         return PresenceView(
             member: known, status: id == member ? .here : detector.peers[id]?.status ?? .gone,
-            editing: editing.sorted(),
-            heard: id == member ? now.wall : detector.peers[id]?.heardWall,
+            editing: editing, heard: id == member ? now.wall : detector.peers[id]?.heardWall,
             activity: activity(of: id))
     }
 

@@ -26,6 +26,7 @@ final class MulticastSocket {
             socket(group.protocol.rawValue, type, 0), from: "socket")
         try descriptor.setOption(SOL_SOCKET, SO_REUSEADDR, to: 1)
         try descriptor.setOption(SOL_SOCKET, SO_REUSEPORT, to: 1)
+        try descriptor.setOption(SOL_SOCKET, SO_RCVBUF, to: TransportLimits.unreadDatagramBytes)
         switch path.family {
         case .ipv4(let source): try Self.joinIPv4(descriptor, path: path, source: source)
         case .ipv6: try Self.joinIPv6(descriptor, path: path)

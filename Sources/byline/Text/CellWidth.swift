@@ -26,6 +26,7 @@ extension String {
 extension Character {
     /// One symbol may be several scalars: a family, a flag, a letter with its accents.
     fileprivate var cells: Int {
+        if isASCII { return unicodeScalars.count }
         let isEmoji = unicodeScalars.contains {
             // The last asks for the picture of a symbol that is text by itself.
             $0.properties.isEmojiPresentation || $0.value == 0xFE0F

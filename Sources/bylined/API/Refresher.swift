@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import LocalAPI
 internal import Newsroom
+internal import Replication
 internal import ServiceLifecycle
 
 /// Tells watchers what changes without news: who has seen a claim, who is at work, and what the
@@ -14,25 +15,51 @@ struct Refresher: Service {
 
     /// How things look to people.
     private struct Look {
-        var locks: [String: Lock] = [:]
+        var locks: [ArticleID: LockLook] = [:]
         var members: [String: BylineClient.Presence] = [:]
         var daemon: DaemonSummary?
         /// How many have begun to watch. One may have been told how the daemon was a moment ago.
         var beginnings: UInt64 = 0
 
         func news(since last: Look) -> News {
-            let changed = locks.values.filter { !$0.looks(like: last.locks[$0.claim]) }
             let others = members.values.filter { !$0.looks(like: last.members[$0.member]) }
+            // A lock shows its holder's names and activity.
+            let ids = Set(others.compactMap { Bytes32(hex: $0.member).map { MemberID($0) } })
+            let changed = locks.filter { $1 != last.locks[$0] || $1.shows(anyOf: ids) }
             let isSame = daemon == last.daemon && beginnings == last.beginnings
             return News(
-                articles: Set(changed.map(\.article)), members: Set(others.map(\.member)),
+                articles: Set(changed.keys), members: Set(others.map(\.member)),
                 daemon: isSame ? nil : daemon)
+        }
+    }
+
+    /// What may change of an article's claims without news. An idle daemon makes one of every
+    /// article, again and again, so it has no text in it.
+    private struct LockLook: Equatable {
+        private let claim: StampID?
+        private let isEstablished: Bool?
+        private let seenBy: SeenBy?
+        private let pending: [PendingView]
+
+        init?(_ article: ArticleID, _ contest: Contest, in state: NewsroomState) {
+            let lock = contest.lock
+            guard lock != nil || !contest.pending.isEmpty else { return nil }
+            (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
+            let own = claim?.member == state.member ? state.lock(of: article) : nil
+            seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
+            }
+            pending = contest.pending.isEmpty ? [] : state.pending(of: article)
+        }
+
+        func shows(anyOf members: Set<MemberID>) -> Bool {
+            claim.map { members.contains($0.member) } == true
+                || !pending.isEmpty && !members.isEmpty
         }
     }
 
     /// What looks different.
     private struct News {
-        let articles: Set<String>
+        let articles: Set<ArticleID>
         let members: Set<String>
         let daemon: DaemonSummary?
     }
@@ -68,8 +95,13 @@ struct Refresher: Service {
         var look = Look()
         look.beginnings = hub.beginnings
         look.daemon = await newsroom.summary(of: state)
-        for lock in views.locks() { look.locks[lock.claim] = lock }
-        for member in views.presence() { look.members[member.member] = member }
+        look.locks.reserveCapacity(state.lockTable.contests.count)
+        for (article, contest) in state.lockTable.contests {
+            look.locks[article] = LockLook(article, contest, in: state)
+        }
+        for id in state.roster.orderedIDs {
+            look.members["\(id)"] = state.presence(of: id, editing: []).map { views.presence($0) }
+        }
         return look
     }
 
@@ -82,22 +114,12 @@ struct Refresher: Service {
             let text = "\(articles.count) locks and \(members.count) members look different"
             hub.publish(
                 Event(.refreshed, text) {
-                    $0.locks = articles.sorted().compactMap { try? ArticleID($0) }
-                        .flatMap { views.locks(of: $0) }
-                    $0.presence = views.presence().filter { members.contains($0.member) }
+                    $0.locks = articles.sorted().flatMap { views.locks(of: $0) }
+                    $0.presence = state.roster.orderedIDs.filter { members.contains("\($0)") }
+                        .compactMap { state.presence(of: $0) }.map { views.presence($0) }
                     $0.daemon = daemon
                 })
         }
-    }
-}
-
-extension Lock {
-    /// Whether people see no difference that is no news.
-    fileprivate func looks(like last: Lock?) -> Bool {
-        guard let last else { return false }
-        return seenBy == last.seenBy && activity == last.activity && holder == last.holder
-            && established == last.established && missing == last.missing
-            && lastActive.isNear(last.lastActive)
     }
 }
 

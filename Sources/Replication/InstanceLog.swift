@@ -1,5 +1,5 @@
 /// The newest entry of each key that one instance of a member wrote, as far as this node holds it.
-public struct InstanceLog<Key, Payload>: Hashable, Sendable, Codable
+public struct InstanceLog<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// The run that wrote these entries.
     public let instance: Instance

@@ -40,7 +40,7 @@ public struct LamportStamp: Hashable, Comparable, Sendable, Codable {
 /// A node's Lamport clock. It hands out stamps only up to a ceiling that is already on disk, so
 /// that no stamp is used twice, whatever crashes; the ceiling is raised in blocks, well ahead, so
 /// that a claim hardly ever waits for a disk.
-public struct LamportClock: Hashable, Sendable, Codable {
+public struct LamportClock: Hashable, Sendable {
     /// The highest stamp used or seen.
     public private(set) var now: LamportStamp
     /// The highest stamp that the disk allows: a restart begins here.

@@ -3,7 +3,7 @@
 ///
 /// A newer instance replaces the older one whole, but only once its first batch is held: a
 /// restarted daemon writes the claims that it keeps into that batch, so no lock flickers.
-public struct Namespace<Key, Payload>: Hashable, Sendable, Codable
+public struct Namespace<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// The instance whose entries count.
     public private(set) var current: InstanceLog<Key, Payload>?

@@ -1,6 +1,6 @@
 /// All namespaces that a node holds. Merging commutes, associates and is idempotent: nodes that
 /// took in the same entries hold the same replica, whatever the order.
-public struct Replica<Key, Payload>: Hashable, Sendable, Codable
+public struct Replica<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// What each member wrote.
     public private(set) var namespaces: [MemberID: Namespace<Key, Payload>] = [:]

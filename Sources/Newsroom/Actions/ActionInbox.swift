@@ -4,9 +4,9 @@ internal import Replication
 ///
 /// They wait for the gaps below them to close: each is above the instance's gap-free prefix, so
 /// there are never more than `ReplicationLimits.versionsAhead`.
-struct ActionInbox: Hashable, Sendable, Codable {
+struct ActionInbox: Hashable, Sendable {
     /// One entry, by its version; its slot may have been overwritten since.
-    struct Arrival: Hashable, Sendable, Codable {
+    struct Arrival: Hashable, Sendable {
         let version: Version
         let slot: ActionSlot
     }

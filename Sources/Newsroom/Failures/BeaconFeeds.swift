@@ -7,7 +7,7 @@ internal import Replication
 /// until one is missed, and then those of one member over the one link that was asked, as
 /// Plumtree's lazy links are grafted (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees",
 /// SRDS 2007). What is asked for lapses by itself, so that nothing goes wrong for long.
-struct BeaconFeed: Hashable, Sendable, Codable {
+struct BeaconFeed: Hashable, Sendable {
     /// When a link was last asked to relay them.
     var asked: Moment?
     /// When others were last asked because its member was quiet.

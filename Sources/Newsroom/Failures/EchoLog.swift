@@ -7,8 +7,8 @@ internal import Replication
 /// from its member over a link, or echoes such a one itself, thereby knows that the echoing run was
 /// alive then. It is a challenge whose question is the beacon that everybody hears anyway, and
 /// whose answer may be relayed. A recorded beacon echoes only what is long past.
-struct EchoLog: Hashable, Sendable, Codable {
-    private struct Heard: Hashable, Sendable, Codable {
+struct EchoLog: Hashable, Sendable {
+    private struct Heard: Hashable, Sendable {
         let mark: BeaconMark
         let isOwn: Bool
         /// It was not signed before; nil where nothing shows how old it is.

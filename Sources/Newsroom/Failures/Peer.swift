@@ -1,7 +1,7 @@
 public import Replication
 
 /// How alive another member looks from here.
-public enum PeerStatus: String, Hashable, Sendable, Codable, CaseIterable {
+public enum PeerStatus: String, Hashable, Sendable, CaseIterable {
     /// Its beacons come.
     case here
     /// Beacons are missing, or its link broke: it is being probed.
@@ -11,7 +11,7 @@ public enum PeerStatus: String, Hashable, Sendable, Codable, CaseIterable {
 }
 
 /// What this node has heard of another member in this run. It is local and never replicated.
-public struct Peer: Hashable, Sendable, Codable {
+public struct Peer: Hashable, Sendable {
     /// The run that was shown to be alive, by a link or an echo.
     public internal(set) var instance: Instance?
     /// A newer run that only beacons spoke of so far: recorded beacons raise nobody.

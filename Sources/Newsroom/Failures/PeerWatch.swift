@@ -7,9 +7,9 @@ internal import Replication
 /// the first moment at which the next one can find anything: one next deadline instead of timers,
 /// as in quinn-proto. What happens to a member in between brings the next walk forward; a sign of
 /// life alone only puts off what is due, so the noted moment stays good, if early.
-struct PeerWatch: Hashable, Sendable, Codable {
+struct PeerWatch: Hashable, Sendable {
     /// What a walk is for.
-    enum Walk: Int, CaseIterable, Hashable, Sendable, Codable {
+    enum Walk: Int, CaseIterable, Hashable, Sendable {
         /// Who is quiet, gone or lapsed.
         case judging
         /// Whose beacons are to be asked for.

@@ -28,9 +28,9 @@ public struct TwinReport: Hashable, Sendable, Codable {
 /// is alive. A beacon of the own key shows that its run goes on beside this one if it echoes what
 /// was signed after this one had begun (`EchoLog`): no clock is asked, and no recording can show
 /// it.
-struct Twin: Hashable, Sendable, Codable {
+struct Twin: Hashable, Sendable {
     /// Which of the machines speaks for the member, as far as was heard.
-    struct Speaker: Hashable, Sendable, Codable {
+    struct Speaker: Hashable, Sendable {
         let rank: Instance
         let heard: Moment
     }
@@ -50,7 +50,7 @@ struct Twin: Hashable, Sendable, Codable {
 }
 
 /// The notice that a member's key runs on two machines.
-public struct CloneNotice: Hashable, Sendable, Codable {
+public struct CloneNotice: Hashable, Sendable {
     /// Names the notice, and whose key it is.
     public let id: StampID
     /// When that was noticed, by this machine's clock.

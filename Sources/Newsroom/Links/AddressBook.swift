@@ -1,7 +1,7 @@
 public import Replication
 
 /// An address at which a daemon may listen.
-public struct Address: Hashable, Sendable, Codable {
+public struct Address: Hashable, Sendable {
     /// Who was met there, or is said to be there.
     public internal(set) var member: MemberID?
     /// The administrator named it, or a member was met there: it is tried for ever.
@@ -16,7 +16,7 @@ public struct Address: Hashable, Sendable, Codable {
 
 /// The addresses that this node knows, from `--peer`, mDNS, beacons and earlier runs. They are
 /// hints: all they ever do is make the node dial.
-public struct AddressBook: Hashable, Sendable, Codable {
+public struct AddressBook: Hashable, Sendable {
     /// The addresses.
     public private(set) var addresses: [Endpoint: Address] = [:]
     /// Where each member is said to be.

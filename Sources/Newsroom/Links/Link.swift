@@ -1,7 +1,7 @@
 public import Replication
 
 /// A TCP link whose other side has proven its key.
-public struct Link: Hashable, Sendable, Codable {
+public struct Link: Hashable, Sendable {
     /// Whose key the other side proved.
     public let member: MemberID
     /// Where the other side is.

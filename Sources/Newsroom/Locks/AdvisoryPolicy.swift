@@ -1,7 +1,7 @@
 internal import Replication
 
 /// A claim as it competes for its article.
-public struct Contender: Hashable, Sendable, Codable {
+public struct Contender: Hashable, Sendable {
     /// The claim.
     public let claim: Claim
     /// Whether a majority of the roster acknowledged it: its claimant says so, or, under the policy

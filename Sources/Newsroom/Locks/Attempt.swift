@@ -1,5 +1,5 @@
 /// How an own pending claim fares on its way to a certificate.
-public struct Attempt: Hashable, Sendable, Codable {
+public struct Attempt: Hashable, Sendable {
     /// The claim.
     public internal(set) var claim: StampID
     /// The claims that were said to stand in the way of this or an earlier attempt.

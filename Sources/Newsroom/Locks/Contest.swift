@@ -1,7 +1,7 @@
 public import Replication
 
 /// All claims of one article that this node holds, and the one that decides.
-public struct Contest: Hashable, Sendable, Codable {
+public struct Contest: Hashable, Sendable {
     /// Each member's newest claim.
     public private(set) var contenders: [MemberID: Contender] = [:]
     /// The claim that decides the article; held or released.
@@ -28,7 +28,7 @@ public struct Contest: Hashable, Sendable, Codable {
 }
 
 /// The acks heard for a pending claim (policy `quorum`).
-public struct AckTally: Hashable, Sendable, Codable {
+public struct AckTally: Hashable, Sendable {
     /// The claim.
     public let claim: StampID
     /// The newest ack of each member.

@@ -138,7 +138,7 @@ extension NewsroomState {
 }
 
 /// How much is kept of what is over; less in the simulator, which has no week's time.
-package struct Keeping: Hashable, Sendable, Codable {
+package struct Keeping: Hashable, Sendable {
     /// Released claims within the horizon.
     package var releases = NewsroomLimits.releases
     /// Articles of which something was promised and no claim is left.

@@ -98,7 +98,7 @@ public struct HeardAnswer: Hashable, Sendable, Codable {
 }
 
 /// A question as its holder's daemon knows it.
-struct Asked: Hashable, Sendable, Codable {
+struct Asked: Hashable, Sendable {
     let ask: Ask
     /// When this node heard of it: nobody else's clock counts the holder's time.
     let since: Moment

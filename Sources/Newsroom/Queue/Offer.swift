@@ -19,7 +19,7 @@ public struct Offer: Hashable, Sendable, Codable {
 }
 
 /// An article without a holder at work that is kept for somebody: since when this node knows it.
-struct Vacancy: Hashable, Sendable, Codable {
+struct Vacancy: Hashable, Sendable {
     /// The claim that decides it: released, or of a holder who is gone; nil if none is known.
     let claim: StampID?
     let offer: Offer?

@@ -1,7 +1,7 @@
 public import Replication
 
 /// What one member may use of this node. Each has its own room, so nobody's use takes another's.
-public enum Quota: String, Hashable, Sendable, Codable, CaseIterable {
+public enum Quota: String, Hashable, Sendable, CaseIterable {
     /// Entries taken in, of `NewsroomLimits.entriesAtOnce`; the rest comes by anti-entropy.
     case entries
     /// Claims and all else that it keeps, of `ReplicationLimits.entriesPerMember`.

@@ -1,7 +1,7 @@
 public import Replication
 
 /// The facts that a node holds, and what follows from them.
-public struct FactSet: Hashable, Sendable, Codable {
+public struct FactSet: Hashable, Sendable {
     /// The newsroom that they are about.
     public let newsroom: NewsroomID
     /// The facts.

@@ -40,9 +40,9 @@ public struct KeyRotation: Hashable, Sendable, Codable {
 
 /// What a new key is to be made of. The core draws no random secrets and the seal needs them, so
 /// whoever carries out effects makes the fact and hands it back.
-public struct KeyOrder: Hashable, Sendable, Codable {
+public struct KeyOrder: Hashable, Sendable {
     /// One member for whom the key is sealed.
-    public struct Recipient: Hashable, Sendable, Codable {
+    public struct Recipient: Hashable, Sendable {
         /// Who.
         public let member: MemberID
         /// Its X25519 public key.

@@ -29,7 +29,7 @@ public struct Removal: Hashable, Sendable, Codable {
 }
 
 /// A key that was removed.
-public struct Removed: Hashable, Sendable, Codable {
+public struct Removed: Hashable, Sendable {
     /// A removal of it that counts.
     public let removal: FactID
     /// The member that it was, if it ever was one.

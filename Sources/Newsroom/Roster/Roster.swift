@@ -1,7 +1,7 @@
 public import Replication
 
 /// A member as the facts tell.
-public struct Member: Hashable, Sendable, Codable {
+public struct Member: Hashable, Sendable {
     /// The member's key.
     public let id: MemberID
     /// Its editor's and machine's names.
@@ -27,7 +27,7 @@ public struct Member: Hashable, Sendable, Codable {
 }
 
 /// Who belongs to the newsroom: a pure function of the set of facts, whatever order they came in.
-public struct Roster: Hashable, Sendable, Codable {
+public struct Roster: Hashable, Sendable {
     /// The newsroom's beginning, once its fact is held.
     public let genesis: Genesis?
     /// The members.

@@ -24,7 +24,7 @@ public struct ClaimOwners: Hashable, Sendable, Codable {
 }
 
 /// Where an article goes on that a session of this machine claimed.
-public enum Whereabouts: String, Hashable, Sendable, Codable, CaseIterable {
+public enum Whereabouts: String, Hashable, Sendable, CaseIterable {
     /// In a newer session, until that ends; nothing is released.
     case elsewhere
     /// In this session again: the newer one has ended.

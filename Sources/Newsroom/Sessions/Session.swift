@@ -34,7 +34,7 @@ public struct SessionID: Hashable, Comparable, Sendable, Codable, CustomStringCo
 
 /// A program at work on this machine, such as a browser tab or a `byline edit`. Its claims are
 /// released `NewsroomLimits.sessionGrace` after its last connection closed. DESIGN section 3.
-public struct Session: Hashable, Sendable, Codable {
+public struct Session: Hashable, Sendable {
     /// How many connections keep it open.
     public internal(set) var connections = 0
     /// When the last of them closed, or this run started without it; nil while there is one.

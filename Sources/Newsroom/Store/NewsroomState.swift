@@ -98,13 +98,13 @@ public struct NewsroomState: Hashable, Sendable {
 }
 
 /// A lock as it was announced to this machine.
-struct AnnouncedLock: Hashable, Sendable, Codable {
+struct AnnouncedLock: Hashable, Sendable {
     let claim: Claim
     var isOrphaned: Bool
 }
 
 /// Why something from outside was not taken in; counted, never fatal.
-public enum Drop: String, Hashable, Sendable, Codable, CaseIterable {
+public enum Drop: String, Hashable, Sendable, CaseIterable {
     /// A statement of a key that the roster does not know.
     case notAMember
     /// A message that does not belong on that path, or before a greeting.

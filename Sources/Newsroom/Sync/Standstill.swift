@@ -5,7 +5,7 @@ public import Replication
 ///
 /// In a busy newsroom digests nearly always differ, for something is on its way. So what counts is
 /// how long the side that is behind has stood still.
-struct Standstill: Hashable, Sendable, Codable {
+struct Standstill: Hashable, Sendable {
     /// How far that side is.
     let progress: Progress
     private let since: Moment

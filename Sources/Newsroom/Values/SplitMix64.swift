@@ -1,6 +1,6 @@
 /// A small seeded generator (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number
 /// Generators", OOPSLA 2014) for jitter and choices; its seed arrives in an action.
-public struct SplitMix64: RandomNumberGenerator, Hashable, Sendable, Codable {
+public struct SplitMix64: RandomNumberGenerator, Hashable, Sendable {
     private var state: UInt64
 
     /// A generator that gives the same numbers for the same seed.

@@ -20,9 +20,9 @@ public import Replication
 /// or lost its disks, can two configurations follow one. Then the line goes on that more of the
 /// present members have accepted, so that no key of former days, such as the founder's, moves it.
 /// The recovery key decides alone, for the day on which a majority is lost.
-public struct VoterChain: Hashable, Sendable, Codable {
+public struct VoterChain: Hashable, Sendable {
     /// A configuration that was decided.
-    public struct Decided: Hashable, Sendable, Codable {
+    public struct Decided: Hashable, Sendable {
         /// The fact that says it.
         public let id: FactID
         /// What it says.
@@ -30,7 +30,7 @@ public struct VoterChain: Hashable, Sendable, Codable {
     }
 
     /// A voter's seal, with the stamp of its fact.
-    struct Sealed: Hashable, Sendable, Codable {
+    struct Sealed: Hashable, Sendable {
         let seal: Seal
         let stamp: LamportStamp
     }

@@ -55,6 +55,15 @@ import Wire
         #expect(table.prune(after: LinkID(1), of: member(0), isBehind: false) == nil)
     }
 
+    @Test("Links to two machines with one key both stay, and the newer run's is used")
+    func bothCopiesStayLinked() {
+        var table = LinkTable()
+        open(1, to: member(1), at: endpoint(1), isDialled: true, run: 1, in: &table)
+        open(2, to: member(1), at: endpoint(2), isDialled: false, run: 2, in: &table)
+        #expect(table.prune(after: LinkID(2), of: member(0), isBehind: false) == nil)
+        #expect(table.direct(to: member(1)) == LinkID(2))
+    }
+
     @Test("A dialled link over the cap ends, unless it is to bring something; then another does")
     func fewDialledLinksStay() {
         var table = LinkTable()

@@ -21,7 +21,8 @@ import Testing
 
     /// The targets of Markdown's links and pictures within the repository.
     private static func links(in page: SourceFile) -> [String] {
-        page.lines.flatMap { line in line.matches(of: /\]\(([^)#]+)[^)]*\)/).map { $0.1 } }
+        page.lines.filter { $0.utf8.contains(UInt8(ascii: "]")) }
+            .flatMap { line in line.matches(of: /\]\(([^)#]+)[^)]*\)/).map { $0.1 } }
             .filter { !$0.hasPrefix("http") }.map(String.init)
     }
 }

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -14,6 +15,7 @@ from race import Race
 # After this long nobody's processor is awake for another's sake.
 REST_S = 10
 COLD_CLAIMS = 15
+PARKED_READERS = 100
 
 
 def spread(seconds):
@@ -50,6 +52,7 @@ def measure(contestant, chosen):
             "answeredCold": spread([answered for answered, _ in cold]),
             "cpuMilliseconds": 1000 * (spent - idle_cpu * lasted) / chosen.claims / len(processes),
             "packets": sum(one[0] for one in sent) / chosen.claims / len(processes),
+            "bytes": sum(one[1] for one in sent) / chosen.claims / len(processes),
             "residentMiB": max(map(memory_mib, processes)),
             "privateDirtyMiB": max(memory_mib(one, "Private_Dirty") for one in processes),
             "idleCPUPercent": 100 * idle_cpu / len(processes), "idleBytesPerSecond": max(idle_sent),
@@ -96,17 +99,45 @@ def measure_newcomer(chosen):
     try:
         processes = newsroom.start(2)
         who = mean_seconds(1, "byline", "who") - mean_seconds(1, "true")
-        for number in range(chosen.locks):
-            newsroom.daemons[number % 2].ask(f"/v1/locks/story-{number}/claim", {})
-        newcomer = join(newsroom.daemons[0], 3)
+        parked = parked_reader_kib(newsroom)
+        founder, member = newsroom.daemons
+        # One after the other in one host: so many at once would measure this machine's few processors.
+        for place in range(1, chosen.members):
+            if place > 1:
+                member.process.terminate()
+                member.process.wait()
+                shutil.rmtree(os.path.dirname(member.socket))
+                member = join(founder, 2, "--peer", "10.77.0.1:7947")
+                processes.append(member.process)
+                wait("a new member sees the founder", lambda: member.present() >= 2)
+            made = place * chosen.locks // (chosen.members - 1)
+            for number in range(founder.locks(), made):
+                member.ask(f"/v1/locks/story-{number}/claim", {})
+            wait("the founder knows its claims", lambda: founder.locks() == made)
+        newcomer = join(founder, 3)
         processes.append(newcomer.process)
         seconds = wait("it knows all", lambda: newcomer.locks() == chosen.locks, pause=.01)
         return {"newcomerSeconds": seconds, "locks": chosen.locks, "whoMilliseconds": 1000 * who,
+                "members": chosen.members, "parkedReaderKiB": parked,
                 "residentMiBWithLocks": memory_mib(newcomer.process)}
     finally:
         for process in processes:
             process.terminate()
         lab("down")
+
+
+def parked_reader_kib(newsroom):
+    """The daemon's memory for each program that watches while nothing happens."""
+    def park():
+        reader = newsroom.subscriber(1)
+        reader.recv(1 << 16)
+        return reader
+    process = newsroom.daemons[0].process
+    # The first ones use what the daemon had freed.
+    readers = [park() for _ in range(25)]
+    before = memory_mib(process, "Anonymous")
+    readers += [park() for _ in range(PARKED_READERS)]
+    return 1024 * (memory_mib(process, "Anonymous") - before) / PARKED_READERS
 
 
 def mean_seconds(number, *command):
@@ -157,13 +188,13 @@ def show_row(row):
     if row["name"].startswith("C,"):
         print(f"milliseconds, p50 / p99 / max; {row['hosts']} hosts on a machine of {os.cpu_count()} CPUs\n")
         print("| | last of the others knows | after a rest | answered | after a rest "
-              "| CPU a claim, each process | packets | resident, private MiB | idle |")
+              "| CPU a claim, each process | packets, bytes | resident, private MiB | idle |")
         print("|---|---|---|---|---|---|---|---|---|")
 
     def times(name):
         return " / ".join(f"{row[name][part]:.2f}" for part in ("p50", "p99", "max")) if name in row else ""
     costs = ("| | | |" if "cpuMilliseconds" not in row else
-             f"{row['cpuMilliseconds']:.2f} ms | {row['packets']:.1f} "
+             f"{row['cpuMilliseconds']:.2f} ms | {row['packets']:.1f}, {row['bytes']:.0f} "
              f"| {row['residentMiB']:.0f}, {row['privateDirtyMiB']:.0f} "
              f"| {row['idleCPUPercent']:.2f} %, {row['idleBytesPerSecond']:.0f} B/s |")
     name = row["name"] + (f" ({row['lost']} never came)" if row.get("lost") else "")
@@ -175,13 +206,14 @@ def show_newsroom(row):
     names = {
         "claimsPerSecond": "claims a second that all apply: {:.0f}",
         "crashSeconds": "a crash is seen after {:.2f} s", "cableSeconds": "a pulled cable after {:.2f} s",
-        "newcomerSeconds": "a newcomer knows all locks {:.2f} s after its daemon's start",
-        "whoMilliseconds": "byline who: {:.1f} ms", "residentMiBWithLocks": "resident with them: {:.0f} MiB",
+        "newcomerSeconds": "a newcomer knows {locks} locks of {members} members {:.2f} s after its daemon's start",
+        "residentMiBWithLocks": "resident with them: {:.0f} MiB",
+        "whoMilliseconds": "byline who: {:.1f} ms", "parkedReaderKiB": "a parked reader: {:.1f} KiB",
     }
     print()
     for name, form in names.items():
         if name in row:
-            print("- " + form.format(row[name]))
+            print("- " + form.format(row[name], **row))
 
 
 def flood(socket_path, seconds):

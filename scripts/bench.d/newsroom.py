@@ -97,10 +97,10 @@ def found(hosts, policy="advisory"):
     return daemons
 
 
-def join(admin, number):
+def join(admin, number, *options):
     """A new member's daemon."""
     code = admin.ask("/v1/invites", {})["code"]
-    on(number, "byline", "join", "-", "--name", f"Editor {number}", said=code)
+    on(number, "byline", "join", "-", "--name", f"Editor {number}", *options, said=code)
     return Daemon(number)
 
 

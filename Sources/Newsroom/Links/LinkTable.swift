@@ -21,14 +21,17 @@ public struct LinkTable: Hashable, Sendable {
         return ids
     }
 
-    /// The first of the greeted links to a member.
+    /// The first of the greeted links to a member's newest run.
     func direct(to member: MemberID) -> LinkID? {
-        var first: LinkID?
-        // order-free: a minimum
+        var best: (run: Instance, id: LinkID)?
+        // order-free: a maximum
         for (id, link) in links where link.member == member && link.isGreeted && !link.isEnding {
-            first = min(first ?? id, id)
+            let run = link.hello?.instance ?? .lowest
+            if best.map({ $0.run < run || $0.run == run && id < $0.id }) ?? true {
+                best = (run, id)
+            }
         }
-        return first
+        return best?.id
     }
 
     func isLinked(to member: MemberID) -> Bool { links.values.contains { $0.member == member } }
@@ -185,6 +188,9 @@ public struct LinkTable: Hashable, Sendable {
                 // An older run on a newer link is another machine with the same key, or one whose
                 // old disk was put back: it is to hear of the newer one.
                 guard hello.instance > twinHello.instance else { continue }
+                // At another address it may be a copy, and this node all that joins the two. A link
+                // that is dead ends by itself.
+                guard twin.endpoint.host == link.endpoint.host else { continue }
                 // The other side has restarted; what is left of its last run is dead.
                 return other
             }

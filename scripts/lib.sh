@@ -50,6 +50,9 @@ need_packages() {
 # million instructions instead of 0.65.
 release=(-c release -Xcc -DNDEBUG)
 
+# For GLIBC_TUNABLES: compilers and the simulator spend a tenth of their time in malloc.
+quick_malloc=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216
+
 # build_tested OPTION...: builds as tests need it: optimised where that pays (see scripts/swiftc and
 # scripts/clang), and without what debuggers need. Always checks that each target declares what it imports:
 # to SwiftPM a build without the check is another one, for which it compiles some modules again.
@@ -59,10 +62,9 @@ build_tested() {
     # SwiftPM looks for them beside the compiler.
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
-    # Compilers spend a tenth of their time in malloc, and more on finding their pages.
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216 \
-        SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang swift build "${release[@]}" \
-        -debug-info-format none --explicit-target-dependency-import-check error "$@"
+    GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
+        swift build "${release[@]}" -debug-info-format none \
+        --explicit-target-dependency-import-check error "$@"
 }
 
 # built_simulate: builds the simulator, whose speed is that of every long run, and prints where it is.

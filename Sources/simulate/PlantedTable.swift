@@ -1,6 +1,13 @@
 import Newsroom
 import Simulator
 
+/// Where the whole table last found the rarer bugs; `fast` begins there. Once a change makes other
+/// runs of these seeds, it only takes longer.
+private let lastFound: [PlantedBug: UInt64] = [
+    .relaysOmissionBelieved: 262, .relayedEntriesDropped: 36, .quorumWordBeforeItsDisk: 123,
+    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 8,
+]
+
 /// Seeks each planted bug, those that are quickly found (`fast`), or the one of this name, and
 /// prints how it was found; false if any was not, or if there is no such bug.
 func printPlantedTable(only name: String?) -> Bool {
@@ -16,11 +23,12 @@ func printPlantedTable(only name: String?) -> Bool {
         print("\(bug.rawValue): \(bug.summary)")
         let conditions = "  \(bug.policy), faults: \(FaultList(kinds: bug.faults).text)"
         let most: UInt64 = 5_000
-        if let found = PlantedSearch.find(bug, seeds: 1...most) {
+        let first = name == "fast" ? lastFound[bug] ?? 1 : 1
+        if let found = PlantedSearch.find(bug, seeds: first...most) {
             print("\(conditions): found at seed \(found.seed) by \(found.violation)")
         } else {
             isEveryOneFound = false
-            print("\(conditions): NOT FOUND by \(bug.invariant.rawValue) in \(most) seeds")
+            print("\(conditions): NOT FOUND by \(bug.invariant.rawValue) up to seed \(most)")
         }
     }
     return isEveryOneFound

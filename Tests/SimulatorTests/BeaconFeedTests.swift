@@ -41,6 +41,20 @@ import Testing
         }
     }
 
+    @Test(arguments: [true, false])
+    func whatALinkBringsFirstIsPassedOnUnlessMulticastIsAboutToBringIt(multicast: Bool) throws {
+        let cluster = Cluster(4)
+        cluster.rates.isMulticastOn = multicast
+        cluster.run(.seconds(20))
+        let article = try ArticleID("a")
+        cluster[0].claim(article)
+        let entry = try #require(cluster[0].state.replica.entry(cluster[0].member, .claim(article)))
+        _ = cluster.takeTraffic()
+        cluster.dispatch(.message(try #require(cluster[1].links.first), .entries([entry])), to: 1)
+        #expect(cluster[1].lock(article) != nil)
+        #expect(cluster.takeTraffic().messages.isEmpty == multicast)
+    }
+
     @Test func aRestartedMemberIsProvenByAnEchoWhereNoLinkReachesIt() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))

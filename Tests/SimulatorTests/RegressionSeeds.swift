@@ -98,11 +98,16 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
             [
                 513_987: "who had got its article stood in line again with its next claim",
                 47_010_979: "a holder whose certificate fell was told of a release",
+                51_500_548:
+                    "a beacon that came in a link's pause had nobody ask for what it showed",
                 3_000_458: "whose session ended while it lied to others was held to that session",
             ]),
         runs(
             .advisory, .all, sessions: true, lines: true,
-            [47_005_977: "a claim went past the line while a lock had vanished with a crash"]),
+            [
+                33: "two pairs of machines with two keys closed the links that joined them",
+                47_005_977: "a claim went past the line while a lock had vanished with a crash",
+            ]),
         runs(
             .advisory, .none, nodes: 8,
             [

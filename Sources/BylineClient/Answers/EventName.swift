@@ -6,7 +6,7 @@ extension EventName {
     public static var snapshot: Self { named() }
     /// A free or orphaned article was claimed.
     public static var claimed: Self { named() }
-    /// An article was released.
+    /// Nobody holds an article any more: it was released, or its claim needs a majority anew.
     public static var released: Self { named() }
     /// An article was released, and left to a member.
     public static var offered: Self { named() }

@@ -4,6 +4,8 @@ internal import Replication
 public struct LinkTable: Hashable, Sendable {
     /// The TCP links that are up.
     public private(set) var links: [LinkID: Link] = [:]
+    /// The links to ask once their pause is over: a beacon has shown that something is lacking.
+    private(set) var digestsOwed: Set<LinkID> = []
     /// The addresses known.
     public internal(set) var addresses = AddressBook()
     /// Who last refused a link of this node, if any member did. It tells a newcomer why nobody lets
@@ -41,7 +43,10 @@ public struct LinkTable: Hashable, Sendable {
         if link.isDialled { addresses.reached(link.endpoint, link.member, at: link.since) }
     }
 
-    mutating func close(_ id: LinkID) -> Link? { links.removeValue(forKey: id) }
+    mutating func close(_ id: LinkID) -> Link? {
+        digestsOwed.remove(id)
+        return links.removeValue(forKey: id)
+    }
 
     mutating func end(_ id: LinkID) { links[id]?.isEnding = true }
 
@@ -161,8 +166,11 @@ public struct LinkTable: Hashable, Sendable {
             link.lastDigest.map({ now - $0 >= NewsroomLimits.syncPause }) ?? true
         else { return false }
         links[id]?.lastDigest = now
+        digestsOwed.remove(id)
         return true
     }
+
+    mutating func oweDigest(on id: LinkID) { digestsOwed.insert(id) }
 
     /// The other side has brought something: what else it holds is asked for without a pause.
     mutating func goesOn(on id: LinkID) { links[id]?.lastDigest = nil }

@@ -70,6 +70,9 @@ extension NewsroomState {
         if detector.catchesUp(roster, since: started, at: moment) { out.add(.notify(.caughtUp)) }
         let effects = detector.requests(over: linkTable, roster, at: moment, using: &random)
         for effect in effects { out.add(effect) }
+        if !linkTable.digestsOwed.isEmpty {
+            for link in linkTable.digestsOwed.sorted() { askForMore(on: link, &out) }
+        }
         // Links that end make room for dials.
         closeUngreeted(&out)
         dialDue(&out)

@@ -126,8 +126,10 @@ extension NewsroomState {
             if !isBehind, let surplus = linkTable.caughtUp(on: link, using: &random) {
                 end(surplus, &out)
             }
+            if isBehind { linkTable.oweDigest(on: link) }
             if isBehind || !isAlike { askForMore(on: link, &out) }
         } else if isBehind, let link = linkTable.greeted().randomElement(using: &random) {
+            linkTable.oweDigest(on: link)
             askForMore(on: link, &out)
         }
     }

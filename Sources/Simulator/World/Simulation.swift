@@ -168,9 +168,7 @@ public final class Simulation {
     /// Shows the checkers what happened.
     func observe(_ observation: Observation) {
         changedHost = observation.changedHost
-        for checker in checkers where violation == nil {
-            checker.observe(observation, in: self)
-        }
+        for checker in checkers where violation == nil { checker.observe(observation, in: self) }
     }
 
     /// Notes what was found wrong; the first finding ends the run.

@@ -9,6 +9,8 @@ final class Clones: Checker {
     private var cloned: Set<MemberID> = []
     /// The machines of the newsroom then: one that was removed hears nothing of it.
     private var members: Set<Int> = []
+    /// The claims made by then that each machine has put off, as its clock follows a driven one.
+    private var deferred: [Int: Set<StampID>] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
@@ -25,6 +27,10 @@ final class Clones: Checker {
     private func begin(_ simulation: Simulation) {
         let hosts = simulation.newsroomHosts
         members = Set(hosts.map(\.index))
+        let made = Set(hosts.flatMap(claims))
+        for host in hosts where host.process?.state.drops[.farAhead] != nil {
+            deferred[host.index] = made.subtracting(claims(at: host))
+        }
         for host in hosts {
             guard let state = host.process?.state,
                 hosts.contains(where: { $0 !== host && $0.member == host.member })
@@ -37,6 +43,12 @@ final class Clones: Checker {
             }
         }
         for host in hosts { look(at: host, simulation) }
+    }
+
+    private func claims(at host: Host) -> [StampID] {
+        guard let table = host.process?.state.lockTable else { return [] }
+        // order-free: its caller makes sets
+        return table.contests.values.flatMap { $0.contenders.values.map(\.claim.id) }
     }
 
     private func look(at host: Host, _ simulation: Simulation) {
@@ -61,6 +73,8 @@ final class Clones: Checker {
         switch announcement {
         case .claimed(let claim), .taken(let claim, _), .given(let claim, _), .pending(let claim):
             guard cloned.contains(claim.member) else { return }
+            // It hears of such a one late, and once.
+            guard deferred[host.index]?.remove(claim.id) == nil else { return }
             simulation.fail(
                 .clones, "node \(host.index) is told of \(TraceText.name(claim)) of a cloned key")
         default: return

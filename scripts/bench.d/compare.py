@@ -9,7 +9,7 @@ import tempfile
 import time
 
 from contestants import Byline, Etcd, Nats, Redis, Serf, WebSockets
-from newsroom import (LIMIT_S, ROOT, cpu_seconds, join, lab, memory_mib, on, percentile, traffic, wait)
+from newsroom import (LIMIT_S, ROOT, cpu_seconds, join, lab, memory_mib, percentile, traffic, wait)
 from race import Race
 
 # After this long nobody's processor is awake for another's sake.
@@ -36,6 +36,7 @@ def measure(contestant, chosen):
         before = cpu_seconds(processes), [traffic(one) for one in processes]
         began = time.monotonic()
         hot = race.run(chosen.claims, .02)
+        certified = race.certified
         spent = cpu_seconds(processes) - before[0]
         sent = [[now - then for now, then in zip(traffic(one), last)]
                 for one, last in zip(processes, before[1])]
@@ -60,6 +61,8 @@ def measure(contestant, chosen):
         if hot[0][1] is not None:
             figures["known"] = spread([known for _, known in hot])
             figures["knownCold"] = spread([known for _, known in cold])
+        if certified:
+            figures["certified"] = spread(certified)
         # Two vanish, and one sees it.
         if isinstance(contestant, Byline) and contestant.policy == "advisory" and chosen.hosts > 2:
             figures |= measure_newsroom(contestant.daemons, chosen)
@@ -98,7 +101,7 @@ def measure_newcomer(chosen):
     processes = []
     try:
         processes = newsroom.start(2)
-        who = mean_seconds(1, "byline", "who") - mean_seconds(1, "true")
+        who = who_seconds(newsroom.daemons[0])
         parked = parked_reader_kib(newsroom)
         founder, member = newsroom.daemons
         # One after the other in one host: so many at once would measure this machine's few processors.
@@ -140,12 +143,26 @@ def parked_reader_kib(newsroom):
     return 1024 * (memory_mib(process, "Anonymous") - before) / PARKED_READERS
 
 
-def mean_seconds(number, *command):
-    """How long a command takes in a lab host, on the average of 20 times."""
-    start = time.monotonic()
-    for _ in range(20):
-        on(number, *command)
-    return (time.monotonic() - start) / 20
+def who_seconds(daemon):
+    """The median from the start of `byline who` to its end; entering a lab host would take longer than it."""
+    command = [os.path.join(os.environ["BYLINE_BIN"], "byline"), "who"]
+    environment = os.environ | {"BYLINE_HOME": os.path.dirname(daemon.socket)}
+    times = []
+    for _ in range(50):
+        time.sleep(.02)
+        start = time.monotonic()
+        subprocess.run(command, env=environment, check=True, stdout=subprocess.PIPE)
+        times.append(time.monotonic() - start)
+    return percentile(times, .5)
+
+
+def installed_megabytes():
+    """Both programs, stripped."""
+    with tempfile.TemporaryDirectory() as directory:
+        for name in ("byline", "bylined"):
+            subprocess.run(["strip", "-o", os.path.join(directory, name),
+                            os.path.join(os.environ["BYLINE_BIN"], name)], check=True)
+        return sum(entry.stat().st_size for entry in os.scandir(directory)) / 1e6
 
 
 def measure_floor(chosen):
@@ -175,8 +192,8 @@ def bench(chosen):
             continue
         rows.append(measure(contestant, chosen))
         show_row(rows[-1])
-    newcomer = measure_newcomer(chosen)
-    show_newsroom(next((one for one in rows if "claimsPerSecond" in one), {}) | newcomer)
+    newcomer = measure_newcomer(chosen) | {"installedMegabytes": installed_megabytes()}
+    show_newsroom({name: figure for row in rows for name, figure in row.items()} | newcomer)
     if chosen.json:
         with open(chosen.json, "w") as file:
             json.dump({"claims": chosen.claims, "cpus": os.cpu_count(), "rows": rows, "newcomer": newcomer},
@@ -204,6 +221,8 @@ def show_row(row):
 
 def show_newsroom(row):
     names = {
+        "certified": "under quorum a claimant knows of its majority after {[p50]:.2f} ms",
+        "installedMegabytes": "both programs, stripped: {:.1f} MB",
         "claimsPerSecond": "claims a second that all apply: {:.0f}",
         "crashSeconds": "a crash is seen after {:.2f} s", "cableSeconds": "a pulled cable after {:.2f} s",
         "newcomerSeconds": "a newcomer knows {locks} locks of {members} members {:.2f} s after its daemon's start",

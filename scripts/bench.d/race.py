@@ -24,6 +24,8 @@ class Race:
         self.count = 0
         # Claims of which somebody never heard.
         self.lost = 0
+        # Seconds until a claimant's own programs were told, where they are waited for.
+        self.certified = []
         self.poll = select.epoll()
         self.lines = {}
         self.claimants = [self.add(contestant.claimant(number)) for number in range(1, hosts + 1)]
@@ -73,6 +75,8 @@ class Race:
                 if line in waiting and self.contestant.tells(line.heard, name):
                     waiting.remove(line)
                     known = now - begin
+                    if line is self.told[author]:
+                        self.certified.append(known)
             if time.monotonic() - begin > LIMIT_S:
                 if answered is None:
                     sys.exit(f"bench: {self.contestant.name} does not answer")
@@ -90,6 +94,7 @@ class Race:
     def run(self, claims, pause):
         """The times of so many claims; what is left of one goes away before the next."""
         times = []
+        self.certified = []
         for _ in range(claims):
             times.append(self.claim())
             self.rest(pause)

@@ -13,16 +13,12 @@ struct Pool {
     private let jobs: Int
     /// The seeds that nobody has been given.
     private var open: [ClosedRange<UInt64>]
-    private let blockSize: UInt64
     private var workers: [Worker] = []
 
     init(_ arguments: [String], seeds: ClosedRange<UInt64>, jobs: Int) {
         self.arguments = arguments
         self.jobs = jobs
         open = [seeds]
-        // Small enough that all have work to the end, large enough that starting costs nothing.
-        let share = (seeds.upperBound - seeds.lowerBound) / UInt64(jobs) / 8
-        blockSize = min(64, max(1, share))
     }
 
     /// Plays all seeds; tells of each as its result comes.
@@ -45,6 +41,10 @@ struct Pool {
     private mutating func nextBlock() -> ClosedRange<UInt64>? {
         guard let seeds = open.popLast() else { return nil }
         let length = seeds.upperBound - seeds.lowerBound
+        // Starting a child costs time, so blocks are large. They shrink, so that all have work to
+        // the end (guided self-scheduling; Polychronopoulos and Kuck 1987).
+        let share = jobs == 1 ? length : length / UInt64(jobs) / 2
+        let blockSize = min(63, share) + 1
         guard length >= blockSize else { return seeds }
         let last = seeds.lowerBound + (blockSize - 1)
         open.append((last + 1)...seeds.upperBound)

@@ -109,6 +109,27 @@ import Wire
         #expect(acks(try told(again, at: 1_510)) == [claim.id])
     }
 
+    /// A certificate says the number once: with such an ack only its claimant would see a majority.
+    @Test func anAckThatMiscountsTheVotersIsPartOfNoCertificate() throws {
+        let command = Command.claim(article, ClaimDetails(), offline: true)
+        store.settle(.command(RequestID(1), command), at: Self.time(10))
+        let claim = try #require(store.state.pending(of: article).first).claim
+        let voters = try #require(store.state.facts.voters.current)
+        func hearAck(of index: Int, size: Int) {
+            let signer = Signer(identity: founding.identities[index], newsroom: founding.newsroom)
+            let ack = signer.signAck(
+                article: article, term: claim.term, claim: claim.id,
+                rosterDigest: voters.id.digest, rosterSize: size)
+            _ = hear(.acks([ack]), at: 20)
+        }
+        hearAck(of: 1, size: 1_000)
+        hearAck(of: 2, size: 4)
+        #expect(store.state.lock(of: article) == nil)
+        hearAck(of: 3, size: 4)
+        let acks = store.state.lock(of: article)?.claim.certificate?.acks
+        #expect(acks?.map(\.rosterSize) == [4, 4, 4])
+    }
+
     @Test func aSyncOfManyClaimsIsOneWriteAndOneMessageOfAcks() throws {
         let signer = Signer(identity: founding.identities[1], newsroom: founding.newsroom)
         let count = 1_000

@@ -17,4 +17,14 @@ import Testing
         #expect(cost.datagrams <= members + 1)
         #expect(cost.bytes <= members * 3_000, "\(cost)")
     }
+
+    /// Each of so few members has a link to the claimant; among more, some acks are relayed.
+    @Test(arguments: [3, 8])
+    func underQuorumLinksCarryOnlyTheAcks(members: Int) throws {
+        let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()
+        #expect(cost.signatures == members + 1, "the claim, the others' acks, the certified claim")
+        #expect(cost.verifications == 2 + members / 2 + 1, "\(cost)")
+        #expect(cost.frames < members, "\(cost)")
+        #expect(cost.bytes <= members * 500, "\(cost)")
+    }
 }

@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Newsroom
 import Replication
 import Synchronization
@@ -32,8 +33,39 @@ struct CertificateTests {
             rosterSize: 5)
         let beacon = resigned(good) { _ in house.beacon().statement }
         #expect(
-            try certificate(of: [otherClaim, otherNewsroom, beacon, good, second])
+            try certificate(of: [otherClaim, otherNewsroom, beacon, good, second, good])
                 == Certificate([good]))
+    }
+
+    @Test("An ack whose bytes no reader of a certificate would rebuild is refused")
+    func uncanonicalAck() throws {
+        let kind = try #require(try ParsedStatement(house.ack(claim, by: 0).statement).kind)
+        func decode(appending bytes: [UInt8]) throws {
+            let ack = house.forged(kind, appending: bytes)
+            _ = try house.decode(Byline_V1_Envelope.filled { $0.acks.acks = [ack.field] }.wireBytes)
+        }
+        try decode(appending: [])
+        // A field of no version, and the ack's own once more, empty.
+        for bytes: [UInt8] in [[0xc0, 0x0c, 0x01], [0x2a, 0x00]] {
+            #expect(throws: WireError.malformed) { try decode(appending: bytes) }
+        }
+    }
+
+    @Test("Votes count for their own claim and roster only, and only whole")
+    func movedVotes() throws {
+        var reader = CertificateReader(newsroom: house.newsroom)
+        let good = try field(of: [house.ack(claim, by: 0), house.ack(claim, by: 1)])
+        #expect(reader.read(good, of: claim)?.acks.count == 2)
+        #expect(reader.read(good, of: try house.claim(at: 5_001)) == nil)
+        let changes: [(inout Byline_V1_Certificate) -> Void] = [
+            { $0.rosterSize = 2 }, { $0.rosterSize = 0 }, { $0.rosterDigest = Data(count: 32) },
+            { $0.rosterDigest = Data() }, { $0.votes.removeLast() },
+        ]
+        for change in changes {
+            var field = good
+            change(&field)
+            #expect(reader.read(field, of: claim) == nil)
+        }
     }
 
     @Test("A certificate without a valid ack is none")
@@ -62,10 +94,11 @@ struct CertificateTests {
         let verifier = CountingVerifier()
         var reader = CertificateReader(newsroom: house.newsroom, verifier: verifier)
         let acks = [house.ack(claim, by: 0), house.ack(claim, by: 1)]
-        try reader.verify(ParsedStatement(acks[0].statement))
+        try reader.verify(acks[0])
         #expect(verifier.count.withLock { $0 } == 1)
+        let field = try field(of: acks)
         for _ in 0..<3 {
-            #expect(reader.read(acks.map(\.statement.field), of: claim) == Certificate(acks))
+            #expect(reader.read(field, of: claim) == Certificate(acks))
         }
         #expect(verifier.count.withLock { $0 } == 2)
     }
@@ -84,6 +117,12 @@ struct CertificateTests {
         }
     }
 
+    @Test("A claim with a majority of thirteen voters fits into one datagram")
+    func certifiedDatagram() {
+        let entry = entry(with: Array(repeating: house.ack(claim, by: 0), count: 7))
+        #expect(MessageCodec.datagrams(for: .entries([entry])).count == 1)
+    }
+
     @Test("The largest claim fits into one frame")
     func largestClaim() throws {
         var random = SplitMix64(seed: 8)
@@ -97,7 +136,7 @@ struct CertificateTests {
             )
             .signAck(
                 article: article, term: largest.term, claim: largest.id,
-                rosterDigest: .random(using: &random), rosterSize: NewsroomLimits.members)
+                rosterDigest: .zero, rosterSize: NewsroomLimits.members)
         }
         largest.certificate = Certificate(acks)
         let entry = Largest.entry(largest, newsroom: house.newsroom)
@@ -122,6 +161,10 @@ struct CertificateTests {
             #expect(cache.count <= 10)
         }
         #expect(cache.value(for: 1) == nil)
+    }
+
+    private func field(of acks: [Ack]) throws -> Byline_V1_Certificate {
+        EntryCodec.certificate(of: try ParsedStatement(entry(with: acks).payload.statement))
     }
 
     private func entry(with acks: [Ack]) -> NewsroomEntry {

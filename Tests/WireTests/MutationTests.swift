@@ -41,7 +41,7 @@ struct MutationTests {
         for _ in 0..<2_000 {
             let bytes = randomBytes(Int.random(in: 0...400, using: &random), using: &random)
             _ = try? house.decode(bytes)
-            _ = try? ClaimCodec.decode(bytes, member: house.members[0].member)
+            _ = try? ClaimCodec.decode(bytes, member: house.members[0].member, in: house.newsroom)
             _ = try? FactCodec.decode(
                 SignedStatement(content: bytes, signature: Identity.noSignature), newsroom: nil)
         }

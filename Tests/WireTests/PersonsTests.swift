@@ -28,7 +28,8 @@ struct PersonsTests {
     @Test("A claim keeps its reason, its program and what was saved last")
     func claims() throws {
         let claim = try claim(reason: "deadline", agent: "linter", revision: "42")
-        let read = try ClaimCodec.decode(ClaimCodec.encode(claim), member: claim.member)
+        let read = try ClaimCodec.decode(
+            ClaimCodec.encode(claim), member: claim.member, in: house.newsroom)
         #expect(read == claim)
         let field = ClaimCodec.field(claim)
         let long = String(repeating: "x", count: 257)

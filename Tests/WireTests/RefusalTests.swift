@@ -80,7 +80,7 @@ struct RefusalTests {
             field.pastTerm = term
             field.pastLamport = lamport
             #expect(throws: WireError.malformed) {
-                try ClaimCodec.decode(field.wireBytes, member: claim.member)
+                try ClaimCodec.decode(field.wireBytes, member: claim.member, in: house.newsroom)
             }
         }
     }

@@ -122,13 +122,16 @@ struct SigningTests {
         let bare = Claim(
             article: house.article, id: claim.id, term: Term(clamping: 1))
         for claim in [claim, bare] {
-            let read = try ClaimCodec.decode(ClaimCodec.encode(claim), member: claim.member)
+            let read = try ClaimCodec.decode(
+                ClaimCodec.encode(claim), member: claim.member, in: house.newsroom)
             #expect(read == claim)
         }
         #expect(throws: WireError.malformed) {
-            try ClaimCodec.decode([0xff], member: claim.member)
+            try ClaimCodec.decode([0xff], member: claim.member, in: house.newsroom)
         }
-        #expect(throws: WireError.badText) { try ClaimCodec.decode([], member: claim.member) }
+        #expect(throws: WireError.badText) {
+            try ClaimCodec.decode([], member: claim.member, in: house.newsroom)
+        }
     }
 
     @Test("Every error says what to do next")
@@ -148,7 +151,7 @@ struct SigningTests {
         let bytes = try house.messages().flatMap(MessageCodec.encode)
         #expect(
             Bytes32(sha256: bytes).hex
-                == "e14aff0a203102b1ad8d913d77bc49bab4a65b12b9c3c90d3a18b140fc5060bf")
+                == "0d9f20ae56bef4be41a1072171de05db13bf61dac1ba3e06dedf7ece49903454")
         let sealer = Sealer(
             newsroom: house.newsroom, member: house.members[0].member, instance: house.instance,
             key: house.founded.newsroomKey)

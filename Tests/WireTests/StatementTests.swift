@@ -142,7 +142,7 @@ struct StatementTests {
                 .tooMany,
                 try claimEntry { $0.supersedes = Array(repeating: $0.supersedes[0], count: 9) }
             ),
-            (.tooMany, try claimEntry { $0.certificate = Array(repeating: .init(), count: 514) }),
+            (.tooMany, try claimEntry { $0.certificate.votes = Data(count: 514 * 96) }),
             (.tooLarge, house.forged(.entry(unknownEntry), appending: longField)),
         ]
         for (reason, statement) in bad {

@@ -75,7 +75,9 @@ struct WishTests {
             claim.offer = Offer(to: house.members[2].member, wish: wish)
             let entry = house.entry(claim)
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
-            #expect(try ClaimCodec.decode(ClaimCodec.encode(claim), member: claim.member) == claim)
+            #expect(
+                try ClaimCodec.decode(
+                    ClaimCodec.encode(claim), member: claim.member, in: house.newsroom) == claim)
             claim.status = .held
             let held = house.entry(claim).payload.statement
             #expect(throws: WireError.malformed) { try house.decode(entries: [held]) }

@@ -25,6 +25,7 @@ public struct LockRules: Sendable {
                 && ack.rosterSize == facts.roster.members.count
         }
         return ack.rosterDigest == current.id.digest && current.configuration.includes(ack.member)
+            && ack.rosterSize == current.configuration.voters.count
     }
     package var establishes: @Sendable (Certificate, Claim, FactSet) -> Bool = {
         $2.voters.current == nil

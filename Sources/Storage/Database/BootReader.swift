@@ -84,7 +84,7 @@ struct BootReader {
         try rows("own_claims", "ORDER BY article").map { cells in
             let article = try cells.article("article")
             let claim = try cells.reading("claim", of: "the claim of \(article)") {
-                try ClaimCodec.decode(try cells.bytes("claim"), member: member)
+                try ClaimCodec.decode(try cells.bytes("claim"), member: member, in: newsroom)
             }
             guard claim.article == article else {
                 throw cells.damage("claim", "it is of another article than \(article)")
@@ -194,7 +194,7 @@ struct BootReader {
         guard !cells.isNull("winner") else { return nil }
         let member = MemberID(try cells.bytes32("winner_member"))
         return try cells.reading("winner", of: "a notice about \(article)") {
-            try ClaimCodec.decode(try cells.bytes("winner"), member: member)
+            try ClaimCodec.decode(try cells.bytes("winner"), member: member, in: newsroom)
         }
     }
 

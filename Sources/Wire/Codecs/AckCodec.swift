@@ -2,18 +2,84 @@ internal import FoundationEssentials
 internal import Newsroom
 internal import Replication
 
+/// Acks, alone and in certificates.
 enum AckCodec {
-    /// The ack that a statement says, not verified yet.
-    static func value(of parsed: ParsedStatement) throws(WireError) -> Ack {
+    /// What an ack takes in a certificate: its member's key and its signature.
+    static let voteBytes = Bytes32.count + WireLimits.signatureBytes
+
+    static func kind(
+        article: ArticleID, term: Term, claim: StampID, rosterDigest: Bytes32, rosterSize: Int
+    ) -> Byline_V1_Statement.OneOf_Kind {
+        .ack(
+            .filled {
+                $0.article = article.description
+                $0.term = term.number
+                $0.claim = claim.field
+                $0.rosterDigest = rosterDigest.field
+                $0.rosterSize = UInt32(clamping: rosterSize)
+            })
+    }
+
+    /// The ack that a statement says, not verified yet. It must have the very bytes that readers of
+    /// a certificate rebuild, or its claimant would count a majority that nobody else sees.
+    static func value(of parsed: ParsedStatement, in newsroom: NewsroomID) throws(WireError) -> Ack
+    {
         guard case .ack(let field) = parsed.kind, field.hasClaim else { throw .malformed }
-        try parsed.requirePlainSize()
-        guard (1...UInt32(NewsroomLimits.members)).contains(field.rosterSize) else {
-            throw .malformed
-        }
-        return Ack(
+        let ack = Ack(
             member: parsed.member, article: try ArticleID(field: field.article),
             term: try Term(field: field.term), claim: try StampID(field: field.claim),
             rosterDigest: try Bytes32(field: field.rosterDigest),
-            rosterSize: Int(field.rosterSize), statement: parsed.statement)
+            rosterSize: try rosterSize(field.rosterSize), statement: parsed.statement)
+        let kind = kind(
+            article: ack.article, term: ack.term, claim: ack.claim, rosterDigest: ack.rosterDigest,
+            rosterSize: ack.rosterSize)
+        let canonical = statementContent(newsroom: newsroom, member: ack.member, kind: kind)
+        guard canonical == parsed.statement.content else { throw .malformed }
+        return ack
+    }
+
+    /// A claim's certificate; nil if it has none. Acks of another claim, or of another roster than
+    /// the first one's, cannot be written.
+    static func certificate(of claim: Claim) -> Byline_V1_Certificate? {
+        guard let acks = claim.certificate?.acks.filter({ $0.acknowledges(claim.certified) }),
+            let first = acks.first
+        else { return nil }
+        let alike = acks.filter {
+            $0.rosterDigest == first.rosterDigest && $0.rosterSize == first.rosterSize
+        }
+        return .filled {
+            $0.rosterDigest = first.rosterDigest.field
+            $0.rosterSize = UInt32(clamping: first.rosterSize)
+            $0.votes = Data(alike.flatMap { $0.member.key.bytes + $0.statement.signature })
+        }
+    }
+
+    /// The acks of `claim` that a certificate stands for, not verified yet.
+    static func acks(
+        in field: Byline_V1_Certificate, of claim: Claim, in newsroom: NewsroomID
+    ) throws(WireError) -> [Ack] {
+        let votes = field.votes
+        guard !votes.isEmpty else { return [] }
+        guard votes.count.isMultiple(of: voteBytes) else { throw .malformed }
+        let digest = try Bytes32(field: field.rosterDigest)
+        let size = try rosterSize(field.rosterSize)
+        let kind = kind(
+            article: claim.article, term: claim.term, claim: claim.id, rosterDigest: digest,
+            rosterSize: size)
+        return try stride(from: 0, to: votes.count, by: voteBytes).map { start throws(WireError) in
+            let vote = votes.dropFirst(start).prefix(voteBytes)
+            let member = try MemberID(field: vote.prefix(Bytes32.count))
+            return Ack(
+                member: member, article: claim.article, term: claim.term, claim: claim.id,
+                rosterDigest: digest, rosterSize: size,
+                statement: SignedStatement(
+                    content: statementContent(newsroom: newsroom, member: member, kind: kind),
+                    signature: Array(vote.dropFirst(Bytes32.count))))
+        }
+    }
+
+    private static func rosterSize(_ field: UInt32) throws(WireError) -> Int {
+        guard (1...UInt32(NewsroomLimits.members)).contains(field) else { throw .malformed }
+        return Int(field)
     }
 }

@@ -12,33 +12,21 @@ struct CertificateReader: Sendable {
         self.verifier = verifier
     }
 
-    /// The acks of `claim` in `fields`, in their order, the first of each member. What is not a
-    /// valid ack of exactly this claim is left out, by nothing but the bytes: so every node reads
-    /// the same certificate, whatever came before.
-    mutating func read(_ fields: [Byline_V1_Signed], of claim: Claim) -> Certificate? {
-        var acks: [Ack] = []
+    /// The valid acks of `claim` in `field`, in their order, the first of each member. Nothing but
+    /// the bytes decides that: so every node reads the same certificate, whatever came before.
+    mutating func read(_ field: Byline_V1_Certificate, of claim: Claim) -> Certificate? {
         var members: Set<MemberID> = []
-        for field in fields.prefix(NewsroomLimits.certificateAcks) {
-            guard let ack = try? ack(field), ack.acknowledges(claim),
-                members.insert(ack.member).inserted
-            else { continue }
-            acks.append(ack)
+        let acks = ((try? AckCodec.acks(in: field, of: claim, in: newsroom)) ?? []).filter { ack in
+            (try? verify(ack)) != nil && members.insert(ack.member).inserted
         }
         return acks.isEmpty ? nil : Certificate(acks)
     }
 
     /// Throws unless the member signed this ack. The result is remembered if it did.
-    mutating func verify(_ parsed: ParsedStatement) throws(WireError) {
-        let digest = Bytes32(sha256: parsed.statement.content + parsed.statement.signature)
+    mutating func verify(_ ack: Ack) throws(WireError) {
+        let digest = Bytes32(sha256: ack.statement.content + ack.statement.signature)
         guard verified.value(for: digest) == nil else { return }
-        try parsed.verify(by: verifier)
+        try verifier.verify(ack.statement.signature, over: ack.statement.content, by: ack.member)
         verified.insert(true, for: digest)
-    }
-
-    private mutating func ack(_ field: Byline_V1_Signed) throws(WireError) -> Ack {
-        let parsed = try ParsedStatement(SignedStatement(field: field), in: newsroom)
-        let ack = try AckCodec.value(of: parsed)
-        try verify(parsed)
-        return ack
     }
 }

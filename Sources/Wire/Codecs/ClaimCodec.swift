@@ -14,13 +14,12 @@ public enum ClaimCodec {
     /// The acks of a certificate are not verified: they were when they came, and whoever gets the
     /// claim verifies them again.
     /// - Throws: `malformed`, `badText`, `tooMany`.
-    public static func decode(_ bytes: [UInt8], member: MemberID) throws(WireError) -> Claim {
+    public static func decode(
+        _ bytes: [UInt8], member: MemberID, in newsroom: NewsroomID
+    ) throws(WireError) -> Claim {
         let field = try Byline_V1_Claim(wireBytes: bytes)
-        let signed = field.certificate.prefix(NewsroomLimits.certificateAcks)
-        let acks = try signed.map { (ack) throws(WireError) in
-            try AckCodec.value(of: ParsedStatement(SignedStatement(field: ack)))
-        }
         var claim = try value(of: field, member: member)
+        let acks = try AckCodec.acks(in: field.certificate, of: claim.certified, in: newsroom)
         claim.certificate = acks.isEmpty ? nil : Certificate(acks)
         return claim
     }
@@ -32,7 +31,7 @@ public enum ClaimCodec {
             $0.lamport = claim.id.lamport.value
             $0.supersedes = claim.supersedes.map(\.field)
             $0.released = !claim.isHeld
-            $0.certificate = claim.certificate?.acks.map(\.statement.field) ?? []
+            if let certificate = AckCodec.certificate(of: claim) { $0.certificate = certificate }
             $0.desk = claim.desk?.description ?? ""
             $0.title = claim.title?.description ?? ""
             $0.note = claim.note?.description ?? ""
@@ -54,7 +53,7 @@ public enum ClaimCodec {
         of field: Byline_V1_Claim, member: MemberID
     ) throws(WireError) -> Claim {
         guard field.supersedes.count <= NewsroomLimits.supersedes,
-            field.certificate.count <= NewsroomLimits.certificateAcks
+            field.certificate.votes.count <= NewsroomLimits.certificateAcks * AckCodec.voteBytes
         else { throw .tooMany }
         var claim = Claim(
             article: try ArticleID(field: field.article),

@@ -59,7 +59,7 @@ enum EntryCodec {
         if case .action = field.body {
             try parsed.requireSize(WireLimits.actionStatementBytes)
         } else {
-            try parsed.requirePlainSize(besides: certificate(of: parsed))
+            try parsed.requirePlainSize(besides: certificate(of: parsed).votes.count)
         }
         let (key, body) = try keyAndBody(of: field, member: parsed.member)
         return NewsroomEntry(
@@ -69,10 +69,10 @@ enum EntryCodec {
             census: Census(count: field.live, sum: field.liveSum))
     }
 
-    /// The statements of the certificate of the claim that a statement makes, if any.
-    static func certificate(of parsed: ParsedStatement) -> [Byline_V1_Signed] {
+    /// The certificate of the claim that a statement makes; empty if there is none.
+    static func certificate(of parsed: ParsedStatement) -> Byline_V1_Certificate {
         guard case .entry(let field) = parsed.kind, case .claim(let claim) = field.body else {
-            return []
+            return Byline_V1_Certificate()
         }
         return claim.certificate
     }

@@ -174,9 +174,9 @@ extension MessageCodec {
     ) throws(WireError) -> Ack? {
         if case .ack(let ack) = memory.recall(statement) { return isKnown(.ack(ack)) ? nil : ack }
         let parsed = try ParsedStatement(statement, in: newsroom)
-        let ack = try AckCodec.value(of: parsed)
+        let ack = try AckCodec.value(of: parsed, in: newsroom)
         guard !isKnown(.ack(ack)) else { return nil }
-        try certificates.verify(parsed)
+        try certificates.verify(ack)
         memory.remember(.ack(ack), statement)
         return ack
     }

@@ -34,12 +34,9 @@ struct ParsedStatement {
     /// Whether the statement names no newsroom, as only a genesis does.
     var isOutsideNewsrooms: Bool { newsroom.isEmpty }
 
-    /// Throws `tooLarge` if the content, without `certificate`, exceeds what a statement may have.
-    func requirePlainSize(besides certificate: [Byline_V1_Signed] = []) throws(WireError) {
-        let acks = certificate.reduce(0) {
-            $0 + $1.content.count + $1.signature.count + WireLimits.signedHeadBytes
-        }
-        try requireSize(WireLimits.plainStatementBytes + acks)
+    /// Throws `tooLarge` if the content, without a certificate's votes, exceeds a statement's size.
+    func requirePlainSize(besides voteBytes: Int = 0) throws(WireError) {
+        try requireSize(WireLimits.plainStatementBytes + voteBytes)
     }
 
     func requireSize(_ limit: Int) throws(WireError) {

@@ -424,11 +424,15 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._released = newValue}
   }
 
-  /// acks (policy quorum)
-  var certificate: [Byline_V1_Signed] {
-    get {_storage._certificate}
+  /// policy quorum
+  var certificate: Byline_V1_Certificate {
+    get {_storage._certificate ?? Byline_V1_Certificate()}
     set {_uniqueStorage()._certificate = newValue}
   }
+  /// Returns true if `certificate` has been explicitly set.
+  var hasCertificate: Bool {_storage._certificate != nil}
+  /// Clears the value of `certificate`. Subsequent reads from it will return its default value.
+  mutating func clearCertificate() {_uniqueStorage()._certificate = nil}
 
   /// empty: none
   var desk: String {
@@ -516,6 +520,24 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// Acks without what the claim says already, so that claim and certificate fit one datagram.
+nonisolated struct Byline_V1_Certificate: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var rosterDigest: Data = Data()
+
+  var rosterSize: UInt32 = 0
+
+  /// 96 bytes an ack: its member's key, then its signature
+  var votes: Data = Data()
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
 }
 
 nonisolated struct Byline_V1_Revision: Sendable {
@@ -756,6 +778,8 @@ nonisolated struct Byline_V1_Activity: Sendable {
   init() {}
 }
 
+/// Readers of a certificate rebuild its statement, which therefore has one encoding only: fields in
+/// the order of their numbers, each once and as short as can be, and no unknown ones.
 nonisolated struct Byline_V1_Ack: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -2365,7 +2389,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _lamport: UInt64 = 0
     var _supersedes: [Byline_V1_ClaimId] = []
     var _released: Bool = false
-    var _certificate: [Byline_V1_Signed] = []
+    var _certificate: Byline_V1_Certificate? = nil
     var _desk: String = String()
     var _title: String = String()
     var _note: String = String()
@@ -2431,7 +2455,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._lamport) }()
         case 4: try { try decoder.decodeRepeatedMessageField(value: &_storage._supersedes) }()
         case 5: try { try decoder.decodeSingularBoolField(value: &_storage._released) }()
-        case 6: try { try decoder.decodeRepeatedMessageField(value: &_storage._certificate) }()
+        case 6: try { try decoder.decodeSingularMessageField(value: &_storage._certificate) }()
         case 7: try { try decoder.decodeSingularStringField(value: &_storage._desk) }()
         case 8: try { try decoder.decodeSingularStringField(value: &_storage._title) }()
         case 9: try { try decoder.decodeSingularStringField(value: &_storage._note) }()
@@ -2472,9 +2496,9 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._released != false {
         try visitor.visitSingularBoolField(value: _storage._released, fieldNumber: 5)
       }
-      if !_storage._certificate.isEmpty {
-        try visitor.visitRepeatedMessageField(value: _storage._certificate, fieldNumber: 6)
-      }
+      try { if let v = _storage._certificate {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+      } }()
       if !_storage._desk.isEmpty {
         try visitor.visitSingularStringField(value: _storage._desk, fieldNumber: 7)
       }
@@ -2546,6 +2570,46 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Certificate"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}roster_digest\0\u{3}roster_size\0\u{1}votes\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.rosterDigest) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.rosterSize) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.votes) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.rosterDigest.isEmpty {
+      try visitor.visitSingularBytesField(value: self.rosterDigest, fieldNumber: 1)
+    }
+    if self.rosterSize != 0 {
+      try visitor.visitSingularUInt32Field(value: self.rosterSize, fieldNumber: 2)
+    }
+    if !self.votes.isEmpty {
+      try visitor.visitSingularBytesField(value: self.votes, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Certificate, rhs: Byline_V1_Certificate) -> Bool {
+    if lhs.rosterDigest != rhs.rosterDigest {return false}
+    if lhs.rosterSize != rhs.rosterSize {return false}
+    if lhs.votes != rhs.votes {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -121,16 +121,12 @@ public struct Signer: Signing {
     public func signAck(
         article: ArticleID, term: Term, claim: StampID, rosterDigest: Bytes32, rosterSize: Int
     ) -> Ack {
-        let field = Byline_V1_Ack.filled {
-            $0.article = article.description
-            $0.term = term.number
-            $0.claim = claim.field
-            $0.rosterDigest = rosterDigest.field
-            $0.rosterSize = UInt32(clamping: rosterSize)
-        }
+        let kind = AckCodec.kind(
+            article: article, term: term, claim: claim, rosterDigest: rosterDigest,
+            rosterSize: rosterSize)
         return Ack(
             member: member, article: article, term: term, claim: claim,
-            rosterDigest: rosterDigest, rosterSize: rosterSize, statement: statement(.ack(field)))
+            rosterDigest: rosterDigest, rosterSize: rosterSize, statement: statement(kind))
     }
 
     /// Signs a fact of this member: a grant, a removal, a rotation of the newsroom's key. An

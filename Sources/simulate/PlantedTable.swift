@@ -5,15 +5,15 @@ import Simulator
 /// runs of these seeds, it only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
     .relaysOmissionBelieved: 262, .relayedEntriesDropped: 36, .quorumWordBeforeItsDisk: 123,
-    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 8,
+    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 8, .quorumUnnamedTenure: 216,
+    .quorumOpenPromiseIgnored: 68, .tombstoneFloorIgnored: 6, .orphanJudgedFromOwnHearingOnly: 10,
+    .relaysRunOpened: 30, .removedMemberKept: 13, .cutOffShownAsHeld: 13,
 ]
 
-/// Seeks each planted bug, those that are quickly found (`fast`), or the one of this name, and
+/// Seeks each planted bug, each from where it was last found (`fast`), or the one of this name, and
 /// prints how it was found; false if any was not, or if there is no such bug.
 func printPlantedTable(only name: String?) -> Bool {
-    let bugs =
-        name == "fast"
-        ? PlantedBug.fast : PlantedBug.allCases.filter { name == nil || $0.rawValue == name }
+    let bugs = PlantedBug.allCases.filter { name == nil || name == "fast" || $0.rawValue == name }
     guard !bugs.isEmpty else {
         print("no planted bug is called \(name ?? ""); see the table without a name")
         return false

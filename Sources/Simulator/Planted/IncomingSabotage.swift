@@ -19,6 +19,7 @@ extension Simulation {
         case .orphanJudgedFromOwnHearingOnly: Simulation.takingOwnBeaconsOnly
         case .beaconReplayAccepted: Simulation.takingOldBeacons
         case .unprovenInstanceHeard: Simulation.takingUnprovenBeacons
+        case .twinReportIgnored: Simulation.takingNoTwinReports
         default: nil
         }
     }
@@ -118,6 +119,11 @@ extension Simulation {
         }
     }
 
+    private static let takingNoTwinReports: MessageChange = { message, _, _ in
+        guard case .beacons(let beacons) = message else { return message }
+        return .beacons(beacons.map { $0.with(keepsTwin: false) })
+    }
+
     private static let takingOldBeacons: MessageChange = { message, _, state in
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(
@@ -205,12 +211,13 @@ extension NewsroomEntry {
 
 extension Beacon {
     fileprivate func with(
-        instance: Instance? = nil, counter: UInt64? = nil, lamport: LamportStamp? = nil
+        instance: Instance? = nil, counter: UInt64? = nil, lamport: LamportStamp? = nil,
+        keepsTwin: Bool = true
     ) -> Beacon {
         Beacon(
             member: member, instance: instance ?? self.instance, counter: counter ?? self.counter,
             lamport: lamport ?? self.lamport, version: version, digestHint: digestHint, port: port,
-            isGoodbye: isGoodbye, echoes: echoes, twin: twin, wall: wall, activity: activity,
-            statement: statement)
+            isGoodbye: isGoodbye, echoes: echoes, twin: keepsTwin ? twin : nil, wall: wall,
+            activity: activity, statement: statement)
     }
 }

@@ -26,7 +26,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case clockUnbounded, factsUnbounded, giftsUnbounded
     // Who is alive.
     case beaconReplayAccepted, unprovenInstanceHeard, orphanJudgedFromOwnHearingOnly
-    case suspendUnnoticed, cutOffShownAsHeld
+    case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
     // Whose turn it is.
     case offerIgnored, turnForgotten, turnTakenTooSoon
     // What belongs to a session.
@@ -87,6 +87,10 @@ extension PlantedBug {
             Row(
                 summary: "one member may fill another's hands with articles", invariant: .caps,
                 faults: .byzantine)
+        case .twinReportIgnored:
+            Row(
+                summary: "nobody believes a member whose key runs on two machines",
+                invariant: .clones, faults: .identity)
         case .turnForgotten:
             Row(
                 summary: "whose turn it is does not take it", invariant: .lines, faults: .none)

@@ -21,13 +21,3 @@ public enum PlantedSearch {
         return nil
     }
 }
-
-extension PlantedBug {
-    /// Those that are found within a minute.
-    public static let fast: [PlantedBug] = allCases.filter { !slow.contains($0) }
-
-    private static let slow: Set<PlantedBug> = [
-        .quorumUnnamedTenure, .quorumOpenPromiseIgnored, .tombstoneFloorIgnored,
-        .orphanJudgedFromOwnHearingOnly,
-    ]
-}

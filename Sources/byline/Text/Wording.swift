@@ -19,7 +19,8 @@ enum Wording {
     /// "budget-2025, mayor", or "2,000 articles" where the names would fill the screen.
     static func articles(_ names: [String], orElse nothing: String = "-") -> String {
         if names.isEmpty { return nothing }
-        let text = names.joined(separator: ", ")
+        // Of so many the commas alone are too wide.
+        let text = names.prefix(40).joined(separator: ", ")
         guard names.count > 1, text.cells > 40 else { return text }
         let (thousands, rest) = names.count.quotientAndRemainder(dividingBy: 1_000)
         return (thousands > 0 ? "\(thousands),\(String(1_000 + rest).dropFirst())" : "\(rest)")

@@ -50,7 +50,7 @@ need_packages() {
 # million instructions instead of 0.65.
 release=(-c release -Xcc -DNDEBUG)
 
-# For GLIBC_TUNABLES: compilers and the simulator spend a tenth of their time in malloc.
+# For GLIBC_TUNABLES: compilers spend a tenth of their time in malloc.
 quick_malloc=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.top_pad=16777216
 
 # build_tested OPTION...: builds as tests need it: optimised where that pays (see scripts/swiftc and
@@ -68,12 +68,12 @@ build_tested() {
 }
 
 # built_simulate: builds the simulator, whose speed is that of every long run, and prints where it is.
-# Optimised across modules and for one thread, and apart from other release builds, so that neither
-# spoils the other's.
+# Optimised across modules, at link time and for one thread, and apart from other release builds, so that
+# neither spoils the other's.
 built_simulate() {
     local options=("${release[@]}" --scratch-path "$root/.build/simulator" -Xswiftc -cross-module-optimization
         -Xswiftc -enforce-exclusivity=unchecked -Xswiftc -Xfrontend -Xswiftc -assume-single-threaded
-        --static-swift-stdlib)
+        --static-swift-stdlib --experimental-lto-mode full -Xswiftc -use-ld=lld)
     swift build --quiet "${options[@]}" --product simulate >&2 || return
     printf '%s/simulate\n' "$(swift build "${options[@]}" --show-bin-path)"
 }

@@ -31,6 +31,8 @@ final class Child {
         defer { for word in words { free(word) } }
         // A crash is one failure among many: its seed is enough.
         setenv("SWIFT_BACKTRACE", "enable=no", 1)
+        // A run spends a tenth of its time in malloc; with these it is faster.
+        setenv("GLIBC_TUNABLES", "glibc.malloc.tcache_count=2000:glibc.malloc.hugetlb=1", 0)
         var pid: pid_t = 0
         // This program, wherever it was moved since it was started.
         let problem = posix_spawn(&pid, "/proc/self/exe", &actions, nil, &words, environ)

@@ -145,6 +145,22 @@ public struct SignedStatement: Hashable, Sendable, Codable {
     /// forged, so a table of such statements would be slow to search.
     public func hash(into hasher: inout Hasher) { hasher.combine(mark) }
 
+    /// That of the mark.
+    public func _rawHashValue(seed: Int) -> Int { mark.quickHash(seed: seed) }
+
+    /// Compares a word at a time: arrays compare each byte, and every statement is looked up.
+    public static func == (left: SignedStatement, right: SignedStatement) -> Bool {
+        areEqual(left.signature, right.signature) && areEqual(left.content, right.content)
+    }
+
+    private static func areEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
+        guard left.count == right.count else { return false }
+        // Without an early exit the compiler vectorises this.
+        var difference: UInt8 = 0
+        for index in left.indices { difference |= left[index] ^ right[index] }
+        return difference == 0
+    }
+
     /// Reads two strings of hexadecimal digits.
     public init(from decoder: any Decoder) throws {
         var container = try decoder.unkeyedContainer()

@@ -270,8 +270,10 @@ extension Simulation {
         if let pooled, pooled.digests == digests { return pooled.facts }
         guard let hash = own.first?.signer.hash else { return FactSet(newsroom: founded.newsroom) }
         var facts = FactSet(newsroom: founded.newsroom)
+        var seen: Set<Bytes32> = []
+        let distinct = sets.filter { seen.insert($0.digest).inserted }
         // order-free: a set
-        _ = facts.merge(Array(Set(sets.flatMap(\.facts.values))), hash: hash)
+        _ = facts.merge(distinct.flatMap(\.facts.values), hash: hash)
         pooled = (digests, facts)
         return facts
     }

@@ -133,6 +133,7 @@ extension LabSuite {
                 #expect(try lab[2].claim("budget").outcome == "held")
                 _ = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
                 try lab[2].succeed("leave", "--yes")
+                #expect(try lab[2].byline("leave", "--yes").errors.contains("no member any more"))
                 try await eventually("the others have let go", within: .seconds(2)) {
                     try lab[1].status().members == 1 && lab[1].lock("budget") == nil
                         && watch.events().contains { $0.event == "left" }

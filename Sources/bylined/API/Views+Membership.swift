@@ -165,6 +165,9 @@ extension Views {
             return .forbidden(
                 "\(who) was an admin before you, and can be removed only by an admin of longer "
                     + "standing, or by one whom the newsroom's recovery code names")
+        case .notAMember where who.isSelf:
+            return .forbidden(
+                "this machine is no member any more; to come back, ask an admin for a code")
         case .notAMember: return .forbidden("\(who) is no member; name one of the newsroom's")
         }
     }

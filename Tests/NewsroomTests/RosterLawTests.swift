@@ -183,6 +183,21 @@ struct FactBook {
         #expect(book.isOrderFree())
     }
 
+    @Test func whoWasAdmittedUnheardPushesNobodyOutAndCallsForANewKey() throws {
+        var book = try FactBook()
+        try book.join(10, 2, by: 1, at: 1, role: .admin)
+        book.invite(20, by: 1, at: 3)
+        try book.redeem(21, of: 20, by: 5, at: 4)
+        book.admit(21, by: 2)
+        var held = book.roster(book.facts)
+        try book.redeem(22, of: 20, by: 6, at: 4)
+        book.admit(22, by: 1)
+        #expect(book.members == [1, 2, 6].map(FactBook.key) && !held.needsRotation)
+        _ = held.merge(held.credible(book.facts, from: FactBook.key(6)), hash: FactBook.hash)
+        #expect(held.roster.orderedIDs == [1, 2, 5].map(FactBook.key))
+        #expect(held.loss(of: FactBook.key(6)) == .inviteUsed && held.needsRotation)
+    }
+
     @Test func aProvisionalAdminDecidesNothingAboutOthers() throws {
         var book = try FactBook()
         try book.join(10, 2, by: 1)

@@ -136,28 +136,43 @@ public struct FactSet: Hashable, Sendable {
     /// invite, only its redemption, so that admins learn of it.
     ///
     /// Nobody whom an admin admitted may be pushed out by it: every such member must stay one,
-    /// unless a senior admin removed it.
+    /// unless a senior admin removed it. Of a stranger that would, the redemption counts all the
+    /// same: it may have been handed the newsroom's key.
     func credible(_ brought: [Fact], from stranger: MemberID) -> [Fact] {
-        var candidates = facts
-        for fact in brought { candidates[fact.id] = fact }
-        guard let judged = Roster.judge(newsroom: newsroom, facts: candidates),
+        guard let judged = Roster.judge(newsroom: newsroom, facts: facts(with: brought)),
             roster.orderedIDs.allSatisfy({
                 judged.roster.includes($0) || roster.members[$0]?.isProvisional == true
                     || judged.roster.removed[$0] != nil
             })
-        else { return [] }
+        else {
+            let own = brought.filter { $0.author == stranger }
+            return refusedRedemptions(
+                in: own, of: stranger, by: Roster(newsroom: newsroom, facts: facts(with: own)))
+        }
         guard judged.roster.includes(stranger) else {
-            return brought.filter { fact in
-                guard case .member(let redemption) = fact.body else { return false }
-                return fact.author == stranger && facts[redemption.invite] != nil
-                    && judged.roster.overused[redemption.invite]?.contains(stranger) == true
-            }
+            return refusedRedemptions(in: brought, of: stranger, by: judged.roster)
         }
         return brought.filter { fact in
             if judged.counted.contains(fact.id) { return true }
             if case .member = fact.body { return false }
             return judged.roster.includes(fact.author)
         }
+    }
+
+    /// A stranger's redemptions of known invites whose uses others have; none if it is a member.
+    private func refusedRedemptions(
+        in brought: [Fact], of stranger: MemberID, by judged: Roster
+    ) -> [Fact] {
+        guard !judged.includes(stranger) else { return [] }
+        return brought.filter { fact in
+            guard case .member(let redemption) = fact.body else { return false }
+            return fact.author == stranger && facts[redemption.invite] != nil
+                && judged.overused[redemption.invite]?.contains(stranger) == true
+        }
+    }
+
+    private func facts(with others: [Fact]) -> [FactID: Fact] {
+        facts.merging(others.map { ($0.id, $0) }) { $1 }
     }
 
     /// The facts by which a member shows a stranger that it is one: the genesis, and for it and
@@ -232,9 +247,7 @@ public struct FactSet: Hashable, Sendable {
 
     /// Whether an admin admitted a newcomer, as far as these facts tell beside those held.
     func isAdmitted(_ newcomer: MemberID, by new: [Fact]) -> Bool {
-        var candidates = facts
-        for fact in new { candidates[fact.id] = fact }
-        return Roster(newsroom: newsroom, facts: candidates).members[newcomer]?.admission != nil
+        Roster(newsroom: newsroom, facts: facts(with: new)).members[newcomer]?.admission != nil
     }
 
     func lostBy(_ member: MemberID) -> FactID? {

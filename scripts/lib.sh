@@ -46,6 +46,34 @@ need_packages() {
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends "${missing[@]}" >&2
 }
 
+# need_python_packages DIRECTORY REQUIREMENT...: creates a virtual environment with these PyPI packages,
+# unless it already has them.
+need_python_packages() {
+    local directory=$1
+    shift
+    [[ $(cat "$directory/packages" 2>/dev/null) != "$*" ]] || return 0
+    say "installing $*"
+    # An interrupted run may have left half an environment.
+    rm -rf "$directory"
+    { /usr/bin/python3 -m venv "$directory" && "$directory/bin/pip" install --quiet "$@"; } >&2 \
+        || die "could not install $* from PyPI: check the network and pip's settings, then try again"
+    echo "$*" >"$directory/packages"
+}
+
+# need_conda_packages DIRECTORY PACKAGE...: the same for packages from conda-forge.
+need_conda_packages() {
+    local directory=$1
+    shift
+    [[ $(cat "$directory/packages" 2>/dev/null) != "$*" ]] || return 0
+    command -v micromamba >/dev/null \
+        || die "cannot install $* from conda-forge: micromamba is not in PATH; install it and try again"
+    say "installing $*"
+    rm -rf "$directory"
+    micromamba create --quiet --yes --prefix "$directory" --channel conda-forge "$@" >&2 \
+        || die "could not install $* from conda-forge: check the network, then try again"
+    echo "$*" >"$directory/packages"
+}
+
 # SwiftPM leaves C's assertions in release builds: with BoringSSL's, to verify a signature takes 1.07
 # million instructions instead of 0.65.
 release=(-c release -Xcc -DNDEBUG)

@@ -1,0 +1,53 @@
+public import Foundation
+
+/// A released version of Byline, whose frozen data is in a directory of `Tests/Releases`.
+public struct Release: Hashable, Sendable, CustomStringConvertible {
+    /// The name of its directory: a version or a commit.
+    public let name: String
+
+    /// The release in the directory `Tests/Releases/<name>`.
+    public init(_ name: String) {
+        self.name = name
+    }
+
+    /// Every frozen release, sorted by name.
+    ///
+    /// Stops the tests if there is none, because a test over no releases would pass.
+    public static let all: [Release] = {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
+        let releases = names.sorted().map(Release.init).filter {
+            (try? $0.directory.resourceValues(forKeys: [.isDirectoryKey]).isDirectory) == true
+        }
+        precondition(!releases.isEmpty, "\(root.path) has no releases: restore it from git")
+        return releases
+    }()
+
+    private static let root = URL(fileURLWithPath: #filePath)
+        .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Releases")
+
+    /// The directory with its frozen files.
+    public var directory: URL { Self.root.appendingPathComponent(name) }
+
+    /// Its name.
+    public var description: String { name }
+
+    /// Unpacks `<archive>.tar.xz` into a new private temporary directory, which the caller removes.
+    ///
+    /// - Returns: the directory. For `advisory` and `quorum` it holds `home1` to `home3` and
+    ///   `shown.json`.
+    public func unpack(_ archive: String) throws -> URL {
+        let target = FileManager.default.temporaryDirectory
+            .appendingPathComponent("byline-release-\(UUID().uuidString.prefix(8))")
+        try FileManager.default.createDirectory(
+            at: target, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+        do {
+            try Command.run(
+                "tar", "--extract", "--xz", "--no-same-owner", "--directory", target.path,
+                "--file", directory.appendingPathComponent("\(archive).tar.xz").path)
+        } catch {
+            try? FileManager.default.removeItem(at: target)
+            throw error
+        }
+        return target
+    }
+}

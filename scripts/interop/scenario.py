@@ -1,0 +1,148 @@
+"""The steps that a newsroom of two versions goes through, and the results that they must have."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from .lab import Failure, Host, Version, expect, lab
+
+# The exit status of a refused claim and of a failed check.
+REFUSED = 3
+# Under the policy quorum, a claim waits this long for its majority.
+WAIT = ("--wait", "30s")
+
+
+def play(policy: str, first: Version, second: Version) -> None:
+    """Plays a newsroom that `first` founds."""
+    with lab({"Ada": first, "Grace": second, "Linus": first, "Edsger": second}) as hosts:
+        ada, grace, linus, edsger = hosts
+        newsroom = Newsroom(policy, founder=ada)
+        newsroom.invite(ada, grace)
+        newsroom.promote(ada, grace)
+        newsroom.invite(grace, linus)
+        newsroom.invite(grace, edsger)
+        for holder, colleague in ((ada, grace), (grace, ada)):
+            article = f"story-of-{holder.editor.lower()}"
+            newsroom.claim(holder, article)
+            newsroom.refuse(colleague, article)
+            newsroom.take(colleague, article, loser=holder)
+            newsroom.ask(holder, article, holder=colleague)
+            newsroom.release(holder, article)
+        newsroom.remove(ada, edsger)
+        newsroom.remove(grace, linus)
+
+
+class Newsroom:
+    """Each step acts on one host, and then waits until every member shows the result."""
+
+    def __init__(self, policy: str, founder: Host) -> None:
+        self.policy = policy
+        self.members = [founder]
+        founder.byline("init", "The Daily Example", "--name", founder.editor, "--policy", policy)
+        founder.start()
+
+    def invite(self, admin: Host, newcomer: Host) -> None:
+        code = admin.byline("invite").split()[-1]
+        newcomer.byline("join", code, "--name", newcomer.editor, "--peer", admin.address)
+        newcomer.start()
+        self.members.append(newcomer)
+        self.expect_membership()
+        report(f"{admin} invites {newcomer}")
+
+    def promote(self, admin: Host, member: Host) -> None:
+        admin.byline("promote", member.editor, "--yes")
+        self.expect_everywhere(
+            "the admins", lambda host: editors(host.json("members"), role="admin"),
+            sorted([admin.editor, member.editor]))
+        report(f"{admin} promotes {member}")
+
+    def claim(self, host: Host, article: str) -> None:
+        host.byline("claim", article, *(WAIT if self.policy == "quorum" else ()))
+        self.expect_holder(article, host)
+        report(f"{host} claims {article}")
+
+    def refuse(self, host: Host, article: str) -> None:
+        host.byline("claim", article, status=REFUSED)
+        report(f"{host} is refused {article}")
+
+    def take(self, taker: Host, article: str, loser: Host) -> None:
+        before = lock(loser, article)
+        taker.byline("take", article, "--yes", "--reason", "deadline")
+        self.expect_holder(article, taker)
+        if (token := lock(taker, article)["token"]) <= before["token"]:
+            raise Failure(f"the token of {article} did not rise: {before['token']}, then {token}")
+        loser.byline("check", article, status=REFUSED)
+        if "deadline" not in (notices := loser.byline("notices")):
+            raise Failure(f"{loser} has no notice with the reason for the takeover: {notices!r}")
+        report(f"{taker} takes {article} from {loser}")
+
+    def ask(self, asker: Host, article: str, holder: Host) -> None:
+        asker.byline("ask", article, "only a comma")
+        self.expect_everywhere(
+            f"the line for {article}",
+            lambda host: [(one["who"]["editor"], one["asks"]) for one in lock(host, article)["line"]],
+            [(asker.editor, True)])
+        holder.byline("answer", article, "--give")
+        self.expect_holder(article, asker)
+        report(f"{asker} asks {holder} for {article}, and gets it")
+
+    def release(self, holder: Host, article: str) -> None:
+        holder.byline("release", article)
+        self.expect_free(article)
+        report(f"{holder} releases {article}")
+
+    def remove(self, admin: Host, member: Host) -> None:
+        article = f"story-of-{member.editor.lower()}"
+        self.claim(member, article)
+        admin.byline("remove", member.editor, "--yes")
+        self.members.remove(member)
+        self.expect_membership()
+        self.expect_free(article)
+        report(f"{admin} removes {member}")
+        # A removal changes the newsroom's key, with which both versions must still reach each other.
+        for host in self.members[:2]:
+            self.claim(host, article)
+            self.release(host, article)
+
+    def expect_membership(self) -> None:
+        names = sorted(member.editor for member in self.members)
+        self.expect_everywhere("who is here", lambda host: editors(host.json("who"), state="here"), names)
+        self.expect_everywhere("the member count", lambda host: host.json("status")["members"], len(names))
+        if self.policy == "quorum":
+            self.expect_everywhere(
+                "the voters", lambda host: editors(host.json("members"), votes=True), names)
+
+    def expect_holder(self, article: str, holder: Host) -> None:
+        def summary(host: Host) -> tuple[str, str, int, str]:
+            found = lock(host, article)
+            return found["holder"]["editor"], found["state"], found["token"], found["claim"]
+
+        expect(f"{holder} holds {article}", lambda: summary(holder)[:2], (holder.editor, "held"))
+        self.expect_everywhere(f"the lock of {article}", summary, summary(holder))
+        holder.byline("check", article)
+
+    def expect_free(self, article: str) -> None:
+        self.expect_everywhere(
+            f"{article} is locked",
+            lambda host: any(one["article"] == article for one in host.json("locks")), False)
+
+    def expect_everywhere(self, what: str, probe: Callable[[Host], object], expected: object) -> None:
+        for host in self.members:
+            expect(f"{what}, as {host} sees it", partial(probe, host), expected)
+
+
+def lock(host: Host, article: str) -> Any:
+    """Returns the article's lock as the host sees it."""
+    for found in host.json("locks"):
+        if found["article"] == article:
+            return found
+    raise Failure(f"{host} shows no lock of {article}")
+
+
+def editors(people: list[dict[str, Any]], **fields: object) -> list[str]:
+    """Returns the sorted names of the people who have these values."""
+    return sorted(person["editor"] for person in people if fields.items() <= person.items())
+
+
+def report(step: str) -> None:
+    print(f"  ok: {step}", flush=True)

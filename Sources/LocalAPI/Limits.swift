@@ -32,6 +32,9 @@ enum Limits {
     /// Random bytes of the name by which links call the board: nobody can visit all names
     /// beforehand.
     static let boardHostBytes = 6
+    /// Ports that the board tries when the system chooses: one that is free on 127.0.0.1 is rarely
+    /// taken on ::1.
+    static let boardPortAttempts = 8
     /// Bytes of a link's code: 128 bits cannot be guessed.
     static let boardCodeBytes = 16
     /// How long a link is good: a browser opens it at once, a person may fetch it from elsewhere.

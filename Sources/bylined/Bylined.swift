@@ -54,8 +54,8 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: """
-            The port of the page that `byline board` opens, on 127.0.0.1 alone; 0 lets the system \
-            choose. Default: 7948, or any where that is taken.
+            The port of the page that `byline board` opens, on 127.0.0.1 and ::1 only; 0 lets the \
+            system choose. Default: 7948, or any where that is taken.
             """)
     var boardPort: UInt16?
 

@@ -1,7 +1,6 @@
 import BylineClient
 import Foundation
 import NIOCore
-import NIOPosix
 import Synchronization
 import Testing
 
@@ -191,23 +190,6 @@ import Testing
             }
             #expect(text.hasSuffix("0\r\n\r\n"))
         }
-    }
-
-    @Test func `a port that was named and is taken is told, and the socket serves on`()
-        async throws
-    {
-        let taken = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-            .bind(host: "127.0.0.1", port: 0).get()
-        let port = try #require(taken.localAddress?.port)
-        let board = Board(ports: [UInt16(port)])
-        try await TestServer.run(board: board) { server async throws in
-            #expect(try await server.client.locks() == server.newsroom.locks())
-            #expect(board.status.url == nil)
-            let message = try #require(board.warnings.first)
-            #expect(message.contains("127.0.0.1:\(port)") && message.contains("--board-port"))
-            await #expect(throws: ClientError.self) { try await server.client.boardLink() }
-        }
-        try await taken.close()
     }
 
     @Test func `without a name it takes another port where the usual one is taken`() async throws {

@@ -13,18 +13,19 @@ import Testing
         to host: String = "127.0.0.1",
         _ body: (_ client: SocketAddress, _ server: SocketAddress, any Channel) async throws -> Void
     ) async throws {
+        let loopback = host == "::1" ? host : "127.0.0.1"
         let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-            .bind(host: "127.0.0.1", port: 0).get()
+            .bind(host: loopback, port: 0).get()
         let address = try #require(server.localAddress)
         let client = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .connect(to: SocketAddress(ipAddress: host, port: try #require(address.port))).get()
         let port = try #require(client.localAddress?.port)
-        try await body(SocketAddress(ipAddress: "127.0.0.1", port: port), address, client)
+        try await body(SocketAddress(ipAddress: loopback, port: port), address, client)
         try? await client.close()
         try await server.close()
     }
 
-    @Test(arguments: ["127.0.0.1", "::ffff:127.0.0.1"])
+    @Test(arguments: ["127.0.0.1", "::ffff:127.0.0.1", "::1"])
     func `an open connection is its user's, by a socket of either family`(host: String)
         async throws
     {
@@ -33,8 +34,9 @@ import Testing
         }
     }
 
-    @Test func `what is closed, or was never connected, is nobody's`() async throws {
-        try await withConnection { client, server, channel in
+    @Test(arguments: ["127.0.0.1", "::1"])
+    func `what is closed, or was never connected, is nobody's`(host: String) async throws {
+        try await withConnection(to: host) { client, server, channel in
             #expect(LoopbackPeer.user(at: server, connectedTo: server) == nil)
             let ipv6 = try SocketAddress(ipAddress: "::1", port: 1)
             #expect(LoopbackPeer.user(at: ipv6, connectedTo: server) == nil)
@@ -44,13 +46,17 @@ import Testing
         }
     }
 
-    @Test(.enabled(if: geteuid() == 0, "only root can play another user"))
-    func `another user's connections are closed at once, and take nobody's room`() async throws {
+    @Test(
+        .enabled(if: geteuid() == 0, "only root can play another user"),
+        arguments: ["127.0.0.1", "::1"])
+    func `another user's connections are closed at once, and take nobody's room`(host: String)
+        async throws
+    {
         try await TestServer.runBoard { server, browser in
             let crowd = """
                 import encodings.idna, os, socket
                 os.setgid(4711); os.setuid(4711)
-                crowd = [socket.create_connection(("127.0.0.1", \(browser.port)))
+                crowd = [socket.create_connection(("\(host)", \(browser.port)))
                          for _ in range(\(Limits.connections + 50))]
                 for one in crowd:
                     one.settimeout(10)

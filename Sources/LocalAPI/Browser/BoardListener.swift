@@ -1,10 +1,7 @@
-internal import Glibc
 internal import Logging
-internal import NIOCore
-internal import NIOPosix
 
-/// Serves the board at 127.0.0.1, where no other machine can reach it. That it cannot is no reason
-/// to end: locks are kept without it, too.
+/// Serves the board on the loopback addresses, where no other machine can reach it. A failure to
+/// listen is only a warning: locks work without the board.
 struct BoardListener: Sendable {
     let api: ServedAPI
 
@@ -16,7 +13,9 @@ struct BoardListener: Sendable {
                 return try await serve(at: port, onSettled)
             } catch {
                 if Task.isCancelled { break }
-                problem = Self.message(port, error)
+                problem =
+                    "the board cannot listen at \(error); give another port with "
+                    + "`bylined --board-port`, or none with --no-board"
             }
         }
         if let problem {
@@ -38,20 +37,12 @@ struct BoardListener: Sendable {
         let listener = Listener(
             responder: Responder(api: api, gate: BrowserGate(board: board)),
             owner: PeerCheck.ofLoopback)
-        try await listener.run { socket in
-            let address = try SocketAddress(ipAddress: "127.0.0.1", port: Int(port))
-            let channel = try await socket.bind(to: address).get()
-            let port = channel.localAddress?.port ?? Int(port)
-            board.note(.listening(port: port))
-            board.keys.note(port: UInt16(port))
+        try await listener.run { bootstrap in
+            let sockets = try await LoopbackSockets.bind(bootstrap, to: Int(port))
+            board.note(.listening(port: sockets.port))
+            board.keys.note(port: UInt16(sockets.port))
             onSettled()
-            return channel
+            return sockets.channels
         }
-    }
-
-    private static func message(_ port: UInt16, _ error: any Error) -> String {
-        let cause = (error as? IOError).map { String(cString: strerror($0.errnoCode)) }
-        return "the board cannot listen at 127.0.0.1:\(port): \(cause ?? "\(error)"); give another "
-            + "port with `bylined --board-port`, or none with --no-board"
     }
 }

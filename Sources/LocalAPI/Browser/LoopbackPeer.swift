@@ -4,15 +4,16 @@ internal import NIOCore
 /// Whose the other end of a TCP connection on this machine is. The kernel looks up this one
 /// connection (sock_diag(7)), however many there are.
 enum LoopbackPeer {
-    /// The user whose socket is at `peer` and connected to `local`, both IPv4; nil where there is
-    /// none, any more or at all, or where the kernel has no module `tcp_diag`.
+    /// The user whose socket is at `peer` and connected to `local`, both IPv4 or both IPv6; nil if
+    /// there is no such socket, or if the kernel has no module `tcp_diag`.
     static func user(at peer: SocketAddress?, connectedTo local: SocketAddress?) -> uid_t? {
-        guard case .v4(let peer)? = peer, case .v4(let local)? = local else { return nil }
+        guard let peer = Endpoint(peer), let local = Endpoint(local), peer.family == local.family
+        else { return nil }
         let netlink = socket(
             AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), Netlink.sockDiag)
         guard netlink >= 0 else { return nil }
         defer { close(netlink) }
-        let question = question(peer.address, local.address)
+        let question = question(peer, local)
         guard send(netlink, question, question.count, 0) == question.count else { return nil }
         var answer = [UInt8](repeating: 0, count: Netlink.answerBytes)
         // The kernel has answered by now.
@@ -47,14 +48,32 @@ enum LoopbackPeer {
         static let answerBytes = 4_096
     }
 
+    /// One end of a connection as `struct inet_diag_sockid` has it, in network byte order.
+    private struct Endpoint {
+        let family: Int32
+        let port: in_port_t
+        /// 16 bytes; an IPv4 address is padded with zeros.
+        let address: [UInt8]
+
+        init?(_ socket: SocketAddress?) {
+            switch socket {
+            case .v4(let ipv4):
+                (family, port) = (AF_INET, ipv4.address.sin_port)
+                address = bytes(of: ipv4.address.sin_addr) + [UInt8](repeating: 0, count: 12)
+            case .v6(let ipv6):
+                (family, port) = (AF_INET6, ipv6.address.sin6_port)
+                address = withUnsafeBytes(of: ipv6.address.sin6_addr) { Array($0) }
+            case .unixDomainSocket, nil: return nil
+            }
+        }
+    }
+
     /// `struct nlmsghdr` and `struct inet_diag_req_v2`.
-    private static func question(_ peer: sockaddr_in, _ local: sockaddr_in) -> [UInt8] {
-        let unused = [UInt8](repeating: 0, count: 12)
-        var request = [UInt8(AF_INET), UInt8(IPPROTO_TCP), 0, 0]
+    private static func question(_ peer: Endpoint, _ local: Endpoint) -> [UInt8] {
+        var request = [UInt8(peer.family), UInt8(IPPROTO_TCP), 0, 0]
         // In any state.
-        request += bytes(of: UInt32.max) + bytes(of: peer.sin_port) + bytes(of: local.sin_port)
-        request += bytes(of: peer.sin_addr.s_addr) + unused
-        request += bytes(of: local.sin_addr.s_addr) + unused
+        request += bytes(of: UInt32.max) + bytes(of: peer.port) + bytes(of: local.port)
+        request += peer.address + local.address
         // On any interface, with any cookie.
         request += bytes(of: UInt32.zero) + bytes(of: UInt64.max)
         let length = UInt32(Netlink.headBytes + request.count)

@@ -3,7 +3,8 @@ internal import NIOHTTP1
 internal import NIOPosix
 internal import ServiceLifecycle
 
-/// One listening socket of the API. It and all its connections live on the API's event loop.
+/// Serves the API on one or more listening sockets, which share one limit on connections. The
+/// sockets and all their connections live on the API's event loop.
 struct Listener: Sendable {
     let responder: Responder
     let owner: PeerCheck.Owner
@@ -11,11 +12,11 @@ struct Listener: Sendable {
     /// Serves this user's connections until graceful shutdown, which ends streams and lets other
     /// answers finish.
     ///
-    /// - Parameter bind: gives the socket its address.
-    func run(_ bind: (ServerBootstrap) async throws -> any Channel) async throws {
+    /// - Parameter bind: binds the bootstrap to each address, and returns the listening channels.
+    func run(_ bind: (ServerBootstrap) async throws -> [any Channel]) async throws {
         let eventLoop = responder.api.eventLoop
         let connections = NIOLoopBoundBox.makeBoxSendingValue(Connections(), eventLoop: eventLoop)
-        let channel = try await bind(
+        let channels = try await bind(
             ServerBootstrap(group: eventLoop)
                 .serverChannelOption(.backlog, value: Limits.backlog)
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
@@ -32,7 +33,7 @@ struct Listener: Sendable {
                     eventLoop.makeCompletedFuture { try prepare(channel) }
                 })
         try? await gracefulShutdown()
-        try? await channel.close()
+        for channel in channels { try? await channel.close() }
         try await withTaskCancellationHandler {
             let ends = eventLoop.submit { connections.value.end(gracefully: true) }
             for end in try await ends.get() { try await end.get() }
@@ -62,6 +63,12 @@ private final class Connections: ChannelDuplexHandler {
     typealias OutboundIn = Never
 
     private var open: [ObjectIdentifier: any Channel] = [:]
+    /// One context for each listening socket.
+    private var sockets: [ChannelHandlerContext] = []
+
+    func handlerAdded(context: ChannelHandlerContext) { sockets.append(context) }
+
+    func handlerRemoved(context: ChannelHandlerContext) { sockets.removeAll { $0 === context } }
 
     func read(context: ChannelHandlerContext) {
         if open.count < Limits.connections { context.read() }
@@ -73,7 +80,8 @@ private final class Connections: ChannelDuplexHandler {
         open[id] = channel
         channel.closeFuture.assumeIsolated().whenComplete { _ in
             self.open[id] = nil
-            self.read(context: context)
+            // Any of the sockets may have paused at the cap.
+            for socket in self.sockets { self.read(context: socket) }
         }
         context.fireChannelRead(data)
     }

@@ -61,7 +61,7 @@ public struct LocalServer: Service {
                 // Nobody else may connect.
                 chmod(path, 0o600)
                 await onListening()
-                return channel
+                return [channel]
             }
         } catch is UnixDomainSocketPathWrongType {
             throw Obstacle(

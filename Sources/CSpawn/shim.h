@@ -1,5 +1,6 @@
 /* What Swift's module of glibc leaves out. Two functions (of 2.29 and 2.34, see posix_spawn(3)) its
    headers only show to programs which ask for GNU's extensions. */
+#include <execinfo.h>
 #include <spawn.h>
 #include <sys/prctl.h>
 

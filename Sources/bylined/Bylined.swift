@@ -137,6 +137,7 @@ struct Bylined: AsyncParsableCommand {
         logger.logLevel = logLevel
         // The keys are in its memory: no core dump takes them along, and no other program looks in.
         _ = set_dumpable(0)
+        CrashReport.install()
         defer { LogStream.flush() }
         let location = try HomeLocation(home: home)
         try await Daemon(options: self, location: location, logger: logger).run()

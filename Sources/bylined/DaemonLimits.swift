@@ -33,6 +33,8 @@ enum DaemonLimits {
     static let sinkPause = Duration.milliseconds(100)
     /// Events that wait for these, as when the home's file system hangs; more are dropped.
     static let sinkEvents = 10_000
+    /// Frames in the backtrace of a crash: more than any stack without runaway recursion has.
+    static let backtraceFrames = 64
     /// Members that a sentence names.
     static let namedMembers = 5
     /// Interfaces that a sentence names.

@@ -126,7 +126,7 @@ extension RuleTests {
             bad: [
                 "cd /srv/checkouts/byline/Sources", "ls /ho" + "me/ada", "cat /ro" + "ot/.profile",
             ],
-            good: ["cd \"$root\"", "/x/y", "/usr/bin/env"]),
+            good: ["cd \"$root\"", "/x/y", "/usr/bin/env", "/srv/checkouts/byline-lab"]),
     ]
 
     private static func lines(_ count: Int) -> String {

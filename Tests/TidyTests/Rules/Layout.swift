@@ -22,11 +22,22 @@ extension Rule {
         let here = directories.filter { $0.split(separator: "/").count > 1 }
         return Rule("no file names a path of one machine", in: { $0.path != "LICENSE" }) {
             file, index in
-            (homes + here).first { file.lines[index].contains($0) }.map { path in
+            let line = file.lines[index]
+            let named = homes.first { line.contains($0) } ?? here.first { names($0, in: line) }
+            return named.map { path in
                 file.finding(
                     index, "`\(path)` is on one machine only",
                     instead: "find it from the script's or source file's own place")
             }
         }
+    }
+
+    /// Whether the line has the whole path: a checkout in `a/b` is not named by `a/b-lab`.
+    private static func names(_ path: String, in line: Substring) -> Bool {
+        line.contains(path)
+            && line.ranges(of: path).contains { range in
+                let next = line[range.upperBound...].first ?? " "
+                return !next.isLetter && !next.isNumber && next != "-" && next != "_"
+            }
     }
 }

@@ -21,10 +21,11 @@ swift_sources() {
         -name '*.swift' ! -name '*.pb.swift' -print0
 }
 
+# as_root COMMAND...: runs it as root. With NONINTERACTIVE set, as in background jobs, sudo is not tried.
 as_root() {
     if [[ $EUID == 0 ]]; then
         "$@"
-    elif command -v sudo >/dev/null; then
+    elif [[ -z ${NONINTERACTIVE:-} ]] && command -v sudo >/dev/null; then
         sudo "$@"
     else
         die "needs root to install ${missing[*]}: run scripts/$program as root once"
@@ -106,38 +107,13 @@ built_simulate() {
     printf '%s/simulate\n' "$(swift build "${options[@]}" --show-bin-path)"
 }
 
-# built_programs: builds what is installed, with Swift's libraries in it and with no function that
-# nothing calls, and prints where it is. It has a place of its own, too: tests need other options.
+# built_programs: builds the programs that ship, and prints their directory. This is an ordinary release
+# build with Swift's libraries linked in. It has its own scratch path because the tests need other options.
 built_programs() {
-    local place=$root/.build/programs
-    local programs order=$place/order.txt
-    local options=("${release[@]}" --scratch-path "$place" --static-swift-stdlib
-        -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcc -ffunction-sections
-        -Xswiftc -use-ld=lld -Xlinker --no-export-dynamic -Xlinker -z -Xlinker pack-relative-relocs
-        -Xlinker --no-eh-frame-hdr -Xlinker -T -Xlinker "$root/scripts/sections.ld"
-        -Xlinker --symbol-ordering-file="$order" -Xlinker --no-warn-symbol-ordering)
-    programs=$(swift build "${options[@]}" --show-bin-path) || return
-    mkdir -p "$place" && touch "$order" || return
-    link_programs || return
-    # Linked again with what a newsroom uses side by side, a daemon takes a third less memory. What has
-    # changed since is missing from an old order, and does no harm.
-    if [[ ! -s $order ]]; then
-        if "$root/scripts/order" "$programs" >"$order.new"; then
-            mv "$order.new" "$order" && rm "$programs"/byline{,d} && link_programs || return
-        else
-            say 'nobody knows which functions are used: daemons will take half as much memory again'
-        fi
-    fi
-    printf '%s\n' "$programs"
-}
-
-# link_programs: builds both programs, in and for built_programs.
-link_programs() {
-    # At a fixed address it starts sooner: shells wait for it. The daemon, which strangers talk to, stays
-    # relocatable.
-    swift build --quiet "${options[@]}" --product byline -Xlinker -no-pie >&2 || return
-    clang -c -o "$place/no-locales.o" "$root/scripts/no-locales.c" >&2 || return
-    # Defined so, and not by the object itself, the name is taken before the linker looks into libraries.
-    swift build --quiet "${options[@]}" --product bylined \
-        -Xlinker --defsym=icudt76_dat=no_locales -Xlinker "$place/no-locales.o" >&2
+    local product options=("${release[@]}" --static-swift-stdlib --package-path "$root"
+        --scratch-path "$root/.build/programs")
+    for product in bylined byline; do
+        swift build --quiet "${options[@]}" --product "$product" >&2 || return
+    done
+    swift build "${options[@]}" --show-bin-path
 }

@@ -36,7 +36,9 @@ extension Command {
     }
 
     private static func environment(lab name: String) -> [String: String] {
-        ProcessInfo.processInfo.environment.merging(["LAB_NAME": name]) { $1 }
+        ProcessInfo.processInfo.environment.merging([
+            "LAB_NAME": name, "BYLINE_BIN": Programs.directory.path,
+        ]) { $1 }
     }
 
     /// The text of a file that may still be growing.

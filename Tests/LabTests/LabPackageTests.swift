@@ -3,7 +3,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    @Suite(.enabled(if: Machine.isAvailable, "needs systemd-container, and overlays"))
+    @Suite(
+        .enabled(if: Machine.isAvailable, "needs systemd-container, and overlays"),
+        .enabled(if: Programs.chosenDirectory != nil, "needs the shipped programs in BYLINE_BIN"))
     struct Package {
         /// The commands of the README's section on installing.
         private func commands() throws -> [String] {
@@ -41,6 +43,7 @@ extension LabSuite {
                     try machine.login("ada", "systemctl --user is-active bylined").status == 0
                 }
                 try await upgrade(machine, holding: token)
+                try await crash(machine)
 
                 try machine.administer("apt-get remove --yes byline")
                 #expect(try machine.login("ada", "pgrep --exact bylined").status == 1)
@@ -53,10 +56,9 @@ extension LabSuite {
 
         /// The package as Debian's own tools judge it.
         private func checkPackage(on machine: Machine) throws {
-            // Programs that were built for tests look for Swift's libraries beside the compiler,
-            // and no time is spent on compressing their package.
+            // The test spends no time on compressing the package.
             let expected = [
-                "custom-library-search-path", "uses-no-compression-for-control-tarball",
+                "uses-no-compression-for-control-tarball",
                 "uses-no-compression-for-data-tarball",
             ]
             try machine.administer(
@@ -65,6 +67,27 @@ extension LabSuite {
             let unit = try machine.login(
                 "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")
+        }
+
+        /// The installed daemon, confined and not dumpable, logs a backtrace that names functions.
+        private func crash(_ machine: Machine) async throws {
+            let pid = "systemctl --user show --property MainPID --value bylined"
+            let old = try machine.login("ada", pid).lastWord
+            try machine.administer("kill -SEGV \(old)")
+            // The commands of Troubleshooting.md.
+            let symbolicate = #"""
+                journalctl _COMM=bylined | grep -oP 'bylined\(\+\K0x\w+' \
+                    | addr2line --functions --exe /usr/bin/bylined
+                """#
+            try await eventually("the backtrace leads from the signal handler to main") {
+                let functions = try machine.administer(symbolicate).split(separator: "\n")
+                return functions.contains { $0.contains("CrashReport") }
+                    && functions.contains { $0.contains("dispatch") || $0 == "main" }
+            }
+            try await eventually("systemd restarts the daemon", within: .seconds(20)) {
+                try !["0", old].contains(machine.login("ada", pid).lastWord)
+                    && machine.login("ada", "byline check budget").status == 0
+            }
         }
 
         private func upgrade(_ machine: Machine, holding token: Int?) async throws {

@@ -35,7 +35,7 @@ struct Machine {
         return outcome.output
     }
 
-    /// Runs a shell's command as root, who packages the programs that were built with the tests.
+    /// Runs a shell command as root, in the machine's copy of the checkout.
     @discardableResult
     func administer(_ command: String) throws -> String {
         try succeed("exec", "bash", "-ec", command)
@@ -54,10 +54,8 @@ struct Machine {
     }
 
     private var environment: [String: String] {
-        let programs = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-            .deletingLastPathComponent().path
-        return ProcessInfo.processInfo.environment.merging([
-            "LAB_NAME": name, "BYLINE_BIN": programs,
+        ProcessInfo.processInfo.environment.merging([
+            "LAB_NAME": name, "BYLINE_BIN": Programs.directory.path,
             // Nobody downloads this package.
             "DPKG_DEB_COMPRESSOR_TYPE": "none", "DEBIAN_FRONTEND": "noninteractive",
         ]) { $1 }

@@ -2,7 +2,7 @@ import BylineClient
 import Foundation
 import TestSupport
 
-/// The real `byline`, which is built beside the tests.
+/// The real `byline`, see `Programs`.
 extension Command {
     /// Runs in a home; through a shell, so that a test can pass bytes that are no Swift string.
     convenience init(
@@ -20,8 +20,7 @@ extension Command {
 
     /// `byline`, or another program of this package.
     static func executable(_ name: String = "byline") -> URL {
-        URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-            .deletingLastPathComponent().appendingPathComponent(name)
+        Programs.directory.appendingPathComponent(name)
     }
 }
 

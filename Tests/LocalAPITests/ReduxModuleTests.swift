@@ -10,7 +10,9 @@ import Testing
 
     @Test(
         "the tests of byline-redux pass, with the real Redux",
-        .enabled(if: node != nil, "needs node: Debian's nodejs and node-redux"))
+        .enabled(
+            if: node != nil && FileManager.default.fileExists(atPath: "/usr/share/nodejs/redux"),
+            "needs Debian's nodejs and node-redux"))
     func module() async throws {
         let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .appendingPathComponent("redux").path

@@ -207,6 +207,14 @@ let package = Package(
                 "BylineClient", "LocalAPI", "Newsroom", "Replication", "Simulator", "bylined",
             ],
             swiftSettings: tests),
+        .testTarget(
+            name: "ReleaseTests",
+            dependencies: [
+                "Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+            ],
+            swiftSettings: tests),
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "LabTests", dependencies: ["TestSupport"],

@@ -1,26 +1,24 @@
-internal import GRDB
-
 /// The tables of `byline.sqlite`. A migration that was released is never altered; a change is a
 /// migration of its own.
 enum Schema {
     /// Marks the database as Byline's (SQLite's `application_id`): "Byln".
     static let applicationID: Int64 = 0x4279_6C6E
 
-    /// Brings a database to the newest schema, a transaction each migration.
-    static var migrator: DatabaseMigrator {
-        var migrator = DatabaseMigrator()
-        let migrations = [
-            ("1 newsroom", newsroom), ("2 application actions", applicationActions),
-            ("3 sessions", sessions), ("persons", persons), ("queue", queue), ("devices", devices),
-            ("answers", answers), ("forgotten claims", forgotten), ("seen facts", seenFacts),
-            ("ceiling twice", ceilingTwice),
-            ("admins heard", adminsHeard), ("inherited", inherited),
-        ]
-        for (name, sql) in migrations {
-            migrator.registerMigration(name) { db in try db.execute(sql: sql) }
-        }
-        return migrator
-    }
+    /// Every migration, in order. Add new ones at the end.
+    static let migrations = [
+        Migration(name: "1 newsroom", sql: newsroom),
+        Migration(name: "2 application actions", sql: applicationActions),
+        Migration(name: "3 sessions", sql: sessions),
+        Migration(name: "persons", sql: persons),
+        Migration(name: "queue", sql: queue),
+        Migration(name: "devices", sql: devices),
+        Migration(name: "answers", sql: answers),
+        Migration(name: "forgotten claims", sql: forgotten),
+        Migration(name: "seen facts", sql: seenFacts),
+        Migration(name: "ceiling twice", sql: ceilingTwice),
+        Migration(name: "admins heard", sql: adminsHeard),
+        Migration(name: "inherited", sql: inherited),
+    ]
 
     // Articles are blobs of UTF-8, as they are compared byte by byte. In `peers` the key rises
     // with every contact, so it is also the order in which members were last reached.

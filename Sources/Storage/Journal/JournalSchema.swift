@@ -1,22 +1,15 @@
-internal import GRDB
-
 /// The tables of `journal.sqlite`. A migration that was released is never altered; a change is a
 /// migration of its own.
 enum JournalSchema {
     /// Marks the database as Byline's journal (SQLite's `application_id`): "BylJ".
     static let applicationID: Int64 = 0x4279_6C4A
 
-    /// Brings a database to the newest schema, a transaction each migration.
-    static var migrator: DatabaseMigrator {
-        var migrator = DatabaseMigrator()
-        migrator.registerMigration("changes, journal, compared") { db in
-            try db.execute(sql: tables)
-        }
-        migrator.registerMigration("changes by member") { db in
-            try db.execute(sql: "CREATE INDEX changes_by_member ON changes (member)")
-        }
-        return migrator
-    }
+    /// Every migration, in order. Add new ones at the end.
+    static let migrations = [
+        Migration(name: "changes, journal, compared", sql: tables),
+        Migration(
+            name: "changes by member", sql: "CREATE INDEX changes_by_member ON changes (member)"),
+    ]
 
     // The id of a change rises with each, so it is also the order in which this node learned of
     // them. A change is told once, however often its claim is written again. Its witness is the

@@ -1,0 +1,10 @@
+/// One step in the history of a database's schema.
+///
+/// `scripts/freeze` compiles this file and the two lists of migrations on their own to record them,
+/// so those three files import no other module.
+struct Migration: Equatable, Codable {
+    /// The name under which the database records that the step was applied.
+    let name: String
+    /// The statements of the step.
+    let sql: String
+}

@@ -97,7 +97,8 @@ public enum Run {
         [
             SameState(), OneHolder(), Clocks(), Tokens(), Certificates(), Voters(), Honesty(),
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
-            Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(), Liveness(),
+            Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
+            DurableFacts(), Liveness(),
         ]
     }
 }

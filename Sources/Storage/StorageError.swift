@@ -131,8 +131,9 @@ extension StorageError: CustomStringConvertible {
             "\(path) was written by a newer Byline. Nothing was changed: install that version "
                 + "again, or name another home with --home"
         case .full(let path):
-            "no room to write to \(path): the disk is full, or the database reached its cap of "
-                + "1 GiB. Nothing was lost: make room on that disk, then try again"
+            "no room to write to \(path): the disk is full, your disk quota is used up, or the "
+                + "database reached its cap of 1 GiB. Nothing was lost: make room on that disk, "
+                + "then try again"
         case .busy(let path):
             "\(path) is locked by another program: close whatever has it open, then try again"
         case .database(let path, let code, let message):
@@ -147,8 +148,8 @@ extension StorageError: CustomStringConvertible {
                 + "it: check that disk, or move the file (with its -wal and -shm) aside, and "
                 + "restart bylined, which begins a new one"
         case .journalFull(let path):
-            "no room for the history in \(path): the disk is full. What it lacks waits, and locks "
-                + "do not depend on it: make room on that disk"
+            "no room for the history in \(path): the disk is full, or your disk quota is used up. "
+                + "What it lacks waits, and locks do not depend on it: make room on that disk"
         default: ""
         }
     }

@@ -1,6 +1,7 @@
 import Newsroom
 import Replication
 import Testing
+import Wire
 
 @testable import Simulator
 
@@ -35,6 +36,64 @@ import Testing
             return
         }
         cluster.settle()
+    }
+
+    @Test(arguments: ["remove", "grant", "invite", "rekey", "rename"])
+    func aChangeOfTheRosterFailsOnAFullDiskAndChangesNothing(kind: String) throws {
+        let other = cluster[2].member
+        let terms = JoinCode(newsroom: cluster[0].newsroom, secret: InviteSecret())
+            .invite(by: cluster[0].member, until: WallTime(millisecondsSinceEpoch: .max / 2))
+        let commands: [String: Command] = [
+            "remove": .remove(other), "grant": .grant(other), "invite": .invite(terms),
+            "rekey": .rekey(other, terms), "rename": .rename(TestNewsroom.names(9)),
+        ]
+        let command = try #require(commands[kind])
+        let before = cluster[0].state.facts
+        fillDisks()
+        #expect(cluster[0].ask(command) == .diskRefused(isDone: false))
+        cluster.run(.seconds(3))
+        makeRoom()
+        cluster.run(.seconds(10))
+        cluster.crash(0)
+        cluster.start(0)
+        cluster.run(.seconds(3))
+        #expect(cluster.nodes.allSatisfy { $0.state.facts == before })
+        #expect(cluster[0].ask(command) == .adopted)
+        let after = cluster[0].state.facts
+        cluster.partition([0], [1, 2])
+        cluster.crash(0)
+        cluster.start(0)
+        #expect(cluster[0].state.facts == after && after != before)
+    }
+
+    @Test func changesThatAreAskedForTogetherAreMadeInOrder() {
+        cluster.setDiskDelay(.milliseconds(100))
+        let other = cluster[2].member
+        for command in [Command.remove(other), .grant(other), .grant(cluster[1].member)] {
+            cluster.simulation.ask(command, cluster[0].host)
+        }
+        #expect(cluster[0].replies.isEmpty && cluster[0].state.roster.includes(other))
+        cluster.run(.milliseconds(450))
+        #expect(cluster[0].replies == [.adopted, .forbidden, .adopted])
+    }
+
+    @Test func aNewcomerIsAdmittedOnlyOnceTheAdminsDiskHasRoom() {
+        let cluster = Cluster(3, knowing: 2)
+        cluster.run(.seconds(2))
+        cluster.stop(0)
+        cluster.run(.seconds(1))
+        cluster.start(2)
+        cluster.run(.seconds(5))
+        cluster.partition([0], [1, 2])
+        cluster.start(0)
+        cluster.run(.seconds(1))
+        cluster.rates.diskRefusals = 1_000
+        cluster.heal()
+        cluster.run(.seconds(10))
+        let newcomer = cluster[2].member
+        #expect(cluster.nodes.allSatisfy { $0.state.roster.provisional == [newcomer] })
+        cluster.settle()
+        #expect(cluster.nodes.allSatisfy { $0.state.roster.admitted.contains(newcomer) })
     }
 
     @Test func aClaimThatACrashLostIsTold() {

@@ -113,6 +113,11 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
             [
                 4: "a crashed holder's last beacon kept it alive at each node in turn"
             ]),
+        runs(
+            .quorum, .all, sessions: true, lines: true,
+            [
+                55_001_436: "an admission was sent before it was on disk, and lost in a crash"
+            ]),
     ].flatMap(\.self)
 
     private static func runs(

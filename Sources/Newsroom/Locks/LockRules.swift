@@ -41,6 +41,8 @@ public struct LockRules: Sendable {
     package var boundsGifts = true
     /// Whether only so much is kept of what each member says about who belongs here.
     package var boundsFacts = true
+    /// Whether a change of the roster takes effect only once it is on disk.
+    package var writesFactsFirst = true
     /// Whether a vacant article is kept for whom it was left to.
     package var keepsOffers = true
     /// Whether a member takes an article once it is its turn.

@@ -6,20 +6,24 @@ extension NewsroomState {
     /// away the first of the admins who are here. It is asked after every action, so of two that
     /// redeemed one use the first that was heard of is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
-        guard !roster.provisional.isEmpty, isAdmin, standing.isActive, !cloneWatch.isYielding
+        guard !roster.provisional.isEmpty, isAdmin, standing.isActive, !cloneWatch.isYielding,
+            staged == nil, !isDiskRefusing
         else { return }
-        for newcomer in roster.provisional where isForThisMember(toAdmit: newcomer) {
-            countersign(newcomer, &out)
-        }
+        let signed = admissions(of: roster.provisional.filter(isForThisMember), out.signing)
+        if !signed.isEmpty { stage(signed, &out) }
     }
 
-    /// Makes a provisional member one for good. One that lost its use just now is none any more.
-    mutating func countersign(_ newcomer: MemberID, _ out: inout Outbox) {
-        guard let member = roster.members[newcomer], member.isProvisional,
-            let redemption = member.redemption
-        else { return }
-        let admission = FactBody.admission(Admission(of: redemption))
-        adopt([out.signing.sign(admission, lamport: clock.tick())], from: nil, &out)
+    /// Signs the admissions of those newcomers who are provisional. Each admission may take the
+    /// last use of an invite from the newcomers after it.
+    mutating func admissions(of newcomers: [MemberID], _ signing: any Signing) -> [Fact] {
+        var known = facts
+        return newcomers.compactMap { newcomer in
+            guard let member = known.roster.members[newcomer], member.isProvisional,
+                let redemption = member.redemption
+            else { return nil }
+            let admission = sign(.admission(Admission(of: redemption)), signing)
+            return known.merge([admission], hash: signing.hash).first
+        }
     }
 
     private func isForThisMember(toAdmit newcomer: MemberID) -> Bool {

@@ -5,8 +5,8 @@ extension NewsroomState {
     mutating func grant(_ other: MemberID, _ out: inout Outbox) {
         switch refusal(of: .promotion, of: other) {
         case nil:
-            countersign(other, &out)
-            say(out.signing.sign(.grant(Grant(member: other)), lamport: clock.tick()), &out)
+            let admission = admissions(of: [other], out.signing)
+            stage(admission + [sign(.grant(Grant(member: other)), out.signing)], &out)
         case .isAdmin?: out.answer(.adopted)
         default: out.answer(.forbidden)
         }
@@ -16,46 +16,48 @@ extension NewsroomState {
     /// what it decided about others.
     mutating func remove(_ other: MemberID, _ reason: Text?, _ out: inout Outbox) {
         guard refusal(of: .removal, of: other) == nil else { return out.answer(.forbidden) }
-        // The use of its invite stays taken.
-        countersign(other, &out)
+        stage(removal(of: other, reason, out.signing), &out)
+    }
+
+    /// The facts that remove a member. A provisional one is admitted first, so that the use of its
+    /// invite stays taken.
+    mutating func removal(of other: MemberID, _ reason: Text?, _ signing: any Signing) -> [Fact] {
         let removal = Removal(member: other, remains: facts.standing(of: other), reason: reason)
-        say(out.signing.sign(.removal(removal), lamport: clock.tick()), &out)
+        return admissions(of: [other], signing) + [sign(.removal(removal), signing)]
     }
 
     /// This member leaves for good.
     mutating func leave(_ out: inout Outbox) {
         guard refusal(of: .departure, of: member) == nil else { return out.answer(.forbidden) }
         let removal = Removal(member: member, remains: facts.standing(of: member))
-        say(out.signing.sign(.removal(removal), lamport: clock.tick()), &out)
+        stage([sign(.removal(removal), out.signing)], &out)
     }
 
     mutating func rename(to names: Names, _ out: inout Outbox) {
         guard names != roster.members[member]?.names else { return out.answer(.adopted) }
-        say(out.signing.sign(.rename(names), lamport: clock.tick()), &out)
+        stage([sign(.rename(names), out.signing)], &out)
     }
 
     /// Lets one more in. The shell drew the invite's key, of which the core knows the public half.
     mutating func invite(_ invite: Invite, _ out: inout Outbox) {
         var invite = invite
         invite.removals = facts.newestRemovals
-        // Nobody is given a code that a crash could make void.
-        say(out.signing.sign(.invite(invite), lamport: clock.tick()), resting: .onAllWrites, &out)
+        stage([sign(.invite(invite), out.signing)], &out)
     }
 
     /// Takes an invite back. Whoever joined with it stays.
     mutating func withdraw(_ invite: FactID, _ out: inout Outbox) {
         guard case .invite? = facts.facts[invite]?.body else { return out.answer(.noInvite) }
         // Those who are in by now are admitted before the invite ends.
-        for newcomer in roster.provisional { countersign(newcomer, &out) }
-        say(out.signing.sign(.withdrawal(invite), lamport: clock.tick()), &out)
+        let admitted = admissions(of: roster.provisional, out.signing)
+        stage(admitted + [sign(.withdrawal(invite), out.signing)], &out)
     }
 
     var isAdmin: Bool { roster.members[member]?.role == .admin }
 
-    mutating func say(_ fact: Fact, resting rests: Outbox.Rests = .onNothing, _ out: inout Outbox) {
-        adopt([fact], from: nil, &out)
-        let isKept = facts.facts[fact.id] != nil
-        out.answer(isKept ? .adopted : .full(limit: NewsroomLimits.factsOfAdmin), resting: rests)
+    /// A fact of this member, with a fresh stamp.
+    mutating func sign(_ body: FactBody, _ signing: any Signing) -> Fact {
+        signing.sign(body, lamport: clock.tick())
     }
 
     /// Cuts the links of whoever is no member any more, and forgets that it was here.

@@ -37,24 +37,15 @@ extension NewsroomState {
             lockTable.lock(of: $0)?.member == other
         }
         let devices = roster.orderedIDs.filter { $0 != other && isSameEditor($0, other) }
-        // The use of its own invite stays taken.
-        countersign(other, &out)
-        let removal = out.signing.sign(
-            .removal(Removal(member: other, remains: facts.standing(of: other), reason: reason)),
-            lamport: clock.tick())
+        let removal = removal(of: other, reason, out.signing)
         var known = facts
-        _ = known.merge([removal], hash: out.signing.hash)
-        let invite = out.signing.sign(
-            .invite(
-                Invite(
-                    inviteKey: terms.inviteKey, role: role, expires: terms.expires, uses: 1,
-                    removals: known.newestRemovals, signature: terms.signature,
-                    succession: Succession(of: other, articles: held, devices: devices))),
-            lamport: clock.tick())
+        _ = known.merge(removal, hash: out.signing.hash)
+        let invite = Invite(
+            inviteKey: terms.inviteKey, role: role, expires: terms.expires, uses: 1,
+            removals: known.newestRemovals, signature: terms.signature,
+            succession: Succession(of: other, articles: held, devices: devices))
         // At once, so that nobody is told of a removal alone.
-        adopt([removal, invite], from: nil, &out)
-        let isKept = [removal, invite].allSatisfy { facts.facts[$0.id] != nil }
-        out.answer(isKept ? .adopted : .full(limit: NewsroomLimits.factsOfAdmin))
+        stage(removal + [sign(.invite(invite), out.signing)], &out)
     }
 
     /// Has an editor go on under a fresh key: with the articles that the old one held and nobody

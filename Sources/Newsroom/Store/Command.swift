@@ -103,6 +103,16 @@ extension Command {
         case .adopt, .openSession, .report, .endSession, .see: Requirements(role: .anyone)
         }
     }
+
+    /// Whether it changes the roster, and so takes effect only once it is on disk.
+    package var signsFacts: Bool {
+        switch self {
+        case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
+        case .claim, .take, .release, .wait, .unwait, .give, .ask, .answer, .emit, .openSession,
+            .report, .endSession, .vouch, .see:
+            false
+        }
+    }
 }
 
 extension NewsroomState {
@@ -128,7 +138,7 @@ extension NewsroomState {
         case .ask(let article, let question): ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             answer(article, to: asker, word, message, &out)
-        case .adopt(let fact): say(fact, &out)
+        case .adopt(let fact): stage([fact], &out)
         case .invite(let invite): self.invite(invite, &out)
         case .withdraw(let invite): withdraw(invite, &out)
         case .grant(let other): grant(other, &out)
@@ -204,7 +214,7 @@ public enum Reply: Hashable, Sendable {
     case askedByMany([MemberID])
     /// Nobody held it; nothing changed.
     case free
-    /// The fact was taken in.
+    /// The fact is on disk and in effect.
     case adopted
     /// There is no such invite; nothing changed.
     case noInvite
@@ -227,7 +237,7 @@ public enum Reply: Hashable, Sendable {
     /// These notices, unseen until now, are on disk as seen.
     case seen([StampID])
     /// The disk took nothing. What was asked for is done all the same, and is written once there is
-    /// room; or, for want of stamps, nothing was begun.
+    /// room; or nothing was changed.
     case diskRefused(isDone: Bool)
 }
 

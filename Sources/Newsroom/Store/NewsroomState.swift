@@ -33,6 +33,8 @@ public struct NewsroomState: Hashable, Sendable {
     /// The exchange with others' journals; nil where this node keeps none.
     var history: HistoryExchange?
     var gate = WriteGate()
+    /// The change of the roster that waits for the disk.
+    var staged: StagedFacts?
     /// What was refused or dropped, and how often.
     public internal(set) var drops: [Drop: UInt64] = [:]
     /// The claims of every article that this node holds, and what it promised about them.

@@ -295,7 +295,8 @@ extension NewsroomState {
             }
             clock.merge(facts.voters.current?.configuration.floor ?? .zero)
             detector.followRoster()
-            out.write(added.map { .fact($0) } + left.map { .forgetFact($0) })
+            let unwritten = added.filter { !stagedFacts.contains($0) }
+            out.write(unwritten.map { .fact($0) } + left.map { .forgetFact($0) })
             // Before links are cut: who is out hears why.
             out.send(.facts(added), to: linkTable.greeted(except: id))
             followRoster(after: knew, wasOutsider: wasOutsider, &out)

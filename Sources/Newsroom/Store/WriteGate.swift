@@ -124,6 +124,9 @@ extension NewsroomState {
     /// Whether the disk refused the last write that it was given.
     public var isDiskRefusing: Bool { gate.isRefusing }
 
+    /// Whether this write was issued and is not on disk yet.
+    public func isAwaiting(write: UInt64) -> Bool { write > gate.written && write <= gate.issued }
+
     /// Carries a command out, or lets it wait until the disk has the stamps that it may take.
     ///
     /// What this node says waits for those. Begun before, a command would be answered as failed by
@@ -131,7 +134,8 @@ extension NewsroomState {
     mutating func begin(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         // Whoever asks for two things gets them in that order.
         let isNext = !gate.defersCommands && out.deferred.isEmpty
-        guard isNext && out.rules.hasRoom(clock, stampsOfACommand) else {
+        let awaitsFacts = staged != nil && command.signsFacts
+        guard isNext && !awaitsFacts && out.rules.hasRoom(clock, stampsOfACommand) else {
             if let ceiling = clock.reserve(for: stampsOfACommand) {
                 out.write([.ceiling(ceiling)])
             }
@@ -197,6 +201,7 @@ extension NewsroomState {
                 .first { $0.id == claim }
             if let lock { out.add(.notify(.verified(lock))) }
         }
+        commitStagedFacts(upTo: write, &out)
         // The acks that waited were not sent.
         if wasRefusing { acknowledgeAgain(to: nil, &out) }
         for (request, command) in due.commands { begin(command, request, &out) }
@@ -205,6 +210,7 @@ extension NewsroomState {
     /// The disk took none of these records. A promise binds all the same, for it may be on disk.
     mutating func refused(_ write: UInt64, _ records: [Record], _ out: inout Outbox) {
         drop(.diskFailure)
+        abandonStagedFacts(upTo: write, &out)
         out.release(gate.refuse(write, at: moment))
         for case .promise(let article, _, let claim) in records where claim.member == member {
             // It is everybody's word that this member holds the article, but a restart would forget

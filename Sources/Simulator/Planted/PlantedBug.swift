@@ -19,7 +19,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case removedMemberKept
     // What is on disk before it is acted on.
     case promiseNotDurable, promiseRecordedAfterItsAck, ceilingNotReserved
-    case quorumWordBeforeItsDisk, doneAnsweredAsRefused
+    case quorumWordBeforeItsDisk, doneAnsweredAsRefused, rosterChangedBeforeItsDisk
     // What people are told.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice
     // What one member may do to all.
@@ -87,6 +87,10 @@ extension PlantedBug {
             Row(
                 summary: "one member may fill another's hands with articles", invariant: .caps,
                 faults: .byzantine)
+        case .rosterChangedBeforeItsDisk:
+            Row(
+                summary: "a change of the roster takes effect before it is on disk",
+                invariant: .refused, faults: .disk)
         case .twinReportIgnored:
             Row(
                 summary: "nobody believes a member whose key runs on two machines",

@@ -34,6 +34,7 @@ extension PlantedBug {
         case .quorumOpenPromiseIgnored: overlook(&rules, tenures: false)
         case .quorumWordBeforeItsDisk: rules.isWordHeldBack = false
         case .doneAnsweredAsRefused: rules.hasRoom = { _, _ in true }
+        case .rosterChangedBeforeItsDisk: rules.writesFactsFirst = false
         case .removedMemberKept: rules.isForgotten = { _, _ in false }
         case .clockUnbounded: rules.boundsClocks = false
         case .factsUnbounded: rules.boundsFacts = false

@@ -6,7 +6,7 @@ internal import Wire
 extension Simulation {
     /// Has an admin invite, by the command that `inviting` makes of the invite's terms; gives so
     /// many machines that hold the code, each with a key of its own, their daemons off. None where
-    /// the admin's daemon did not do it at once.
+    /// the admin's daemon did not sign the invite at once. Its disk may still refuse it.
     func invite(
         _ joiners: Int, by admin: Host, using random: inout SplitMix64,
         _ inviting: (Invite) -> Command
@@ -16,7 +16,11 @@ extension Simulation {
         let terms = code.invite(
             by: admin.member, until: WallTime(millisecondsSinceEpoch: .max / 2))
         ask(inviting(terms), admin)
-        guard admin.process?.state.facts.invite(of: terms.inviteKey) != nil else { return [] }
+        let isSigned = admin.process?.state.stagedFacts.contains { fact in
+            guard case .invite(let invite) = fact.body else { return false }
+            return invite.inviteKey == terms.inviteKey
+        }
+        guard isSigned == true else { return [] }
         return (0..<joiners).map { _ in
             let joiner = addHost(
                 identity: Wire.Identity(using: &random), newsroom: admin.newsroom,

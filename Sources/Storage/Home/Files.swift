@@ -48,11 +48,31 @@ enum Files {
         }
     }
 
-    /// Whether the disk of a file has no room left for what SQLite needs to open a database.
+    /// Whether the disk of a file, or this user's quota on it, has no room left for what SQLite
+    /// needs to open a database.
     static func isDiskFull(at path: String) -> Bool {
         var disk = statvfs()
-        guard statvfs(path, &disk) == 0 else { return false }
+        guard statvfs(parent(of: path), &disk) == 0 else { return false }
         return UInt64(disk.f_bavail) * UInt64(disk.f_frsize) < StorageLimits.sharedMemoryBytes
+            || isQuotaExceeded(beside: path)
+    }
+
+    /// SQLite reports an exceeded quota as a general I/O error, and `statvfs` does not show quotas.
+    /// A trial write finds them on every file system; NFS reports them only at `fsync`.
+    private static func isQuotaExceeded(beside path: String) -> Bool {
+        var name = Array((path + ".XXXXXX").utf8CString)
+        let descriptor = mkstemp(&name)
+        guard descriptor >= 0 else { return errno == EDQUOT }
+        defer { close(descriptor) }
+        unlink(name)
+        let zeros = [UInt8](repeating: 0, count: Int(StorageLimits.sharedMemoryBytes))
+        var written = 0
+        while written < zeros.count {
+            let count = pwrite(descriptor, zeros, zeros.count - written, off_t(written))
+            guard count > 0 else { return errno == EDQUOT }
+            written += count
+        }
+        return fsync(descriptor) != 0 && errno == EDQUOT
     }
 
     /// Opens a file; the caller closes the descriptor. It is not handed to programs started later.

@@ -60,7 +60,7 @@ public final class Journal: Sendable {
         do {
             try open()
         } catch {
-            guard isDiskFull(path) else {
+            guard isDiskFull(path) || StorageError(error, path: path) == .full(path: path) else {
                 throw .journal(path: path, reason: Journal.reason(of: error))
             }
             state.withLock { ($0.isRefused, $0.isTold) = (true, true) }
@@ -138,7 +138,7 @@ public final class Journal: Sendable {
             return !state.isTold
         }
         if isNew {
-            let isFull = (error as? DatabaseError)?.resultCode == .SQLITE_FULL
+            let isFull = StorageError(error, path: path) == .full(path: path)
             onFailure(
                 isFull
                     ? .journalFull(path: path)

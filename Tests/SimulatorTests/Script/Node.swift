@@ -36,13 +36,20 @@ struct Node {
 
     // MARK: Asking
 
-    /// Asks its daemon; gives what it answers at once, if it does.
+    /// Asks its daemon; gives what it answers at once, if it does. A change of the roster is given
+    /// the time that the disk needs.
     @discardableResult
     func ask(_ command: Command) -> Reply? {
         let seen = cluster.log.answers(of: index).count
         let request = cluster.simulation.ask(command, host)
         cluster.reportViolation()
-        return cluster.log.answers(of: index).dropFirst(seen).first { $0.to == request }?.reply
+        var reply: Reply? {
+            cluster.log.answers(of: index).dropFirst(seen).first { $0.to == request }?.reply
+        }
+        for _ in 0..<(command.signsFacts ? 1_000 : 0) where reply == nil {
+            cluster.run(.milliseconds(1))
+        }
+        return reply
     }
 
     /// Has this admin invite one more; gives the code, or nil if it may not.
@@ -51,12 +58,7 @@ struct Node {
         let code = JoinCode(newsroom: newsroom, secret: InviteSecret(using: &random))
         let invite = code.invite(
             by: member, until: WallTime(millisecondsSinceEpoch: 4_000_000_000_000))
-        let seen = cluster.log.answers(of: index).count
-        cluster.simulation.ask(.invite(invite), host)
-        // It is answered once the disk has it.
-        cluster.run(.milliseconds(50))
-        let replies = cluster.log.answers(of: index).dropFirst(seen).map(\.reply)
-        return replies.contains(.adopted) ? code : nil
+        return ask(.invite(invite)) == .adopted ? code : nil
     }
 
     @discardableResult

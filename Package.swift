@@ -61,7 +61,7 @@ let package = Package(
                 "Newsroom", "Replication", crypto,
                 .product(name: "SwiftProtobuf", package: "swift-protobuf"),
             ],
-            exclude: ["byline.proto"],
+            exclude: ["byline.proto", "Format1/format1.proto"],
             swiftSettings: strict),
         .target(
             name: "Discovery", dependencies: ["CAvahi", logging],

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.1.0
+  version: 0.2.0
   description: |
     What `bylined` serves on its Unix socket, for its user's own programs, and on loopback TCP, for its user's browsers
     (the board, see `byline board`). Bodies are JSON. An article's id is
@@ -13,7 +13,7 @@ servers:
   - url: http://localhost
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. The header `Server` of its answers names
-      the daemon's version, as in `bylined/0.1.0`.
+      the daemon's version, as in `bylined/0.2.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board, see `board` in the status for its port. A browser opens six connections to one name, and a stream
@@ -568,6 +568,8 @@ components:
         joined: { $ref: '#/components/schemas/Time' }
         provisional: { type: boolean, description: 'It came with an invite, and no admin''s daemon has heard of it yet' }
         votes: { type: boolean, description: 'Whether its acks count; only under the policy quorum' }
+        version: { type: string, description: 'The version of its daemon, if that was heard since this daemon started' }
+        tooOld: { type: boolean, description: 'Present and true if its daemon is too old to work with this one' }
     OpenInvite:
       type: object
       required: [invite, by, role, usesLeft, expires]
@@ -626,6 +628,18 @@ components:
             message: { type: string, description: Why there is none }
         warnings: { type: array, items: { type: string } }
         counters: { type: object, additionalProperties: { type: integer } }
+        peerVersions:
+          type: array
+          description: The version of each other member
+          items:
+            type: object
+            required: [member, editor, device, tooOld]
+            properties:
+              member: { type: string }
+              editor: { type: string }
+              device: { type: string }
+              version: { type: string, description: 'Absent if its daemon was not heard since this daemon started' }
+              tooOld: { type: boolean, description: 'Whether its daemon is too old to work with this one' }
     History:
       type: object
       required: [tenures, cut]

@@ -2,6 +2,8 @@ internal import Replication
 
 /// The caps of the newsroom's state, and the protocol's times.
 public enum NewsroomLimits {
+    /// A daemon's version: a semantic version with room for a pre-release tag.
+    public static let softwareBytes = 64
     /// An article's id: what fits into a path and a log line.
     public static let articleBytes = 256
     /// An article's title; a headline.

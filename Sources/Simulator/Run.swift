@@ -109,8 +109,11 @@ extension Simulation {
     func found(
         members: Int, inviting invited: Int = 0, running: Int = .max, within seconds: Int64 = 2
     ) {
-        let disk = Disk(
-            facts: founded.facts(members, inviting: invited), newsroomKey: founded.newsroomKey)
+        let facts =
+            options.isUpgraded
+            ? founded.format1Facts(members, inviting: invited)
+            : founded.facts(members, inviting: invited)
+        let disk = Disk(facts: facts, newsroomKey: founded.newsroomKey)
         for index in 0..<members {
             let host = addHost(
                 identity: founded.identities[index], newsroom: founded.newsroom, disk: disk,

@@ -22,6 +22,8 @@ public enum WireLimits {
     /// A statement without the acks in its certificate: twice the largest claim, which leaves room
     /// for fields of later versions but not for a member that fills memory with unknown ones.
     public static let plainStatementBytes = 4_096
+    /// An ack in a certificate of format 1, which repeats the article's id.
+    static let format1AckBytes = 512
     /// A statement that says an application's action.
     public static let actionStatementBytes = plainStatementBytes + NewsroomLimits.actionPayloadBytes
     /// A removal with the longest list of what remains (4,096 ids of 34 bytes), and a rotation of

@@ -27,6 +27,10 @@ struct Daemon {
         let home = try Home.open(at: location.state)
         let lock = try home.lock()
         let repository = try home.repository()
+        if let backup = repository.backup {
+            logger.notice(
+                "upgraded this home to the current format; the old files are in \(backup)")
+        }
         let boot = try repository.load(member: home.identity.member, newsroom: home.newsroom)
         let recorder = try options.record.map {
             try ActionLog.recorder(creating: $0, of: boot, logger: logger)
@@ -56,6 +60,7 @@ struct Daemon {
         let (transport, port) = try await startTransport(node, as: home.identity)
         var boot = boot
         boot.port = port
+        boot.software = .software
         boot.namedPeers = options.network.peers
         boot.entropy = .random(in: .min ... .max)
         boot.hasJournal = (try? history.get()) != nil

@@ -38,6 +38,7 @@ struct Newcomer {
     ) async throws -> JoinProgress {
         var boot = Boot(member: identity.member, newsroom: code.newsroom, facts: [])
         boot.invitation = code.invitation(of: identity, names: names)
+        boot.software = .software
         boot.namedPeers = options.peers
         boot.entropy = .random(in: .min ... .max)
         let linkLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)

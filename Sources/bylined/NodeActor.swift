@@ -83,6 +83,8 @@ actor NodeActor {
         return body(store.state)
     }
 
+    var skippedStatements: UInt64 { packets.skipped }
+
     var traffic: TransportCounters? { transport?.counters }
 
     // MARK: Running
@@ -270,7 +272,8 @@ actor NodeActor {
             count(error)
             // One whose credential is still in question may take itself for a member, and is to
             // hear why it is none: what it says too early is left unread, as cheaply as can be.
-            if error != .notForStrangers {
+            // So is a message of a later version.
+            if error != .notForStrangers && error != .unknownVersion {
                 transport?.close(link, reason: "a stranger's message: \(error)")
             }
         }

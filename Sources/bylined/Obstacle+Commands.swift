@@ -11,7 +11,7 @@ extension Obstacle {
                 "this is done, but this machine's disk takes no writes, and a restart would forget "
                     + "it; make room on the disk")
             : Obstacle(
-                "nothing was changed, because this machine's disk takes no writes: it may be full, or "
-                    + "your disk quota used up; make room on it and try again")
+                "nothing was changed, because this machine's disk takes no writes: it may be "
+                    + "full, or your disk quota used up; make room on it and try again")
     }
 }

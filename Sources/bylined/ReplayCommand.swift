@@ -52,6 +52,11 @@ struct ReplayCommand: ParsableCommand {
         var export = DevToolsExport(state, at: first.time.wall.millisecondsSinceEpoch)
         for (index, step) in steps.enumerated() {
             let before = diff ? state : nil
+            if case .written(let write, _) = step.action.event, !state.isAwaiting(write: write) {
+                throw Obstacle(
+                    "\(file), action \(index + 1): the replay and the recorded run write "
+                        + "different things; replay it with the bylined that recorded it")
+            }
             do {
                 try key.giving(step.given) { _ = reducer.reduce(&state, step.action) }
             } catch {

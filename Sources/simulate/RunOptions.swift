@@ -32,6 +32,9 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Daemons keep journals of lock changes and compare them, too.")
     var history = false
 
+    @Flag(name: .long, help: "The newsroom was just upgraded from storage format 1.")
+    var upgraded = false
+
     func validate() throws {
         if let nodes, !(2...12).contains(nodes) {
             throw ValidationError("--nodes \(nodes): a run has 2 to 12 members")
@@ -53,6 +56,7 @@ struct RunOptions: ParsableArguments {
         options.hasSessions = sessions
         options.hasLines = queue
         options.hasHistory = history
+        options.isUpgraded = upgraded
         options.signatures = signatures.signatures(seed: seed)
         return options
     }
@@ -65,6 +69,7 @@ struct RunOptions: ParsableArguments {
         if sessions { words.append("--sessions") }
         if queue { words.append("--queue") }
         if history { words.append("--history") }
+        if upgraded { words.append("--upgraded") }
         return words + ["--signatures", signatures.rawValue]
     }
 

@@ -22,7 +22,7 @@ import Wire
     }
 
     private func said(on event: Event) -> [Message] {
-        store.dispatch(Action(at: time, event)).compactMap { effect in
+        store.settle(event, at: time).compactMap { effect in
             if case .send(let message, to: [link]) = effect { message } else { nil }
         }
     }

@@ -80,13 +80,9 @@ import Wire
     @Test func aNewcomerIsAdmittedOnlyOnceTheAdminsDiskHasRoom() {
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
-        cluster.stop(0)
-        cluster.run(.seconds(1))
+        cluster.partition([0], [1, 2])
         cluster.start(2)
         cluster.run(.seconds(5))
-        cluster.partition([0], [1, 2])
-        cluster.start(0)
-        cluster.run(.seconds(1))
         cluster.rates.diskRefusals = 1_000
         cluster.heal()
         cluster.run(.seconds(10))

@@ -39,16 +39,14 @@ struct CertificateTests {
 
     @Test("An ack whose bytes no reader of a certificate would rebuild is refused")
     func uncanonicalAck() throws {
-        let kind = try #require(try ParsedStatement(house.ack(claim, by: 0).statement).kind)
+        let kind = try ParsedStatement(house.ack(claim, by: 0).statement).kind
         func decode(appending bytes: [UInt8]) throws {
             let ack = house.forged(kind, appending: bytes)
             _ = try house.decode(Byline_V1_Envelope.filled { $0.acks.acks = [ack.field] }.wireBytes)
         }
         try decode(appending: [])
-        // A field of no version, and the ack's own once more, empty.
-        for bytes: [UInt8] in [[0xc0, 0x0c, 0x01], [0x2a, 0x00]] {
-            #expect(throws: WireError.malformed) { try decode(appending: bytes) }
-        }
+        // The ack's own field once more, empty.
+        #expect(throws: WireError.malformed) { try decode(appending: [0x2a, 0x00]) }
     }
 
     @Test("Votes count for their own claim and roster only, and only whole")

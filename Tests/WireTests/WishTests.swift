@@ -101,8 +101,7 @@ struct WishTests {
         for (field, key, error) in [
             (answer, [letter] + asker + text, nil), (answer, [letter] + text, .malformed),
             (answer, [letter] + house.members[2].member.key.bytes + text, .malformed),
-            (wordless, [letter] + asker + text, .unknownVersion),
-            (later, [letter] + asker + text, .unknownVersion),
+            (wordless, [letter] + asker + text, nil), (later, [letter] + asker + text, nil),
         ] as [(Byline_V1_Answer, [UInt8], WireError?)] {
             let statement = house.forged(
                 .entry(

@@ -18,6 +18,10 @@ public struct Member: Codable, Hashable, Sendable {
     public let provisional: Bool
     /// Whether its acks count; nil under the policy `advisory`, where nobody's do.
     public let votes: Bool?
+    /// The version of its daemon; nil if that was not heard since the asked daemon started.
+    public var version: String?
+    /// True if its daemon is too old to work with the asked one; else nil.
+    public var tooOld: Bool?
 
     /// A member.
     public init(
@@ -33,7 +37,7 @@ public struct Member: Codable, Hashable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey {
-        case member, editor, device, role, joined, kind, provisional, votes
+        case member, editor, device, role, joined, kind, provisional, votes, version, tooOld
         case isSelf = "self"
     }
 }

@@ -82,6 +82,8 @@ public struct Status: Codable, Hashable, Sendable {
     public let warnings: [String]
     /// Counts since it started, such as drops by reason and bytes sent.
     public let counters: [String: UInt64]
+    /// The version of each other member; nil from a daemon of 0.1.0.
+    public var peerVersions: [PeerVersion]?
 
     /// A status.
     public init(
@@ -115,7 +117,7 @@ public struct Status: Codable, Hashable, Sendable {
     private enum CodingKeys: String, CodingKey {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
-        case version, instance, pid, port, board, warnings, counters
+        case version, instance, pid, port, board, warnings, counters, peerVersions
         case identity = "self"
     }
 }

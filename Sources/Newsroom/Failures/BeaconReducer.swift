@@ -120,6 +120,7 @@ extension NewsroomState {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         follow(changes, &out)
         guard changes.members.contains(other) else { return }
+        format1Peers.remove(other)
         // What watchers know as orphaned is announced again: its holder is here.
         out.touched.formUnion(lastAnnounced.orphans(of: other))
         // Earlier dials failed because it was away: it need not wait out their pauses.

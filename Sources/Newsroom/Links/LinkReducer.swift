@@ -95,6 +95,7 @@ extension NewsroomState {
         guard let link = linkTable.links[id], link.hello == nil else { return drop(.outOfPlace) }
         let tag = Hello.tag(of: newsroom, from: link.member, to: member, hash: out.signing.hash)
         guard hello.tag == tag else {
+            noteFormat1Greeting(hello, from: link.member)
             drop(.otherNewsroom)
             return refuse(id, .otherNewsroom, &out)
         }

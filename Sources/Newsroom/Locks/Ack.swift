@@ -17,6 +17,8 @@ public struct Ack: Hashable, Sendable, Codable {
     public let rosterSize: Int
     /// The signed bytes.
     public let statement: SignedStatement
+    /// The 32-byte newsroom id that an ack of format 1 signs; nil for any other.
+    public var format1Newsroom: Bytes32?
 
     /// An ack by all its parts.
     public init(

@@ -39,7 +39,8 @@ extension NewsroomState {
         batch += writtenDevices(&out)
         batch += rewriteLines(&out)
         rewriteActions(&out)
-        let presence = Presence(base: version.next, floor: floor, forgotten: lockTable.forgotten)
+        let presence = Presence(
+            base: version.next, floor: floor, forgotten: lockTable.forgotten, software: software)
         batch.append(write(.presence(presence), .presence, &out))
         publish(batch, recording: records, &out)
     }

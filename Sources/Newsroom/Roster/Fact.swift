@@ -136,6 +136,10 @@ public struct Fact: Hashable, Sendable, Codable {
     public let body: FactBody
     /// The signed bytes.
     public let statement: SignedStatement
+    /// The 32-byte newsroom id that a fact of format 1 signs; nil for any other.
+    public var format1Newsroom: Bytes32?
+
+    var isFormat1: Bool { format1Newsroom != nil }
 
     /// A fact by all its parts; `id` must be the digest of the statement's content.
     public init(

@@ -102,7 +102,7 @@ public struct FactSet: Hashable, Sendable {
             default: continue
             }
         }
-        return new.filter { fact in
+        return withoutStrayFormat1(new).filter { fact in
             roster.includes(fact.author) || roster.removed[fact.author] != nil
                 || authors.contains(fact.author) || roster.refused[fact.author] != nil
         }

@@ -20,10 +20,12 @@ public struct Member: Hashable, Sendable {
     public internal(set) var admission: FactID?
     /// The invite or grant that made it an admin, if one did.
     public internal(set) var promotion: FactID?
+    /// It joined under format 1, and needs no admission.
+    var isFromFormat1 = false
 
     /// No admin's daemon has heard of it yet. It may do all that an editor may, until another one
     /// is admitted by the same use of its invite.
-    public var isProvisional: Bool { redemption != nil && admission == nil }
+    public var isProvisional: Bool { redemption != nil && admission == nil && !isFromFormat1 }
 }
 
 /// Who belongs to the newsroom: a pure function of the set of facts, whatever order they came in.

@@ -168,6 +168,10 @@ struct RosterJudgement {
                 admit(admission, early, by: other)
             }
         }
+        for invite in heard where invite.isFormat1 {
+            let all = (redemptions[invite.id] ?? []).map(\.fact)
+            for guest in Fact.rankedByFormat1(all) { admit(guest, nil, by: admin) }
+        }
         for fact in heard {
             guard case .grant(let grant) = fact.body else { continue }
             promote(
@@ -198,14 +202,23 @@ struct RosterJudgement {
             && remains[heard.admin.member]?.contains(redeemed.fact.id) ?? true
     }
 
-    /// Makes a redeemer a member for good, while a use is left. The use stays taken should it be
-    /// removed, or whoever still has the code could come back under another key.
     private mutating func admit(_ admission: Admission, _ fact: Fact, by admin: Seniority) {
         guard let redemption = facts[admission.redemption],
             case .member(let body) = redemption.body
         else { return }
-        guard let heard = invites[body.invite] else {
+        guard invites[body.invite] != nil else {
             earlyAdmissions[body.invite, default: []].append((fact, admin))
+            return
+        }
+        admit(redemption, fact.id, by: admin)
+    }
+
+    /// Makes a redeemer a member for good, while a use is left. The use stays taken should it be
+    /// removed, or whoever still has the code could come back under another key.
+    ///
+    /// - Parameter admission: nil for a redemption of format 1, which needs none.
+    private mutating func admit(_ redemption: Fact, _ admission: FactID?, by admin: Seniority) {
+        guard case .member(let body) = redemption.body, let heard = invites[body.invite] else {
             return
         }
         let redeemed = Redeemed(fact: redemption, redemption: body)
@@ -215,10 +228,11 @@ struct RosterJudgement {
         // Below both, so that nobody whom an admin let in is senior to it.
         let depth = max(heard.admin.depthBelow, admin.depthBelow)
         var member = redeemed.member(depth: depth)
-        member.admission = fact.id
+        member.admission = admission
+        member.isFromFormat1 = redemption.isFormat1 && heard.fact.isFormat1
         guard join(member) else { return }
         invites[body.invite]?.guests.append(member.id)
-        counted.formUnion([body.invite, redemption.id, fact.id])
+        counted.formUnion([body.invite, redemption.id, admission].compactMap(\.self))
         guard heard.invite.role == .admin else { return }
         promote(
             Seniority(
@@ -244,7 +258,8 @@ struct RosterJudgement {
         if !waiting.isEmpty, !isWithdrawn, guests.count + waiting.count > heard.invite.uses {
             overused[id] = (guests + waiting.map(\.fact.author)).sorted()
         }
-        let uses = isWithdrawn ? 0 : heard.invite.uses - guests.count
+        // The codes of format 1 cannot be redeemed any more.
+        let uses = isWithdrawn || heard.fact.isFormat1 ? 0 : heard.invite.uses - guests.count
         let room = uses > 0 ? uses + NewsroomLimits.rivalRedemptions : 0
         for (place, redeemed) in waiting.enumerated() {
             let author = redeemed.fact.author

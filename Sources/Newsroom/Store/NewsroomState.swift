@@ -18,6 +18,8 @@ public struct NewsroomState: Hashable, Sendable {
     public internal(set) var clockPushes = ClockPushes()
     /// Where this daemon listens for TCP links.
     public internal(set) var port: UInt16 = 0
+    /// This daemon's version.
+    var software: Text?
     /// When the last action happened.
     public internal(set) var now: Time
     /// When this run started.
@@ -37,6 +39,8 @@ public struct NewsroomState: Hashable, Sendable {
     var staged: StagedFacts?
     /// What was refused or dropped, and how often.
     public internal(set) var drops: [Drop: UInt64] = [:]
+    /// Entries and facts of a later version that were kept and relayed without being understood.
+    public internal(set) var unknownStatements: UInt64 = 0
     /// The claims of every article that this node holds, and what it promised about them.
     public internal(set) var lockTable = LockTable()
     /// What this member's editor was told and has not seen.
@@ -55,6 +59,8 @@ public struct NewsroomState: Hashable, Sendable {
     public internal(set) var cloneWatch = CloneWatch()
     /// The members that signed two writes of one version.
     var forks = Forks()
+    /// The members whose daemons greeted in format 1 and have not been heard since.
+    var format1Peers: Set<MemberID> = []
     /// The links that are up, and the addresses to dial.
     public internal(set) var linkTable = LinkTable()
     /// The newsroom's key, and when another is due.

@@ -134,6 +134,7 @@ extension NewsroomState {
                 countOwnAck(of: claim.id, claim.article, &out)
             }
         }
+        admitFormat1Members(&out)
         keepDurable(&out)
         sendBeacon(&out)
         dialDue(&out)
@@ -143,6 +144,7 @@ extension NewsroomState {
     /// is drawn, which must be above every one that was promised.
     private mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         port = boot.port
+        software = boot.software
         history = boot.hasJournal ? HistoryExchange() : nil
         clock = LamportClock(restartingFrom: boot.ceiling)
         random = SplitMix64(seed: boot.entropy)
@@ -232,6 +234,7 @@ extension NewsroomState {
             }
             fresh.append(entry)
         }
+        countUnknown(fresh)
         settle(out.touched, &out)
         push(fresh, except: source, &out)
         askAfter(fresh, on: source, &out)
@@ -261,6 +264,7 @@ extension NewsroomState {
             }
         }
         if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.goesOn(on: source) }
+        countUnknown(fresh)
         noteSynced(with: source, &out)
         settle(out.touched, &out)
         // Whole windows of actions that came late are not pushed from link to link.
@@ -294,6 +298,7 @@ extension NewsroomState {
                 hear(fact.lamport, from: fact.author, under: out.rules)
             }
             clock.merge(facts.voters.current?.configuration.floor ?? .zero)
+            unknownStatements += UInt64(added.count { $0.body == .unknown })
             detector.followRoster()
             let unwritten = added.filter { !stagedFacts.contains($0) }
             out.write(unwritten.map { .fact($0) } + left.map { .forgetFact($0) })

@@ -17,7 +17,8 @@ extension NewsroomState {
         }
         batch += writtenDevices(&out)
         batch += rewriteLines(&out)
-        let presence = Presence(base: version.next, forgotten: lockTable.forgotten)
+        let presence = Presence(
+            base: version.next, forgotten: lockTable.forgotten, software: software)
         batch.append(write(.presence(presence), .presence, &out))
         publish(batch, &out)
         // Above the base, so that no lock waits for them.

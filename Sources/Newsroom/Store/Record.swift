@@ -157,6 +157,8 @@ public struct Boot: Hashable, Sendable, Codable {
     public var hasInherited = false
     /// Where this daemon listens for TCP links.
     public var port: UInt16 = 0
+    /// This daemon's version, which it announces to its peers.
+    public var software: Text?
     /// 64 random bits: the instance's nonce and the seed of all jitter.
     public var entropy: UInt64 = 0
     /// Whether this daemon keeps a journal.

@@ -38,7 +38,7 @@ public indirect enum EntryBody: Hashable, Sendable, Codable {
     case withdrawnWish
     /// An answer to a member who asks for an article.
     case answer(Answer)
-    /// A kind that this version does not know.
+    /// A kind, or a value, that this version does not know. It replaces the key's earlier entry.
     case unknown
 
     var presence: Presence? {
@@ -55,12 +55,18 @@ public struct Presence: Hashable, Sendable, Codable {
     public let floor: Version
     /// The highest stamp, or term, of a claim that the member has forgotten.
     public let forgotten: LamportStamp
+    /// The daemon's version; nil from 0.1.0.
+    public let software: Text?
 
     /// A presence by its parts.
-    public init(base: Version, floor: Version = .zero, forgotten: LamportStamp = .zero) {
+    public init(
+        base: Version, floor: Version = .zero, forgotten: LamportStamp = .zero,
+        software: Text? = nil
+    ) {
         self.base = base
         self.floor = floor
         self.forgotten = forgotten
+        self.software = software
     }
 }
 

@@ -37,7 +37,7 @@ public struct VoterChain: Hashable, Sendable {
 
     /// All configurations, from the founder's on; empty where no majorities are needed.
     public private(set) var decided: [Decided] = []
-    /// The members for good, who are all to vote.
+    /// Who is to vote next: the members for good, or the first voters until they are ratified.
     public private(set) var called: [MemberID] = []
     /// The facts on which the chain rests.
     private(set) var counted: Set<FactID> = []
@@ -47,6 +47,7 @@ public struct VoterChain: Hashable, Sendable {
     private(set) var seals: [MemberID: Sealed] = [:]
     private(set) var acceptances: [MemberID: Acceptance] = [:]
     private(set) var proposed: [FactID: Configuration] = [:]
+    private var format1 = Format1Roster()
 
     /// Nobody votes.
     static let none = VoterChain()
@@ -55,15 +56,19 @@ public struct VoterChain: Hashable, Sendable {
 
     /// Judges `facts`, among which is `founding`; `called` are the members for good.
     init(founding: Fact, _ genesis: Genesis, facts: [FactID: Fact], called: [MemberID]) {
-        let first = Decided(
-            id: founding.id,
-            configuration: Configuration(previous: nil, voters: [founding.author]))
-        let lines = VoterLines(facts, recovery: MemberID(genesis.recoveryKey), members: called)
-        let line = lines.line(after: first)
-        decided = [first] + line.decided.reversed()
+        func first(_ voters: [MemberID]) -> Decided {
+            Decided(id: founding.id, configuration: Configuration(previous: nil, voters: voters))
+        }
+        format1 = Format1Roster(genesis, founding, facts: facts)
+        let lines = VoterLines(
+            facts, recovery: MemberID(genesis.recoveryKey), members: called, format1: format1)
+        let line = lines.line(after: first([founding.author]))
+        let second = line.decided.last?.configuration
+        let ratified = second.flatMap { format1.isRatification($0) ? $0.voters : nil }
+        decided = [first(ratified ?? format1.voters)] + line.decided.reversed()
         counted = line.evidence
-        self.called = called
-        let current = decided.last ?? first
+        self.called = isUnratified ? format1.voters : called
+        let current = decided[decided.count - 1]
         // order-free: the newest of each author
         for fact in facts.values where fact.succeeding == current.id {
             switch fact.body {
@@ -85,8 +90,13 @@ public struct VoterChain: Hashable, Sendable {
             default: continue
             }
         }
-        isSettled = seals.isEmpty && current.configuration.voters == called
+        isSettled = seals.isEmpty && !isChangeDue
     }
+
+    /// Whether the next configuration is to be decided.
+    var isChangeDue: Bool { isUnratified || current?.configuration.voters != called }
+
+    private var isUnratified: Bool { decided.count == 1 && format1.needsRatification }
 
     /// The configuration that counts now; nil where no majorities are needed.
     public var current: Decided? { decided.last }
@@ -118,8 +128,11 @@ public struct VoterChain: Hashable, Sendable {
     /// A certificate stays good whoever votes later. But a configuration certifies nothing above
     /// the floor of the next one: or whoever has the keys of former voters could take any article.
     package func certifies(_ certificate: Certificate, _ claim: Claim) -> Bool {
-        guard let id = certificate.acks.first?.rosterDigest,
-            let place = decided.lastIndex(where: { $0.id.digest == id })
+        guard let first = certificate.acks.first else { return false }
+        let (id, isFormat1) = (first.rosterDigest, first.format1Newsroom != nil)
+        guard
+            let place = isFormat1
+                ? decided.indices.first : decided.lastIndex(where: { $0.id.digest == id })
         else { return false }
         let configuration = decided[place].configuration
         guard configuration.isAboveFloor(claim) else { return false }
@@ -127,6 +140,7 @@ public struct VoterChain: Hashable, Sendable {
             let end = decided[place + 1].configuration.floor
             guard claim.id.lamport <= end, claim.term.number <= end.value else { return false }
         }
+        if isFormat1 { return certificate.establishes(claim, among: format1.eligible) }
         let voters = Set(
             certificate.acks.filter { $0.rosterDigest == id && $0.acknowledges(claim) }
                 .map(\.member))

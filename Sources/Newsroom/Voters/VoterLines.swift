@@ -20,11 +20,12 @@ struct VoterLines {
 
     private let recovery: MemberID
     private let members: Set<MemberID>
+    private let format1: Format1Roster
     /// Configurations by the one that they are to follow, and acceptances by what they accept.
     private let proposals: [FactID: [Fact]]
     private let acceptances: [FactID: [(fact: Fact, acceptance: Acceptance)]]
 
-    init(_ facts: [FactID: Fact], recovery: MemberID, members: [MemberID]) {
+    init(_ facts: [FactID: Fact], recovery: MemberID, members: [MemberID], format1: Format1Roster) {
         var proposals: [FactID: [Fact]] = [:]
         var acceptances: [FactID: [(fact: Fact, acceptance: Acceptance)]] = [:]
         // order-free: sorted below
@@ -38,6 +39,7 @@ struct VoterLines {
             }
         }
         self.recovery = recovery
+        self.format1 = format1
         self.members = Set(members)
         self.proposals = proposals.mapValues { $0.sorted { $0.id < $1.id } }
         self.acceptances = acceptances.mapValues { accepting in
@@ -52,7 +54,11 @@ struct VoterLines {
         for fact in proposals[last.id] ?? [] {  // order-free: a list
             guard case .configuration(let next) = fact.body else { continue }
             let isRecovery = fact.author == recovery
-            guard let accepting = isRecovery ? [] : majority(for: fact.id, after: last) else {
+            let isRatification = last.configuration.previous == nil && format1.isRatification(next)
+            let voters = isRatification ? next : last.configuration
+            guard
+                let accepting = isRecovery ? [] : majority(of: voters, for: fact.id, after: last.id)
+            else {
                 continue
             }
             let decided = VoterChain.Decided(id: fact.id, configuration: next)
@@ -71,14 +77,15 @@ struct VoterLines {
     ///
     /// Whoever spoke of what comes after that knew these, or earlier ones: so all that a list of
     /// facts in their order begins with can be judged.
-    private func majority(for next: FactID, after last: VoterChain.Decided) -> [Fact]? {
+    private func majority(of voters: Configuration, for next: FactID, after last: FactID) -> [Fact]?
+    {
         var ballots: [StampID: [Fact]] = [:]
         for (fact, acceptance) in acceptances[next] ?? []  // order-free: a list
-        where acceptance.configuration == last.id && last.configuration.includes(fact.author) {
+        where acceptance.configuration == last && voters.includes(fact.author) {
             var accepting = ballots[acceptance.ballot] ?? []
             guard !accepting.contains(where: { $0.author == fact.author }) else { continue }
             accepting.append(fact)
-            if accepting.count == last.configuration.majority { return accepting }
+            if accepting.count == voters.majority { return accepting }
             ballots[acceptance.ballot] = accepting
         }
         return nil

@@ -33,7 +33,7 @@ extension VoterChain {
                 && mine.map { $0.ballot < ballot } ?? true && heeds(owner)
         }
         if let newest = begun.values.map(\.seal.ballot).max() {
-            let isDue = mine != nil || isWilling || current.configuration.voters != called
+            let isDue = mine != nil || isWilling || isChangeDue
             return isDue ? .seal(newest) : nil
         }
         guard let ballot = mine?.ballot, acceptances[voter]?.ballot != ballot else { return nil }

@@ -12,7 +12,7 @@ extension NewsroomState {
     /// enough voters are here to decide something.
     mutating func beginBallotIfDue(_ out: inout Outbox) {
         guard let current = facts.voters.current, !facts.voters.isSettled, mayVote,
-            facts.voters.isSealed(by: member) || facts.voters.called != current.configuration.voters
+            facts.voters.isSealed(by: member) || facts.voters.isChangeDue
         else { return ballots.rest() }
         let here = membersHere
         guard current.configuration.hasMajority(in: here) else { return }
@@ -60,7 +60,7 @@ extension NewsroomState {
         ballots.note(pause: attemptPause(round: ballots.round), at: moment)
         let open = openClaims
         guard open.size <= NewsroomLimits.openClaimBytes else { return }
-        if !facts.voters.isSealed(by: member), facts.voters.called == current.configuration.voters {
+        if !facts.voters.isSealed(by: member), !facts.voters.isChangeDue {
             ballots.noteNeedless(at: moment)
         }
         ballots.noteJoined(ballot.member, at: moment)
@@ -102,7 +102,7 @@ extension NewsroomState {
             return room >= 0
         }
         let next = Configuration(
-            previous: current.id, voters: facts.voters.called, open: Array(open), floor: clock.now)
+            previous: current.id, voters: roster.admitted, open: Array(open), floor: clock.now)
         return next.hasMajority(in: here) ? next : nil
     }
 

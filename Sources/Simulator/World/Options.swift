@@ -22,6 +22,8 @@ public struct Options: Sendable {
     public var hasLines = false
     /// Whether daemons keep journals and compare them, too. A seed is another run with them.
     public var hasHistory = false
+    /// Whether the first members joined under format 1. A seed is another run then.
+    public var isUpgraded = false
     /// Whether daemons begin with everybody's address.
     var knowsAddresses = false
     /// How often mDNS says again who is there.

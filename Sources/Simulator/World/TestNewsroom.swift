@@ -62,6 +62,29 @@ final class TestNewsroom: Sendable {
                 lamport: LamportStamp(clamping: UInt64(count)))
     }
 
+    /// The same for a newsroom that was upgraded from format 1: the first `count` identities have
+    /// invites and redemptions of that format, and neither admissions nor a configuration.
+    func format1Facts(_ count: Int, inviting invited: Int) -> [Fact] {
+        var old = [genesis]
+        for index in 1..<count {
+            let (invite, redemption) = (facts[3 * index - 2], facts[3 * index - 1])
+            guard case .member(let joined) = redemption.body else { continue }
+            let oldInvite = Signer(identity: identities[0], newsroom: newsroom)
+                .sign(invite.body, lamport: invite.lamport, format1ID: genesis.id.digest)
+            let body = Redemption(
+                invite: oldInvite.id, inviteKey: joined.inviteKey, names: joined.names,
+                redeemed: joined.redeemed, sealingKey: joined.sealingKey)
+            let joiner = Signer(
+                identity: identities[index], newsroom: newsroom, redeeming: codes[index - 1].secret)
+            old += [
+                oldInvite,
+                joiner.sign(
+                    .member(body), lamport: redemption.lamport, format1ID: genesis.id.digest),
+            ]
+        }
+        return old + (count..<max(count, invited)).map { facts[3 * $0 - 2] }
+    }
+
     /// An invite for ever, its redemption, and the admission.
     private static func admission(
         of joiner: Wire.Identity, index: Int, with code: JoinCode, by admin: Wire.Identity,

@@ -71,6 +71,6 @@ enum Inspection: Equatable {
         else { return .vacant }
         let cells = Cells(row: row, table: "meta", path: path)
         return .newsroom(
-            try cells.newsroom("newsroom"), MemberID(try cells.bytes32("member")))
+            try Format1Database.newsroom(in: cells), MemberID(try cells.bytes32("member")))
     }
 }

@@ -9,6 +9,8 @@ public import Replication
 public final class Repository: Sendable {
     private let path: String
     private let queue: DatabaseQueue
+    /// The directory with the old files, if the database was upgraded as it was opened.
+    public let backup: String?
 
     /// Opens the database at `path`, having looked into it first, and brings it to the newest
     /// schema.
@@ -17,8 +19,8 @@ public final class Repository: Sendable {
     ///   version; it is then as it was.
     init(path: String, pages: Int = StorageLimits.databasePages) throws(StorageError) {
         self.path = path
-        _ = try Inspection.of(path, thoroughly: true)
-        queue = try StorageError.naming(path) {
+        let found = try Inspection.of(path, thoroughly: true)
+        (queue, backup) = try StorageError.naming(path) {
             var configuration = Configuration()
             configuration.label = "byline.storage"
             configuration.busyMode = .timeout(StorageLimits.busySeconds)
@@ -27,8 +29,14 @@ public final class Repository: Sendable {
                 try db.execute(sql: "PRAGMA max_page_count = \(pages)")
                 try db.useWriteAheadLog(of: Schema.applicationID, .full)
             }
-            try Schema.migrator.migrate(queue)
-            return queue
+            let upgrade = Upgrade(path: path, migrator: Schema.migrator) {
+                try Format1Database(db: $0, path: path).upgrade()
+            }
+            let backup = try upgrade.run(on: queue) { db in
+                guard case .newsroom(let newsroom, let member) = found else { return }
+                _ = try BootReader(db: db, path: path, member: member, newsroom: newsroom).read()
+            }
+            return (queue, backup)
         }
     }
 

@@ -145,6 +145,12 @@ enum Files {
         return absolute(String(path[..<last]))
     }
 
+    /// The last part of a path.
+    static func name(of path: String) -> String {
+        String(
+            decoding: path.utf8.split(separator: slash).last.map(Array.init) ?? [], as: UTF8.self)
+    }
+
     private static let slash = UInt8(ascii: "/")
 
     private static func status(of path: String) throws(StorageError) -> stat? {

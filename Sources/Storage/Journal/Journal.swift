@@ -78,7 +78,8 @@ public final class Journal: Sendable {
         let queue = try DatabaseQueue(path: path, configuration: configuration)
         let migrator = JournalSchema.migrator
         try queue.writeWithoutTransaction { db in try Journal.setUp(db, migrator) }
-        try migrator.migrate(queue)
+        try Upgrade(path: path, migrator: migrator, leaveFormat1: Format1Journal.upgrade).run(
+            on: queue)
         file.withLock { $0 = queue }
     }
 
@@ -270,7 +271,7 @@ public final class Journal: Sendable {
             throw DatabaseError(
                 resultCode: .SQLITE_NOTADB, message: "it is another program's database")
         }
-        guard try !migrator.hasBeenSuperseded(db) else {
+        guard try !migrator.hasBeenSuperseded(db) || Format1Journal.isFormat1(db) else {
             throw DatabaseError(
                 resultCode: .SQLITE_NOTADB, message: "it was written by a newer Byline")
         }

@@ -4,6 +4,8 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
     case length(Int, of: Int, oddGroup: String?)
     /// It has a typing slip in these groups; in none that could be named if there are several.
     case slip(in: [String])
+    /// It is a recovery code of Byline 0.1 with a typing mistake, which its checksum cannot locate.
+    case checksum
     /// It is the newsroom's recovery code.
     case recovery
     /// It is the code of an invite.
@@ -14,6 +16,10 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
     /// What is wrong, and what to do next.
     public var description: String {
         switch self {
+        case .length(let count, let needed, _) where count > 4 * needed:
+            "the code has \(count) letters and digits in place of \(needed); if an early Byline "
+                + "made it, upgrade that machine and ask for a new code from `byline invite`"
+        case .checksum: "the code has a typing mistake; compare it with the original and try again"
         case .length(let count, let needed, let group):
             "the code has \(count) letters and digits in place of \(needed); "
                 + (group.map { "look at \($0), or copy it again" } ?? "copy it again, whole")

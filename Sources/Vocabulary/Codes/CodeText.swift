@@ -83,10 +83,10 @@ public enum CodeText {
         Set(slips.map { $0 / groupSize }).sorted().map { "\(groups[$0]) (group \($0 + 1))" }
     }
 
-    /// The same bits in numbers of another size.
-    private static func regrouped(_ numbers: [Int], of size: Int, into newSize: Int) -> [Int] {
+    /// The same bits in numbers of another size; bits that fill no number are left out.
+    package static func regrouped(_ numbers: [Int], of size: Int, into newSize: Int) -> [Int] {
         let bits = numbers.flatMap { number in (0..<size).reversed().map { number >> $0 & 1 } }
-        return stride(from: 0, to: bits.count, by: newSize).map {
+        return stride(from: 0, through: bits.count - newSize, by: newSize).map {
             bits[$0..<$0 + newSize].reduce(0) { $0 << 1 | $1 }
         }
     }

@@ -22,6 +22,9 @@ enum AckCodec {
 
     /// The ack that a statement says, not verified yet. It must have the very bytes that readers of
     /// a certificate rebuild, or its claimant would count a majority that nobody else sees.
+    ///
+    /// - Throws: `unknownVersion` if it has fields of a later version, which no certificate
+    /// carries.
     static func value(of parsed: ParsedStatement, in newsroom: NewsroomID) throws(WireError) -> Ack
     {
         guard case .ack(let field) = parsed.kind, field.hasClaim else { throw .malformed }
@@ -34,7 +37,11 @@ enum AckCodec {
             article: ack.article, term: ack.term, claim: ack.claim, rosterDigest: ack.rosterDigest,
             rosterSize: ack.rosterSize)
         let canonical = statementContent(newsroom: newsroom, member: ack.member, kind: kind)
-        guard canonical == parsed.statement.content else { throw .malformed }
+        guard canonical == parsed.statement.content else {
+            let isLater =
+                parsed.hasUnknownFields || field.hasUnknownFields || field.claim.hasUnknownFields
+            throw isLater ? .unknownVersion : .malformed
+        }
         return ack
     }
 
@@ -46,10 +53,12 @@ enum AckCodec {
         else { return nil }
         let alike = acks.filter {
             $0.rosterDigest == first.rosterDigest && $0.rosterSize == first.rosterSize
+                && $0.format1Newsroom == first.format1Newsroom
         }
         return .filled {
             $0.rosterDigest = first.rosterDigest.field
             $0.rosterSize = UInt32(clamping: first.rosterSize)
+            $0.format1Newsroom = first.format1Newsroom?.field ?? Data()
             $0.votes = Data(alike.flatMap { $0.member.key.bytes + $0.statement.signature })
         }
     }
@@ -63,18 +72,22 @@ enum AckCodec {
         guard votes.count.isMultiple(of: voteBytes) else { throw .malformed }
         let digest = try Bytes32(field: field.rosterDigest)
         let size = try rosterSize(field.rosterSize)
+        let format1ID = newsroom.format1ID(field.format1Newsroom)
         let kind = kind(
             article: claim.article, term: claim.term, claim: claim.id, rosterDigest: digest,
             rosterSize: size)
         return try stride(from: 0, to: votes.count, by: voteBytes).map { start throws(WireError) in
             let vote = votes.dropFirst(start).prefix(voteBytes)
             let member = try MemberID(field: vote.prefix(Bytes32.count))
-            return Ack(
+            var ack = Ack(
                 member: member, article: claim.article, term: claim.term, claim: claim.id,
                 rosterDigest: digest, rosterSize: size,
                 statement: SignedStatement(
-                    content: statementContent(newsroom: newsroom, member: member, kind: kind),
+                    content: statementContent(
+                        newsroom: newsroom, member: member, kind: kind, format1ID: format1ID),
                     signature: Array(vote.dropFirst(Bytes32.count))))
+            ack.format1Newsroom = format1ID
+            return ack
         }
     }
 

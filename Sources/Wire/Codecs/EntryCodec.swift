@@ -11,8 +11,6 @@ enum EntryCodec {
         static let devices = UInt8(ascii: "d")
         static let wish = UInt8(ascii: "w")
         static let answer = UInt8(ascii: "n")
-        /// Those whose entries have a body that this version knows.
-        static let known = [claim, action, wish, answer]
     }
 
     static func field(
@@ -31,6 +29,7 @@ enum EntryCodec {
                 $0.presence.base = presence.base.number
                 $0.presence.floor = presence.floor.number
                 $0.presence.forgotten = presence.forgotten.value
+                $0.presence.software = presence.software?.description ?? ""
             case .claim(let claim):
                 $0.claim = ClaimCodec.field(claim)
             case .action(let action):
@@ -91,7 +90,31 @@ enum EntryCodec {
         }
     }
 
-    /// A later version's kinds have keys of their own, so a known key always has its known body.
+    /// The key with these bytes: one of a known kind if it has that form, else `other`.
+    private static func key(of bytes: [UInt8]) throws(WireError) -> EntryKey {
+        guard (1...WireLimits.keyBytes).contains(bytes.count) else { throw .malformed }
+        func article(from start: Int) -> ArticleID? {
+            String(validating: bytes.dropFirst(start), as: UTF8.self).flatMap { try? ArticleID($0) }
+        }
+        let known: EntryKey? =
+            switch bytes[0] {
+            case Kind.presence where bytes.count == 1: .presence
+            case Kind.devices where bytes.count == 1: .devices
+            case Kind.claim: article(from: 1).map { .claim($0) }
+            case Kind.wish: article(from: 1).map { .wish($0) }
+            case Kind.action where bytes.count == 3:
+                ActionSlot(UInt16(bytes[1]) << 8 | UInt16(bytes[2])).map { .action($0) }
+            case Kind.answer:
+                Bytes32(Array(bytes.dropFirst().prefix(Bytes32.count))).flatMap { asker in
+                    article(from: 1 + Bytes32.count).map { .answer($0, MemberID(asker)) }
+                }
+            default: nil
+            }
+        return known ?? .other(bytes)
+    }
+
+    /// A body of a later version, or with an enum value of one, is `unknown`. The entry is kept
+    /// under its key and relayed all the same, so that all versions hold the same entries.
     private static func keyAndBody(
         of field: Byline_V1_Entry, member: MemberID
     ) throws(WireError) -> (EntryKey, EntryBody) {
@@ -107,10 +130,9 @@ enum EntryCodec {
             guard claim.id.lamport.value <= field.lamport else { throw .malformed }
             (key, body) = (.claim(claim.article), .claim(claim))
         case .action(let action):
-            guard bytes.count == 3,
-                let slot = ActionSlot(UInt16(bytes[1]) << 8 | UInt16(bytes[2]))
-            else { throw .malformed }
-            (key, body) = (.action(slot), try self.body(of: action, field, member: member))
+            key = try self.key(of: bytes)
+            guard case .action = key else { throw .malformed }
+            body = try self.body(of: action, field, member: member)
         case .devices(let devices):
             guard devices.members.count <= NewsroomLimits.devices else { throw .tooMany }
             (key, body) = (.devices, .devices(try devices.members.map(MemberID.init(field:))))
@@ -119,13 +141,18 @@ enum EntryCodec {
                 field: String(decoding: bytes.dropFirst(), as: UTF8.self))
             (key, body) = (.wish(article), try self.body(of: wish, field, article, member))
         case .answer(let answer):
-            let answer = try AnswerCodec.value(of: answer)
-            (key, body) = (.answer(answer.article, answer.asker), .answer(answer))
+            do {
+                let answer = try AnswerCodec.value(of: answer)
+                (key, body) = (.answer(answer.article, answer.asker), .answer(answer))
+            } catch {
+                guard error == .unknownVersion else { throw error }
+                return (try self.key(of: bytes), .unknown)
+            }
         case nil:
-            guard (1...WireLimits.keyBytes).contains(bytes.count), bytes != [Kind.presence],
-                bytes != [Kind.devices], !Kind.known.contains(bytes[0])
-            else { throw .malformed }
-            (key, body) = (.other(bytes), .unknown)
+            (key, body) = (try self.key(of: bytes), .unknown)
+            // A known key needs a body, even if only a later version can read it.
+            if case .other = key { break }
+            guard field.hasUnknownFields else { throw .malformed }
         }
         guard self.bytes(of: key) == bytes else { throw .malformed }
         return (key, body)
@@ -134,7 +161,7 @@ enum EntryCodec {
     private static func body(
         of action: Byline_V1_Action, _ field: Byline_V1_Entry, member: MemberID
     ) throws(WireError) -> EntryBody {
-        guard action != Byline_V1_Action() else { return .expiredAction }
+        guard !action.isBlank else { return .expiredAction }
         let action = try ActionCodec.value(of: action, member: member)
         // As with claims: a stamp ahead of the entry's would be ahead of all clocks.
         guard action.id.lamport.value <= field.lamport else { throw .malformed }
@@ -144,7 +171,7 @@ enum EntryCodec {
     private static func body(
         of wish: Byline_V1_Wish, _ field: Byline_V1_Entry, _ article: ArticleID, _ member: MemberID
     ) throws(WireError) -> EntryBody {
-        guard wish != Byline_V1_Wish() else { return .withdrawnWish }
+        guard !wish.isBlank else { return .withdrawnWish }
         let wish = try WishCodec.value(of: wish, member: member)
         let stamp = wish.ask.map { max($0.lamport, wish.lamport) } ?? wish.lamport
         guard wish.article == article, stamp.value <= field.lamport else { throw .malformed }
@@ -161,6 +188,8 @@ enum EntryCodec {
         else { throw .malformed }
         return Presence(
             base: Version(field.base), floor: Version(field.floor),
-            forgotten: try LamportStamp(field: field.forgotten))
+            forgotten: try LamportStamp(field: field.forgotten),
+            // Daemons of 0.1.0 relay any text here, so a bad one must not cost the message.
+            software: try? Text(field: field.software, limit: NewsroomLimits.softwareBytes))
     }
 }

@@ -30,6 +30,7 @@ public enum FactCodec {
             try parsed.requirePlainSize()
         }
         let body: FactBody
+        let format1ID = field.isKindOfFormat1 ? newsroom.flatMap(parsed.format1ID) : nil
         if case .genesis(let genesis) = field.body {
             guard parsed.isOutsideNewsrooms else { throw .malformed }
             let founded = NewsroomID(of: FactID(Bytes32(sha256: parsed.statement.content)))
@@ -37,12 +38,14 @@ public enum FactCodec {
             body = .genesis(try Genesis(field: genesis))
         } else {
             guard let newsroom else { throw .otherNewsroom }
-            try parsed.require(newsroom)
-            body = try self.body(of: field, by: parsed.member, in: newsroom)
+            if format1ID == nil { try parsed.require(newsroom) }
+            body = try self.body(of: field, by: parsed.member, in: newsroom, format1ID)
         }
-        return Fact(
+        var fact = Fact(
             author: parsed.member, lamport: try LamportStamp(field: field.lamport), body: body,
             statement: parsed.statement)
+        fact.format1Newsroom = format1ID
+        return fact
     }
 
     /// How a fact travels, without a genesis' nonce and a redemption's countersignature.
@@ -70,9 +73,9 @@ public enum FactCodec {
 
     /// What an invite's key signs for a joiner.
     static func countersigned(
-        newsroom: NewsroomID, invite: FactID, member: MemberID
+        newsroom: [UInt8], invite: FactID, member: MemberID
     ) -> [UInt8] {
-        Array("byline redemption".utf8) + newsroom.bytes + invite.digest.bytes
+        Array("byline redemption".utf8) + newsroom + invite.digest.bytes
             + member.key.bytes
     }
 
@@ -82,13 +85,20 @@ public enum FactCodec {
     }
 
     private static func body(
-        of field: Byline_V1_Fact, by author: MemberID, in newsroom: NewsroomID
+        of field: Byline_V1_Fact, by author: MemberID, in newsroom: NewsroomID,
+        _ format1ID: Bytes32?
     ) throws(WireError) -> FactBody {
         switch field.body {
         case .invite(let invite):
-            try Invite(field: invite, by: author, in: newsroom).map { .invite($0) } ?? .unknown
+            // In format 1 an invite's key did not countersign it.
+            try Invite(
+                field: invite, signing: format1ID == nil ? inviter(author, in: newsroom) : nil
+            )
+            .map { .invite($0) } ?? .unknown
         case .member(let redemption):
-            .member(try Redemption(field: redemption, by: author, in: newsroom))
+            .member(
+                try Redemption(
+                    field: redemption, by: author, in: format1ID?.bytes ?? newsroom.bytes))
         case .admission(let admission):
             .admission(Admission(of: FactID(try Bytes32(field: admission.redemption))))
         case .withdrawal(let withdrawal):
@@ -157,9 +167,9 @@ extension Invite {
 
     /// An invite to a role of a later version gives nil: it is kept and relayed like any unknown
     /// fact.
-    fileprivate init?(
-        field: Byline_V1_Invite, by author: MemberID, in newsroom: NewsroomID
-    ) throws(WireError) {
+    ///
+    /// - Parameter inviter: what the invite's key must have signed, if anything.
+    fileprivate init?(field: Byline_V1_Invite, signing inviter: [UInt8]?) throws(WireError) {
         let role: Role
         switch field.role {
         case .editor: role = .editor
@@ -175,8 +185,8 @@ extension Invite {
                 rising: field.removals, atMost: NewsroomLimits.removalsInInvite),
             signature: Array(field.signature),
             succession: field.hasSuccession ? try Succession(field: field.succession) : nil)
-        try Ed25519Verifier().verify(
-            signature, over: FactCodec.inviter(author, in: newsroom), by: MemberID(inviteKey))
+        guard let inviter else { return }
+        try Ed25519Verifier().verify(signature, over: inviter, by: MemberID(inviteKey))
     }
 }
 
@@ -210,7 +220,7 @@ extension Redemption {
     }
 
     fileprivate init(
-        field: Byline_V1_Redemption, by joiner: MemberID, in newsroom: NewsroomID
+        field: Byline_V1_Redemption, by joiner: MemberID, in newsroom: [UInt8]
     ) throws(WireError) {
         self.init(
             invite: FactID(try Bytes32(field: field.invite)),

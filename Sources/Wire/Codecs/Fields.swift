@@ -12,6 +12,16 @@ extension SwiftProtobuf.Message {
         (try? serializedBytes() as [UInt8]) ?? []
     }
 
+    /// Whether it has fields that a later version added.
+    var hasUnknownFields: Bool { !unknownFields.data.isEmpty }
+
+    /// Whether none of the fields that this version knows is set.
+    var isBlank: Bool {
+        var known = self
+        known.unknownFields = UnknownStorage()
+        return known.isEqualTo(message: Self())
+    }
+
     static func filled(by fill: (inout Self) -> Void) -> Self {
         var message = Self()
         fill(&message)

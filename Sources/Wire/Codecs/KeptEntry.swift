@@ -11,7 +11,7 @@ public enum KeptEntry {
     public static func read(
         _ statement: SignedStatement, in newsroom: NewsroomID
     ) throws(WireError) -> NewsroomEntry {
-        try EntryCodec.value(of: ParsedStatement(statement, in: newsroom))
+        try EntryCodec.value(of: ParsedStatement(kept: statement, in: newsroom))
     }
 }
 
@@ -22,7 +22,7 @@ extension JournalEntry {
         verifying change: HistoryChange, of members: Set<MemberID>, in newsroom: NewsroomID,
         under policy: LockPolicy, by verifier: any SignatureVerifier = Ed25519Verifier()
     ) {
-        guard let parsed = try? ParsedStatement(change.statement, in: newsroom),
+        guard let parsed = try? ParsedStatement(kept: change.statement, in: newsroom),
             let entry = try? EntryCodec.value(of: parsed),
             case .claim(let claim) = entry.payload.body, (try? parsed.verify(by: verifier)) != nil
         else { return nil }

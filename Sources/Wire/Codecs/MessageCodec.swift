@@ -19,6 +19,8 @@ public struct MessageCodec: Sendable {
     private let verifier: any SignatureVerifier
     private var certificates: CertificateReader
     private let memory: VerifiedStatements
+    /// Statements of a later version that could be neither read nor kept, and were left out.
+    public private(set) var skipped: UInt64 = 0
 
     /// Reads and writes the messages of one newsroom, whose statements `verifier` verifies; facts
     /// are always under Ed25519.
@@ -46,7 +48,8 @@ public struct MessageCodec: Sendable {
     /// only what may come before a greeting is read, so that nobody on the network can keep a node
     /// busy with verifying.
     ///
-    /// One bad statement condemns the message: an honest sender verified what it relays.
+    /// One bad statement condemns the message: an honest sender verified what it relays. A
+    /// statement of a later version is not bad, and costs only itself.
     /// - Throws: what is wrong, to be counted; nothing of the message may then be used.
     public mutating func decode(
         _ bytes: [UInt8], from sender: Sender, _ isKnown: IsKnown
@@ -63,14 +66,16 @@ public struct MessageCodec: Sendable {
         case .entries(let field):
             return .entries(try entries(field.entries, isKnown))
         case .beacons(let field):
-            let beacons = try Self.each(of: field.beacons) { one throws(WireError) in
-                try beacon(one, isKnown)
+            let beacons = try each(of: field.beacons) { codec, one throws(WireError) in
+                try codec.beacon(one, isKnown)
             }
             return field.ago == 0
                 ? .beacons(beacons) : .heardBeacons(beacons, ago: .milliseconds(Int64(field.ago)))
         case .acks(let field):
             return .acks(
-                try Self.each(of: field.acks) { one throws(WireError) in try ack(one, isKnown) })
+                try each(of: field.acks) { codec, one throws(WireError) in
+                    try codec.ack(one, isKnown)
+                })
         case .plainAcks(let field):
             guard field.acks.count <= WireLimits.statementsPerMessage else { throw .tooMany }
             return .plainAcks(
@@ -135,8 +140,8 @@ extension MessageCodec {
     private mutating func entries(
         _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
     ) throws(WireError) -> [NewsroomEntry] {
-        try MessageCodec.each(of: fields) { (statement) throws(WireError) in
-            try entry(statement, isKnown).fresh
+        try each(of: fields) { codec, statement throws(WireError) in
+            try codec.entry(statement, isKnown).fresh
         }
     }
 
@@ -181,10 +186,10 @@ extension MessageCodec {
         return ack
     }
 
-    private func facts(
+    private mutating func facts(
         _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
     ) throws(WireError) -> [Fact] {
-        try MessageCodec.each(of: fields) { (statement) throws(WireError) in
+        try each(of: fields) { [memory, newsroom] _, statement throws(WireError) in
             if case .fact(let fact) = memory.recall(statement) {
                 return isKnown(.fact(fact.id)) ? nil : fact
             }
@@ -196,14 +201,21 @@ extension MessageCodec {
     }
 
     /// What `read` makes of a message's statements, without those that it leaves out.
-    private static func each<Value>(
+    private mutating func each<Value>(
         of fields: [Byline_V1_Signed],
-        _ read: (SignedStatement) throws(WireError) -> Value?
+        _ read: (inout MessageCodec, SignedStatement) throws(WireError) -> Value?
     ) throws(WireError) -> [Value] {
         guard fields.count <= WireLimits.statementsPerMessage else { throw .tooMany }
         var values: [Value] = []
         for field in fields {
-            if let value = try read(SignedStatement(field: field)) { values.append(value) }
+            do {
+                if let value = try read(&self, SignedStatement(field: field)) {
+                    values.append(value)
+                }
+            } catch {
+                guard error == .unknownVersion else { throw error }
+                skipped += 1
+            }
         }
         return values
     }
@@ -240,9 +252,10 @@ extension MessageCodec {
         var fresh: [NewsroomEntry] = []
         // A member that signed two writes of one version is shown with both.
         var last = (version: Version(field.from), mark: UInt64.max)
-        guard field.entries.count <= WireLimits.statementsPerMessage else { throw .tooMany }
-        for field in field.entries {
-            let read = try entry(SignedStatement(field: field), isKnown)
+        let all = try each(of: field.entries) { codec, statement throws(WireError) in
+            try codec.entry(statement, isKnown)
+        }
+        for read in all {
             let place = (version: read.said.version, mark: read.said.payload.mark)
             guard read.said.member == member, read.said.instance == instance, place > last
             else { throw .malformed }

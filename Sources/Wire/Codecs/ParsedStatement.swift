@@ -8,17 +8,28 @@ struct ParsedStatement {
     let statement: SignedStatement
     /// Who is said to have signed them.
     let member: MemberID
-    /// What they say; nil for a kind of a later version.
-    let kind: Byline_V1_Statement.OneOf_Kind?
-    private let newsroom: Data
+    /// What they say.
+    var kind: Byline_V1_Statement.OneOf_Kind
+    /// Whether the statement itself has fields of a later version.
+    let hasUnknownFields: Bool
+    /// The newsroom's id as it was signed.
+    let newsroom: Data
+    /// By how much the content may exceed a statement's size because it is of format 1.
+    var extraBytes = 0
 
     /// Parses a statement.
+    ///
+    /// - Throws: `unknownVersion` if it is of a kind of a later version.
     init(_ statement: SignedStatement) throws(WireError) {
         guard statement.signature.count == WireLimits.signatureBytes else { throw .malformed }
         let parsed = try Byline_V1_Statement(wireBytes: statement.content)
         self.statement = statement
         member = try MemberID(field: parsed.member)
-        kind = parsed.kind
+        guard let kind = parsed.kind else {
+            throw parsed.hasUnknownFields ? .unknownVersion : .malformed
+        }
+        self.kind = kind
+        hasUnknownFields = parsed.hasUnknownFields
         newsroom = parsed.newsroom
     }
 
@@ -36,7 +47,7 @@ struct ParsedStatement {
 
     /// Throws `tooLarge` if the content, without a certificate's votes, exceeds a statement's size.
     func requirePlainSize(besides voteBytes: Int = 0) throws(WireError) {
-        try requireSize(WireLimits.plainStatementBytes + voteBytes)
+        try requireSize(WireLimits.plainStatementBytes + voteBytes + extraBytes)
     }
 
     func requireSize(_ limit: Int) throws(WireError) {
@@ -51,10 +62,11 @@ struct ParsedStatement {
 
 /// The content of a statement, ready to be signed.
 func statementContent(
-    newsroom: NewsroomID?, member: MemberID, kind: Byline_V1_Statement.OneOf_Kind
+    newsroom: NewsroomID?, member: MemberID, kind: Byline_V1_Statement.OneOf_Kind,
+    format1ID: Bytes32? = nil
 ) -> [UInt8] {
     Byline_V1_Statement.filled {
-        $0.newsroom = newsroom?.field ?? Data()
+        $0.newsroom = format1ID?.field ?? newsroom?.field ?? Data()
         $0.member = member.field
         $0.kind = kind
     }.wireBytes

@@ -170,7 +170,8 @@ nonisolated struct Byline_V1_Statement: @unchecked Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the first 16 bytes of the genesis statement's SHA-256; empty in the genesis itself
+  /// The first 16 bytes of the genesis statement's SHA-256, or all 32 in a statement of format 1;
+  /// empty in the genesis itself.
   var newsroom: Data {
     get {_storage._newsroom}
     set {_uniqueStorage()._newsroom = newValue}
@@ -375,6 +376,9 @@ nonisolated struct Byline_V1_Presence: Sendable {
   /// no forgotten claim's stamp or term is above it
   var forgotten: UInt64 = 0
 
+  /// the daemon's version, such as "0.2.0"; empty from 0.1.0
+  var software: String = String()
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -534,6 +538,9 @@ nonisolated struct Byline_V1_Certificate: Sendable {
 
   /// 96 bytes an ack: its member's key, then its signature
   var votes: Data = Data()
+
+  /// the 32-byte id that acks of format 1 signed; else empty
+  var format1Newsroom: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2306,7 +2313,7 @@ nonisolated extension Byline_V1_Devices: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Presence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Presence"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}base\0\u{1}floor\0\u{1}forgotten\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}base\0\u{1}floor\0\u{1}forgotten\0\u{1}software\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2317,6 +2324,7 @@ nonisolated extension Byline_V1_Presence: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.base) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.floor) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.forgotten) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.software) }()
       default: break
       }
     }
@@ -2332,6 +2340,9 @@ nonisolated extension Byline_V1_Presence: SwiftProtobuf.Message, SwiftProtobuf._
     if self.forgotten != 0 {
       try visitor.visitSingularUInt64Field(value: self.forgotten, fieldNumber: 3)
     }
+    if !self.software.isEmpty {
+      try visitor.visitSingularStringField(value: self.software, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2339,6 +2350,7 @@ nonisolated extension Byline_V1_Presence: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.base != rhs.base {return false}
     if lhs.floor != rhs.floor {return false}
     if lhs.forgotten != rhs.forgotten {return false}
+    if lhs.software != rhs.software {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2577,7 +2589,7 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Certificate"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}roster_digest\0\u{3}roster_size\0\u{1}votes\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}roster_digest\0\u{3}roster_size\0\u{1}votes\0\u{3}format1_newsroom\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2588,6 +2600,7 @@ nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobu
       case 1: try { try decoder.decodeSingularBytesField(value: &self.rosterDigest) }()
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.rosterSize) }()
       case 3: try { try decoder.decodeSingularBytesField(value: &self.votes) }()
+      case 4: try { try decoder.decodeSingularBytesField(value: &self.format1Newsroom) }()
       default: break
       }
     }
@@ -2603,6 +2616,9 @@ nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobu
     if !self.votes.isEmpty {
       try visitor.visitSingularBytesField(value: self.votes, fieldNumber: 3)
     }
+    if !self.format1Newsroom.isEmpty {
+      try visitor.visitSingularBytesField(value: self.format1Newsroom, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2610,6 +2626,7 @@ nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobu
     if lhs.rosterDigest != rhs.rosterDigest {return false}
     if lhs.rosterSize != rhs.rosterSize {return false}
     if lhs.votes != rhs.votes {return false}
+    if lhs.format1Newsroom != rhs.format1Newsroom {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

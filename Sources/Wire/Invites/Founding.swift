@@ -54,7 +54,9 @@ public enum Founding {
     public static func recovery(
         code: String, _ body: FactBody, in newsroom: NewsroomID, lamport: LamportStamp
     ) throws(CodeError) -> Fact {
-        let recovery = Identity(checkedSeed: try CodeText.decode(code, as: .recovery))
+        let old = try Format1RecoveryCode.seed(of: code)
+        let seed = if let old { old } else { try CodeText.decode(code, as: .recovery) }
+        let recovery = Identity(checkedSeed: seed)
         return Signer(identity: recovery, newsroom: newsroom).sign(body, lamport: lamport)
     }
 

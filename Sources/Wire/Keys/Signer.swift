@@ -132,17 +132,26 @@ public struct Signer: Signing {
     /// Signs a fact of this member: a grant, a removal, a rotation of the newsroom's key. An
     /// invite's key countersigns its redemption.
     public func sign(_ body: FactBody, lamport: LamportStamp) -> Fact {
+        sign(body, lamport: lamport, format1ID: nil)
+    }
+
+    /// The same; with the newsroom's 32-byte id, as a daemon of format 1 did. For simulations.
+    package func sign(_ body: FactBody, lamport: LamportStamp, format1ID: Bytes32?) -> Fact {
         var field = FactCodec.field(body, lamport: lamport)
         if case .member(let redemption) = body, let invite {
             field.member.inviteSignature = Data(
                 invite.signature(
                     over: FactCodec.countersigned(
-                        newsroom: newsroom, invite: redemption.invite, member: member)))
+                        newsroom: format1ID?.bytes ?? newsroom.bytes, invite: redemption.invite,
+                        member: member)))
         }
-        let content = statementContent(newsroom: newsroom, member: member, kind: .fact(field))
-        return Fact(
+        let content = statementContent(
+            newsroom: newsroom, member: member, kind: .fact(field), format1ID: format1ID)
+        var fact = Fact(
             author: member, lamport: lamport, body: body,
             statement: SignedStatement(content: content, signature: factSignature(content)))
+        fact.format1Newsroom = format1ID
+        return fact
     }
 
     /// Shows by a greeting's tag that this newcomer holds an invite; nil if it holds none.

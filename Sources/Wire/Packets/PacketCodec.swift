@@ -67,6 +67,9 @@ public struct PacketCodec: ~Copyable, Sendable {
         }
     }
 
+    /// Statements of a later version that were left out of their messages.
+    public var skipped: UInt64 { codec.skipped }
+
     /// The member with this tag, if it is in the roster.
     public func member(of tag: MemberTag) -> MemberID? { tags[tag] }
 

@@ -11,6 +11,8 @@ struct MembersCommand: AsyncParsableCommand {
 
             Under the policy `quorum`, a new member votes once a majority of those who vote has \
             agreed. Until then it claims articles like any other.
+
+            A member's version is unknown until your daemon has heard from that member's.
             """)
 
     @OptionGroup var daemon: DaemonOptions
@@ -27,8 +29,11 @@ struct MembersCommand: AsyncParsableCommand {
                 Cell(member.joined.map(\.dayAndMinute) ?? "founder"),
                 Cell(String(member.member.prefix(12)), .faint),
             ] + (areVoting ? [Cell(member.votes == true ? "yes" : "not yet")] : [])
+                + [Cell(Wording.version(member.version, isTooOld: member.tooOld == true))]
         }
         try Output.table(
-            ["EDITOR", "DEVICE", "ROLE", "JOINED", "MEMBER"] + (areVoting ? ["VOTES"] : []), rows)
+            ["EDITOR", "DEVICE", "ROLE", "JOINED", "MEMBER"] + (areVoting ? ["VOTES"] : []) + [
+                "VERSION"
+            ], rows)
     }
 }

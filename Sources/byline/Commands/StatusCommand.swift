@@ -35,7 +35,18 @@ struct StatusCommand: AsyncParsableCommand {
         let warnings = status.warnings.map {
             [Cell("warning", .warning), Cell($0, .warning)]
         }
-        try Output.table(nil, rows + warnings)
+        try Output.table(nil, rows + versions(status) + warnings)
+    }
+
+    /// A row for each version that other members run.
+    private func versions(_ status: Status) -> [[Cell]] {
+        let groups = Dictionary(grouping: status.peerVersions ?? []) {
+            Wording.version($0.version, isTooOld: $0.tooOld)
+        }
+        return groups.sorted { $0.key < $1.key }.map { version, peers in
+            let names = peers.map { "\($0.editor) on \($0.device)" }.sorted()
+            return [Cell("peer version"), Cell("\(version): \(names.joined(separator: ", "))")]
+        }
     }
 
     /// Where it is, or why it is nowhere, unless a warning says so.

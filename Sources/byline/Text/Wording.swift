@@ -2,6 +2,11 @@ internal import BylineClient
 
 /// How people and locks are spoken of.
 enum Wording {
+    /// The version of a member's daemon.
+    static func version(_ version: String?, isTooOld: Bool) -> String {
+        (version ?? "unknown") + (isTooOld ? " (too old)" : "")
+    }
+
     /// "Grace", "Ada (you)", or "linter (agent)" of a member that is a program.
     static func editor(_ name: String, isSelf: Bool, _ kind: Kind) -> String {
         name + (isSelf ? " (you)" : "") + (kind == .agent ? " (agent)" : "")

@@ -79,8 +79,9 @@ struct LocalNewsroom: Sendable {
         let views = Views(state: state)
         let me = views.holder(state.member)
         let summary = await summary(of: state)
-        return Status(
-            newsroom: "\(state.newsroom)", name: summary.name, policy: summary.policy,
+        var status = Status(
+            newsroom: state.facts.format1ID?.hex ?? "\(state.newsroom)", name: summary.name,
+            policy: summary.policy,
             identity: BylineClient.Identity(
                 member: me.member, editor: me.editor, device: me.device),
             peers: state.membersHere.count - 1, members: state.roster.members.count,
@@ -93,6 +94,8 @@ struct LocalNewsroom: Sendable {
             pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.port),
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
+        status.peerVersions = views.peerVersions
+        return status
     }
 
     /// What whoever watches is told of this daemon.
@@ -199,6 +202,8 @@ struct LocalNewsroom: Sendable {
         for (drop, count) in state.drops { counters["drop.\(drop.rawValue)"] = count }
         for (quota, count) in state.overQuota { counters["drop.quota.\(quota.rawValue)"] = count }
         for (drop, count) in await node.drops { counters["drop.wire.\(drop.rawValue)"] = count }
+        counters["unknown.relayed"] = state.unknownStatements
+        counters["unknown.skipped"] = await node.skippedStatements
         guard let traffic = await node.traffic else { return counters }
         for (drop, count) in traffic.drops { counters["drop.transport.\(drop.rawValue)"] = count }
         counters["sent.multicast.packets"] = traffic.multicastSent.packets

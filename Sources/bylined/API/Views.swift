@@ -169,11 +169,20 @@ struct Views {
 
     var members: [BylineClient.Member] {
         state.roster.orderedIDs.compactMap { state.roster.members[$0] }.map { member in
-            BylineClient.Member(
+            var shown = BylineClient.Member(
                 holder(member.id), role: member.role.rawValue,
                 joined: member.joined == .unknown ? nil : timestamp(member.joined),
                 provisional: member.isProvisional,
                 votes: state.facts.voters.current?.configuration.includes(member.id))
+            shown.version = state.software(of: member.id)
+            shown.tooOld = state.isTooOld(member.id) ? true : nil
+            return shown
+        }
+    }
+
+    var peerVersions: [PeerVersion] {
+        state.roster.orderedIDs.filter { $0 != state.member }.map {
+            PeerVersion(holder($0), version: state.software(of: $0), tooOld: state.isTooOld($0))
         }
     }
 

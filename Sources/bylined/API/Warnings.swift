@@ -6,7 +6,7 @@ internal import Transport
 /// Warnings for the administrator, each with its remedy.
 enum Warnings {
     static func sentences(about state: NewsroomState) -> [String] {
-        var sentences: [String] = []
+        var sentences = outdatedMembers(in: state)
         if state.detector.isCutOff {
             sentences.append(
                 "this machine hears no other member; locks are shown as last known. Look at its "
@@ -60,6 +60,16 @@ enum Warnings {
                             + "hold" : ""))
         }
         return sentences
+    }
+
+    /// The members whose daemons cannot work with this one.
+    private static func outdatedMembers(in state: NewsroomState) -> [String] {
+        state.roster.orderedIDs.filter(state.isTooOld).prefix(DaemonLimits.namedMembers).map {
+            let who = Views(state: state).holder($0)
+            return
+                "\(who.editor) on \(who.device) runs a Byline that is too old for this one, so you "
+                + "cannot see each other's locks. Install Byline 0.2.0 or later on that machine"
+        }
     }
 
     /// Why this machine's acks do not count yet.

@@ -1,0 +1,30 @@
+public import Replication
+
+/// What a running node does about members from format 1.
+extension NewsroomState {
+    /// Signs admissions for the members that this admin invited under format 1. They are members
+    /// without them. But format 1 ranked redemptions by their own stamps, so that an old code could
+    /// displace a member; an admission prevents that.
+    mutating func admitFormat1Members(_ out: inout Outbox) {
+        guard isAdmin else { return }
+        let redemptions = roster.orderedIDs.compactMap { id -> FactID? in
+            guard let guest = roster.members[id], guest.isFromFormat1, guest.admission == nil,
+                facts.invite(of: id)?.author == member
+            else { return nil }
+            return guest.redemption
+        }
+        guard !redemptions.isEmpty else { return }
+        stage(redemptions.map { sign(.admission(Admission(of: $0)), out.signing) }, &out)
+    }
+
+    /// Notes a member whose daemon still speaks format 1. Its greeting has the newsroom's 32-byte
+    /// id in place of a tag.
+    mutating func noteFormat1Greeting(_ hello: Hello, from other: MemberID) {
+        guard roster.includes(other), hello.tag == newsroom.genesis(among: facts.facts)?.id.digest
+        else { return }
+        format1Peers.insert(other)
+    }
+
+    /// Whether a member's daemon is known to be too old to work with this one.
+    public func isTooOld(_ other: MemberID) -> Bool { format1Peers.contains(other) }
+}

@@ -1,0 +1,21 @@
+public import Replication
+
+/// Daemons of different versions in one newsroom.
+extension NewsroomState {
+    /// The version of a member's daemon; nil if nothing of that daemon was heard in this run.
+    public func software(of other: MemberID) -> String? {
+        if isTooOld(other) { return Self.unannouncedVersion }
+        guard let presence = replica.entry(other, .presence)?.payload.presence else { return nil }
+        return presence.software?.description ?? Self.unannouncedVersion
+    }
+
+    /// The only version whose daemons do not announce it.
+    private static let unannouncedVersion = "0.1.0"
+
+    /// Counts the entries that a later version wrote and this one cannot read.
+    mutating func countUnknown(_ entries: [NewsroomEntry]) {
+        for entry in entries {
+            if case .unknown = entry.payload.body { unknownStatements += 1 }
+        }
+    }
+}

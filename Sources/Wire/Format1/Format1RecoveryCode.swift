@@ -1,0 +1,25 @@
+internal import Newsroom
+internal import Replication
+
+/// The recovery code that format 1 printed, and that founders keep on paper: 60 letters of base 32
+/// (RFC 4648) for a version byte, the key's 32 bytes, and four bytes of their SHA-256 digest.
+enum Format1RecoveryCode {
+    private static let alphabet = Array("abcdefghijklmnopqrstuvwxyz234567")
+    private static let letterCount = 60
+    private static let version: UInt8 = 1
+
+    /// The key's seed; nil if the text does not have the length of such a code.
+    ///
+    /// - Throws: `checksum` if it has, and was not copied correctly.
+    static func seed(of text: String) throws(CodeError) -> [UInt8]? {
+        let letters = text.lowercased().filter { !$0.isWhitespace && $0 != "-" }
+        guard letters.count == letterCount else { return nil }
+        let digits = letters.compactMap { alphabet.firstIndex(of: $0) }
+        guard digits.count == letterCount else { throw .checksum }
+        let bytes = CodeText.regrouped(digits, of: 5, into: 8).map { UInt8($0) }
+        let body = Array(bytes.prefix(1 + Bytes32.count))
+        guard body.first == version, Bytes32(sha256: body).bytes.starts(with: bytes[body.count...])
+        else { throw .checksum }
+        return Array(body.dropFirst())
+    }
+}

@@ -1,0 +1,78 @@
+import Redux
+import Replication
+import Testing
+import Wire
+
+@testable import Newsroom
+
+/// What a node knows of the versions of others, and what it does with a later version's entries.
+@Suite struct PeerVersionTests {
+    private let founding = Founding.shared
+    private let time = Time(
+        monotonic: Moment(milliseconds: 1_000),
+        wall: WallTime(millisecondsSinceEpoch: 1_800_000_000_000))
+    private let run = Instance(start: LamportStamp(clamping: 5), nonce: 1)
+    private let store: Store<NewsroomReducer>
+
+    init() { store = founding.startedStore(of: founding.identities[0], at: time) }
+
+    private func member(_ index: Int) -> MemberID { founding.identities[index].member }
+
+    @discardableResult
+    private func greet(_ index: Int, tag: Bytes32? = nil) -> LinkID {
+        let link = LinkID(UInt64(index))
+        let endpoint = Endpoint(host: "10.0.0.\(index)", port: 7_947)
+        store.settle(.linkUp(link, member(index), endpoint, isDialled: false), at: time)
+        let hello = Hello(
+            tag: tag ?? founding.tag(from: member(index), to: member(0)), instance: run,
+            lamport: run.start, factsDigest: store.state.facts.digest, port: 7_947, digestHint: 0)
+        store.settle(.message(link, .hello(hello)), at: time)
+        return link
+    }
+
+    private func entry(_ body: EntryBody, _ key: EntryKey, version: UInt64) -> NewsroomEntry {
+        Signer(identity: founding.identities[1], newsroom: founding.newsroom).sign(
+            body, key: key, instance: run, version: Version(version),
+            lamport: LamportStamp(clamping: 10 + version))
+    }
+
+    @Test(arguments: ["0.3.1", nil])
+    func aPresenceSaysWhichVersionAMemberRuns(version: String?) throws {
+        let link = greet(1)
+        #expect(store.state.software(of: member(1)) == nil)
+        let presence = Presence(
+            base: Version(1), software: try version.map { try Text($0, limit: 9) })
+        store.settle(
+            .message(link, .entries([entry(.presence(presence), .presence, version: 1)])), at: time)
+        #expect(store.state.software(of: member(1)) == version ?? "0.1.0")
+        #expect(!store.state.isTooOld(member(1)))
+    }
+
+    @Test func aMemberThatGreetsInFormat1IsTooOldUntilItIsUpgraded() {
+        let format1ID = founding.facts(1)[0].id.digest
+        let link = greet(1, tag: format1ID)
+        greet(2, tag: .zero)
+        greet(7, tag: format1ID)
+        #expect([1, 2, 7].map { store.state.isTooOld(member($0)) } == [true, false, false])
+        store.settle(.linkDown(link), at: time)
+        greet(1)
+        #expect(!store.state.isTooOld(member(1)))
+    }
+
+    @Test func anUnknownEntryIsCountedAndRelayedAndTheClaimBesideItCounts() throws {
+        let (source, other) = (greet(1), greet(2))
+        let article = try ArticleID("a")
+        let claim = Claim(
+            article: article, id: StampID(lamport: LamportStamp(clamping: 13), member: member(1)),
+            term: Term(clamping: 1))
+        let entries = [
+            entry(.presence(Presence(base: Version(1))), .presence, version: 1),
+            entry(.unknown, .answer(article, member(0)), version: 2),
+            entry(.claim(claim), .claim(article), version: 3),
+        ]
+        let effects = store.settle(.message(source, .entries(entries)), at: time)
+        #expect(effects.contains(.send(.entries(entries), to: [other])))
+        #expect(store.state.lock(of: article)?.claim == claim)
+        #expect(store.state.unknownStatements == 1)
+    }
+}

@@ -176,7 +176,7 @@ import Testing
 
     @Test(
         arguments: [
-            ("mayor --token 4711", 64), ("mayor --token 4711 --claim 4711-bb", 0),
+            ("mayor --token 4711", 0), ("mayor --token 4711 --claim 4711-bb", 0),
             ("mayor --claim 4711-bb", 0), ("mayor --claim 4711-cc", 3), ("mayor", 3),
             ("mayor --claim 4710-bb", 3),
             ("budget --claim 1-bb", 3), ("mayor --claim 4712-bb", 6),
@@ -192,7 +192,7 @@ import Testing
             #expect(checked.status == status)
             #expect(checked.errors.isEmpty == (status == 0))
             guard status == 0 else { return }
-            #expect(checked.output == "Grace on host-2 holds mayor under token 4711.\n")
+            #expect(checked.output == "Grace on host-2 holds mayor under token 4711\n")
         }
     }
 

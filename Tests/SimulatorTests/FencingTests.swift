@@ -97,6 +97,50 @@ import Testing
         #expect(cluster.nodes.allSatisfy { word($0, grace) == "stale" })
     }
 
+    @Test func aTokenAloneGetsTheVerdictOfItsClaim() throws {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(2))
+        cluster[0].claim(article)
+        cluster.run(.seconds(1))
+        let first = try claim(cluster[0])
+        let held = try #require(cluster[2].lock(article))
+        #expect(try cluster[2].state.check(article, token: first.lamport) == .current(held))
+        cluster[1].take(article)
+        cluster.run(.seconds(1))
+        let state = cluster[2].state
+        let taken = try #require(cluster[2].lock(article))
+        #expect(try state.check(article, token: taken.claim.id.lamport) == .current(taken))
+        #expect(try state.check(article, token: first.lamport) == .stale(taken))
+        #expect(try state.check(article, token: .zero) == .stale(taken))
+        #expect(
+            try state.check(article, token: later(than: first).lamport)
+                == .unverified(taken, .unheardClaim))
+    }
+
+    @Test func aTokenOfTwoKnownClaimsNeedsTheClaim() throws {
+        let cluster = Cluster(5, founded: .quorum)
+        cluster.run(.seconds(2))
+        cluster.partition([0, 1], [2, 3, 4])
+        cluster[0].claim(article)
+        cluster[2].claim(article)
+        cluster.run(.seconds(1))
+        let minority = try #require(cluster[0].state.pending(of: article).first?.claim.id)
+        let lock = try #require(cluster[3].lock(article))
+        let token = lock.claim.id.lamport
+        try #require(minority.lamport == token)
+        #expect(try cluster[3].state.check(article, token: token) == .current(lock))
+        cluster.heal()
+        cluster.run(.seconds(10))
+        for node in cluster.nodes {
+            let error = #expect(throws: AmbiguousToken.self) {
+                try node.state.check(article, token: token)
+            }
+            #expect(error?.claims == [minority, lock.claim.id].sorted())
+            #expect(word(node, minority) != "current")
+            #expect(word(node, try claim(node)) == "current")
+        }
+    }
+
     @Test func whatWasMadeFromAnOlderRevisionIsNotSaved() throws {
         let (older, last) = (try Text("41", limit: 8), try Text("42", limit: 8))
         let cluster = Cluster(2)

@@ -41,6 +41,12 @@ public enum Doubt: Hashable, Sendable {
     case unwritten
 }
 
+/// A token that was given without its claim belongs to more than one known claim.
+public struct AmbiguousToken: Error, Hashable, Sendable {
+    /// The claims that have the token, in order.
+    public let claims: [StampID]
+}
+
 extension Claim {
     /// The revision that was saved last, if a copy was made from another one that is known.
     public func revision(missedBy copy: Text?) -> Revision? {
@@ -80,6 +86,34 @@ extension NewsroomState {
             return .unverified(lock, lock.flatMap { doubt(about: $0.claim) } ?? .unheardClaim)
         }
         return lock.map { .stale($0) } ?? .free
+    }
+
+    /// Whether an article may be saved under a token whose claim is not named.
+    ///
+    /// - Parameter copy: the revision that the text was made from; nil where that is not known.
+    /// - Throws: ``AmbiguousToken`` if this node knows several claims of the article with this
+    ///   token. Two sides of a partition can issue the same one.
+    public func check(
+        _ article: ArticleID, token: LamportStamp, revision copy: Text? = nil
+    ) throws(AmbiguousToken) -> Verdict {
+        let known = knownClaims(of: article)
+        let matching = known.filter { $0.lamport == token }
+        guard matching.count < 2 else { throw AmbiguousToken(claims: matching) }
+        if let claim = matching.first { return check(article, claim, revision: copy) }
+        let lock = lock(of: article)
+        guard known.contains(where: { $0.lamport > token }) else {
+            return .unverified(lock, lock.flatMap { doubt(about: $0.claim) } ?? .unheardClaim)
+        }
+        return lock.map { .stale($0) } ?? .free
+    }
+
+    /// Each member's newest claim of an article, and the claims that this node promised, in order.
+    private func knownClaims(of article: ArticleID) -> [StampID] {
+        // order-free: sorted below
+        let newest = lockTable.contests[article]?.contenders.values.map(\.claim.id) ?? []
+        // order-free: sorted below
+        let promised = lockTable.promises[article].map { Array($0.values) } ?? []
+        return Set(newest + promised).sorted()
     }
 
     /// Whether this node knows what became of a claim: it has its member's word from then or later.

@@ -8,9 +8,9 @@ struct CheckCommand: AsyncParsableCommand {
         discussion: """
             For programs that save articles: a CMS, a git hook, a reverse proxy. Take token and \
             claim from the answer to your claim (--json), or from $BYLINE_TOKEN and $BYLINE_CLAIM \
-            under `byline edit`. A token alone is refused: two sides of a cut network can give one \
-            token to two claims. Without either you learn whether you hold the article. \
-            The last word of the answer is the token.
+            under `byline edit`. A token alone is accepted unless your daemon knows two claims \
+            with that token, which a network partition can cause. Without a token or a claim, the \
+            command checks whether you hold the article. The last word of the output is the token.
 
             Only exit status 0 permits a save. Let your store also keep the highest token that it \
             saw, with its claim. If it refuses a lower token, and an equal token of another claim, \
@@ -28,12 +28,12 @@ struct CheckCommand: AsyncParsableCommand {
               5   no daemon answers
               6   unverified: your daemon is cut off, just woken or just started, or has not heard \
             of the claim
-              64  wrong usage
+              64  wrong usage, or the token belongs to two claims and --claim is missing
             """)
 
     @OptionGroup var argument: ArticleArgument
 
-    @Option(name: .long, help: "The token of the claim; a mismatch is refused.")
+    @Option(name: .long, help: "The token to check. With --claim, it must be that claim's token.")
     var token: UInt64?
 
     @Option(
@@ -50,12 +50,6 @@ struct CheckCommand: AsyncParsableCommand {
 
     @OptionGroup var daemon: DaemonOptions
 
-    func validate() throws {
-        guard token == nil || claim != nil else {
-            throw ValidationError("a token may be of two claims; name its claim with --claim, too")
-        }
-    }
-
     func run() async throws {
         let article = try argument.normalized
         let request = LockRequest {
@@ -70,7 +64,8 @@ struct CheckCommand: AsyncParsableCommand {
         guard answer.outcome == .current else {
             throw Failure(Self.status(answer.outcome), answer.text)
         }
-        if !daemon.json { try Output.lines([answer.text.asSentence]) }
+        // No final period: scripts read the token from the last word.
+        if !daemon.json { try Output.lines([String(answer.text.asSentence.dropLast())]) }
     }
 
     private static func status(_ outcome: CheckOutcome) -> ExitStatus {

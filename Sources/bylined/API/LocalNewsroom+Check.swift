@@ -6,20 +6,35 @@ internal import Replication
 extension LocalNewsroom {
     func check(_ article: String, _ request: LockRequest) async throws(APIError) -> CheckAnswer {
         let article = try id(article)
-        let shown = try shown(request)
+        let claim = try claim(in: request)
+        let token = try token(in: request) ?? claim?.lamport
         let revision = try revision(request.revision)
-        return await node.check(article) {
-            answer($0.check(article, shown, revision: revision), shown, revision, Views(state: $0))
+        let result = await node.check(article) { state -> Result<CheckAnswer, APIError> in
+            let views = Views(state: state)
+            let verdict: Result<Verdict, APIError> =
+                if claim == nil, let token {
+                    views.verdict(on: article, token: token, revision: revision)
+                } else {
+                    .success(state.check(article, claim, revision: revision))
+                }
+            return verdict.map { answer($0, token, revision, views) }
         }
+        return try result.get()
     }
 
-    private func shown(_ request: LockRequest) throws(APIError) -> StampID? {
-        guard let name = request.claim else {
-            guard let token = request.token else { return nil }
+    private func token(in request: LockRequest) throws(APIError) -> LamportStamp? {
+        guard let token = request.token else { return nil }
+        guard token <= LamportStamp.max.value else {
             throw .badRequest(
-                "token \(token) may be of two claims; show the claim that was answered with it, too"
-            )
+                "token \(token) is above the maximum of \(LamportStamp.max.value); use the token "
+                    + "from the answer to your claim",
+                field: "token")
         }
+        return LamportStamp(clamping: token)
+    }
+
+    private func claim(in request: LockRequest) throws(APIError) -> StampID? {
+        guard let name = request.claim else { return nil }
         guard let claim = StampID(name) else {
             throw .badRequest(
                 "\"\(name.prefix(80))\" is no claim; show the one that was answered with the token")
@@ -33,7 +48,7 @@ extension LocalNewsroom {
     }
 
     private func answer(
-        _ verdict: Verdict, _ shown: StampID?, _ revision: Text?, _ views: Views
+        _ verdict: Verdict, _ shown: LamportStamp?, _ revision: Text?, _ views: Views
     ) -> CheckAnswer {
         func answer(
             _ outcome: CheckOutcome, _ view: LockView, _ text: (Lock) -> String
@@ -79,8 +94,8 @@ extension LocalNewsroom {
         return "\(lock.holder) \(verb) \(lock.article) under token \(lock.token)"
     }
 
-    private func stale(_ shown: StampID?, _ lock: Lock) -> String {
-        let shown = shown.map { "token \($0.lamport.value) is stale: " } ?? ""
+    private func stale(_ shown: LamportStamp?, _ lock: Lock) -> String {
+        let shown = shown.map { "token \($0.value) is stale: " } ?? ""
         let advice =
             lock.holder.isSelf
             ? "save with that one" : "keep your text apart, and ask them before you save it"
@@ -88,11 +103,11 @@ extension LocalNewsroom {
     }
 
     private func words(
-        for doubt: Doubt, _ shown: StampID?, _ state: NewsroomState
+        for doubt: Doubt, _ shown: LamportStamp?, _ state: NewsroomState
     ) -> String {
         switch doubt {
         case .unheardClaim:
-            let token = shown.map { " \($0.lamport.value)" } ?? ""
+            let token = shown.map { " \($0.value)" } ?? ""
             return "this machine has not heard of token\(token) yet; ask again in a moment"
         case .cloned(let holder): return Warnings.clone(of: holder, in: state)
         case .cutOff:
@@ -112,6 +127,24 @@ extension LocalNewsroom {
         case .away:
             return "this machine was away and has not heard yet who holds the article now; ask "
                 + "again in a moment"
+        }
+    }
+}
+
+extension Views {
+    /// The verdict on a token that came without its claim.
+    func verdict(
+        on article: ArticleID, token: LamportStamp, revision: Text?
+    ) -> Result<Verdict, APIError> {
+        do throws(AmbiguousToken) {
+            return .success(try state.check(article, token: token, revision: revision))
+        } catch {
+            let holders = error.claims.map { "\(holder($0.member))" }
+            let problem =
+                "token \(token.value) belongs to \(holders.count) claims of \(article), by "
+                + "\(holders.joined(separator: " and ")); also give the claim id that came "
+                + "with the token (--claim, or the field `claim`)"
+            return .failure(.badRequest(problem, field: "claim"))
         }
     }
 }

@@ -1,0 +1,39 @@
+import BylineClient
+import Newsroom
+import Replication
+import Testing
+
+@testable import Simulator
+@testable import bylined
+
+@Suite struct AmbiguousTokenTests {
+    @Test func `a token of two claims is a bad request that names both holders`() throws {
+        let article = try ArticleID("budget")
+        var options = Options(seed: 1, policy: .quorum, faults: .none)
+        options.knowsAddresses = true
+        let simulation = Simulation(options)
+        simulation.found(members: 3)
+        simulation.run(.seconds(10))
+        for other in [0, 2] {
+            simulation.connectivity.cut(from: 1, to: other)
+            simulation.connectivity.cut(from: other, to: 1)
+        }
+        simulation.roadsChanged()
+        // Neither hears of the other's claim, so their clocks give the same token.
+        let tokens = try simulation.hosts[1...2].map { host in
+            simulation.ask(.claim(article, ClaimDetails(), offline: false), host)
+            return try #require(host.process?.state.pending(of: article).first?.claim.id.lamport)
+        }
+        try #require(tokens[0] == tokens[1])
+        simulation.run(.seconds(1))
+        simulation.connectivity.heal()
+        simulation.roadsChanged()
+        simulation.run(.seconds(10))
+        let views = Views(state: try #require(simulation.hosts[0].process?.state))
+        let error = try #require(throws: APIError.self) {
+            try views.verdict(on: article, token: tokens[0], revision: nil).get()
+        }
+        #expect(error.status == 400 && error.field == "claim")
+        #expect(["Editor 1", "Editor 2", "--claim"].allSatisfy { error.message.contains($0) })
+    }
+}

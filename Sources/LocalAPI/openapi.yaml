@@ -6,13 +6,14 @@ info:
     What `bylined` serves on its Unix socket, for its user's own programs, and on loopback TCP, for its user's browsers
     (the board, see `byline board`). Bodies are JSON. An article's id is
     percent-encoded in paths, "/" as %2F; it is brought to normal form C. Every answer that is an error has the shape
-    of `Error`. Vocabularies (`state`, `outcome`, `event`, ...) are open: a newer daemon may say other words. What has no
-    value is absent; nothing is null. Any operation may answer with an `Error` whose status is not listed. A `text` is a sentence for people, without capital and period; other members' words in
+    of `Error`. Vocabularies (`state`, `outcome`, `event`, ...) are open: a newer daemon may say other words. A field without a value is
+    null where its schema allows that, and absent otherwise; treat both alike. Any operation may answer with an `Error` whose status is not listed. A `text` is a sentence for people, without capital and period; other members' words in
     it cannot command a terminal.
 servers:
   - url: http://localhost
     description: |
-      byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. The header `Server` of its answers names
+      byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
+      $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The header `Server` of its answers names
       the daemon's version, as in `bylined/0.2.0`.
   - url: http://127.0.0.1:7948
     description: |
@@ -178,7 +179,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Answers whoever asks for an article that this member holds.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [answer], properties: { answer: { enum: [give, decline, later] }, to: { $ref: '#/components/schemas/LockRequest/properties/to' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' } }, oneOf: [{ properties: { answer: { enum: [give, decline] } } }, { required: [seconds], properties: { answer: { const: later }, seconds: { type: integer, minimum: 1, maximum: 86400 } } }] } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [answer], properties: { answer: { type: string, enum: [give, decline, later] }, seconds: { type: [number, 'null'], description: 'With `later`, in how many' }, to: { $ref: '#/components/schemas/LockRequest/properties/to' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' } }, oneOf: [{ properties: { answer: { enum: [give, decline] } } }, { required: [seconds], properties: { answer: { const: later }, seconds: { type: integer, minimum: 1, maximum: 86400 } } }] } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`answered`; `given` when the answer was `give`' }
@@ -189,11 +190,12 @@ paths:
   /v1/locks/{article}/check:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
-      summary: Whether the article may be saved under a claim. Only 200 permits it; see Fencing.md.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'And perhaps the `token` that came with the claim', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } } } } }
+      summary: Whether the article may be saved under a token or a claim. Only 200 permits it; see Fencing.md.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they came together, or neither', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/CheckAnswer', description: '`current`' }
+        '400': { $ref: '#/components/responses/Error', description: 'The token is not that of `claim`, or it came alone and the daemon knows two claims with it (`badRequest`).' }
         '409': { $ref: '#/components/responses/CheckAnswer', description: '`stale`, `staleCopy`, `orphaned`, `free` or `pending`' }
         '503': { $ref: '#/components/responses/CheckAnswer', description: '`unverified`: this machine cannot tell now' }
   /v1/history:
@@ -439,50 +441,50 @@ components:
       properties: { revision: { type: string }, by: { $ref: '#/components/schemas/Holder' }, at: { $ref: '#/components/schemas/Time' } }
     Holder:
       type: object
-      required: [member, editor, device, self, kind]
+      required: [member, editor, device, self, kind, agent]
       properties:
         kind: { $ref: '#/components/schemas/Kind' }
-        agent: { type: string, description: 'The program that holds it on the editor''s machine' }
+        agent: { type: [string, 'null'], description: 'The program that holds it on the editor''s machine' }
         member: { type: string, description: 'The member''s key, 64 hexadecimal digits' }
         editor: { type: string }
         device: { type: string }
         self: { type: boolean, description: Whether it is the asked daemon's own member }
     Lock:
       type: object
-      required: [article, state, holder, term, token, claim, since, established, line]
+      required: [article, state, holder, term, token, claim, since, established, line, desk, title, note, reason, activity, lastActive, lastRevision, missing, seenBy]
       properties:
         article: { type: string }
-        desk: { type: string }
-        title: { type: string }
+        desk: { type: [string, 'null'] }
+        title: { type: [string, 'null'] }
         state: { type: string, examples: [held, orphaned, unverified, pending] }
         holder: { $ref: '#/components/schemas/Holder' }
         term: { type: integer }
         token: { type: integer, maximum: 9007199254740991, description: The fencing token }
         claim: { type: string, description: '<lamport>-<member>' }
         since: { $ref: '#/components/schemas/Time' }
-        note: { type: string }
+        note: { type: [string, 'null'] }
         established: { type: boolean, description: Whether a majority has acknowledged the claim }
-        reason: { type: string, description: Why its holder took it over }
-        activity: { type: string, examples: [active, idle], description: 'Whether its holder''s people are at work; absent where nothing is known of them' }
-        lastActive: { $ref: '#/components/schemas/Time', description: 'When they last did something, to the minute' }
-        lastRevision: { $ref: '#/components/schemas/Revision', description: 'What was last saved of it, as far as its releases say' }
+        reason: { type: [string, 'null'], description: Why its holder took it over }
+        activity: { type: [string, 'null'], examples: [active, idle], description: 'Whether its holder''s people are at work; null where nothing is known of them' }
+        lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When they last did something, to the minute' }
+        lastRevision: { oneOf: [{ $ref: '#/components/schemas/Revision' }, { type: 'null' }], description: 'What was last saved of it, as far as its releases say' }
         seenBy:
-          description: Of an own lock, how many of the members here have acknowledged it (policy advisory)
+          description: How many of the members here are known to have the claim
           type: object
           required: [count, of]
-          properties: { count: { type: integer }, of: { type: integer } }
+          properties: { count: { type: integer }, of: { type: integer }, lowerBound: { type: boolean, description: 'True if more members may have it. The count is exact only for an own lock under the policy advisory' } }
         missing:
           description: Of an own pending claim, how many acks it lacks, and who has not given one
-          type: object
+          type: [object, 'null']
           required: [count, members]
           properties: { count: { type: integer }, members: { type: array, items: { $ref: '#/components/schemas/Holder' } } }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: Who waits for it, the first first; empty for a pending claim }
     Waiter:
       type: object
-      required: [who, asks]
+      required: [who, asks, note]
       properties:
         who: { $ref: '#/components/schemas/Holder' }
-        note: { type: string }
+        note: { type: [string, 'null'] }
         asks: { type: boolean, description: Whether it asks the holder for it and has no answer yet }
     LockRequest:
       description: What is asked about one article. Each verb heeds the fields that name it, and those that name none. A null is as good as none.
@@ -506,7 +508,7 @@ components:
         lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends' }
         question: { type: [string, 'null'], description: 'wait, in a stream: the `question` that the holder was asked, whose no ends the waiting' }
         acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: only for the acks of a claim that was made already (policy quorum), and never in line' }
-        token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token of `claim`, to be compared with it; alone it is refused' }
+        token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
         claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); default is whatever this member holds. Two sides of a partition can give one token to two claims' }
     SessionRequest:
       type: object
@@ -515,11 +517,12 @@ components:
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: The program that works in it by itself; left out where a person uses it }
     LockAnswer:
       type: object
-      required: [outcome, text]
+      required: [outcome, text, lock]
       properties:
         outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free] }
         text: { type: string, description: 'What became of it, and what can be done where it was refused' }
-        lock: { $ref: '#/components/schemas/Lock', description: 'The article''s lock now' }
+        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
+        lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock now' }
         place: { type: integer, minimum: 1, description: 'waiting: the place in line' }
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: who gets it; answered: who asked; refused: for whom it is kept' }
         refusal:
@@ -532,14 +535,15 @@ components:
         more: { type: boolean, description: 'In a stream: the request goes on, and another answer follows' }
     CheckAnswer:
       type: object
-      required: [outcome, text]
+      required: [outcome, text, lock]
       properties:
         outcome: { type: string, examples: [current, stale, staleCopy, orphaned, free, pending, unverified] }
         text: { type: string, description: 'What that means, and what to do before saving' }
-        lock: { $ref: '#/components/schemas/Lock', description: 'The article''s lock, or the pending claim' }
+        message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
+        lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock, or the pending claim' }
     Presence:
       type: object
-      required: [member, editor, device, state, self, own, editing, kind, viewing, agents]
+      required: [member, editor, device, state, self, own, editing, kind, viewing, agents, activity, lastActive, lastHeard]
       properties:
         member: { type: string }
         editor: { type: string }
@@ -549,10 +553,10 @@ components:
         editing: { type: array, items: { type: string }, description: The articles that it holds }
         viewing: { type: array, items: { type: string }, description: The articles that its people have open }
         kind: { $ref: '#/components/schemas/Kind' }
-        activity: { type: string, examples: [active, idle] }
-        lastActive: { $ref: '#/components/schemas/Time' }
+        activity: { type: [string, 'null'], examples: [active, idle] }
+        lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
         agents: { type: array, description: What programs on its machine hold, items: { type: object, required: [agent, editing], properties: { agent: { type: string }, editing: { type: array, items: { type: string } } } } }
-        lastHeard: { $ref: '#/components/schemas/Time' }
+        lastHeard: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
         role: { type: string, examples: [editor, admin] }
         own: { type: boolean, description: 'Whether it is another machine of this editor, by the word of both' }
     Member:
@@ -623,9 +627,10 @@ components:
         port: { type: integer }
         board:
           type: object
+          required: [url, message]
           properties:
-            url: { type: string, description: Where browsers find it }
-            message: { type: string, description: Why there is none }
+            url: { type: [string, 'null'], description: Where browsers find it }
+            message: { type: [string, 'null'], description: Why there is none }
         warnings: { type: array, items: { type: string } }
         counters: { type: object, additionalProperties: { type: integer } }
         peerVersions:
@@ -642,35 +647,35 @@ components:
               tooOld: { type: boolean, description: 'Whether its daemon is too old to work with this one' }
     History:
       type: object
-      required: [tenures, cut]
+      required: [tenures, cut, begins]
       properties:
         tenures: { type: array, items: { $ref: '#/components/schemas/PastTenure' }, description: 'By their beginnings; at most 1,000, the newest' }
         cut: { type: boolean, description: Whether older ones were left out }
-        begins: { $ref: '#/components/schemas/Time', description: When the oldest change in the journal was learned of }
+        begins: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: When the oldest change in the journal was learned of }
     PastTenure:
       type: object
-      required: [text, article, holder, claim, token, since, learned]
+      required: [text, article, holder, claim, token, since, learned, desk, title, note, end]
       properties:
         text: { type: string, description: 'All that, in words' }
         article: { type: string }
-        desk: { type: string }
-        title: { type: string }
-        note: { type: string }
+        desk: { type: [string, 'null'] }
+        title: { type: [string, 'null'] }
+        note: { type: [string, 'null'] }
         holder: { $ref: '#/components/schemas/Holder' }
         claim: { type: string, description: '<lamport>-<member>, as it was claimed last' }
         token: { type: integer, maximum: 9007199254740991 }
         since: { $ref: '#/components/schemas/Time', description: By the holder's clock }
         learned: { $ref: '#/components/schemas/Time', description: 'By the clock of this daemon, or of the one that told it of what it had missed' }
         end:
-          description: Absent while nothing is known to have ended it
-          type: object
-          required: [way]
+          description: Null while nothing is known to have ended it
+          type: [object, 'null']
+          required: [way, revision, by, at, learned]
           properties:
-            revision: { type: string, description: 'What was saved last, if its release said so' }
+            revision: { type: [string, 'null'], description: 'What was saved last, if its release said so' }
             way: { type: string, examples: [released, given, takenOver, lost, succeeded, unknown] }
-            by: { $ref: '#/components/schemas/Holder', description: 'given: to whom it was left; else who had it instead' }
-            at: { $ref: '#/components/schemas/Time' }
-            learned: { $ref: '#/components/schemas/Time' }
+            by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'given: to whom it was left; else who had it instead' }
+            at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
+            learned: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
         changes:
           description: The changes that tell of it, as they were learned of; only with evidence=true
           type: array
@@ -693,22 +698,22 @@ components:
           examples: [snapshot, claimed, released, offered, given, asked, answered, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'What happened, said to this daemon''s editor' }
         article: { type: string, description: 'What it is about, unless that is people, several articles or this reader' }
-        desk: { type: string, description: 'The desk of the claim that changed' }
-        lock: { $ref: '#/components/schemas/Lock', description: 'The article''s lock now, unless it is free; pending: the claim' }
-        by: { $ref: '#/components/schemas/Holder', description: 'lost: who has it; given: who left it, absent where this member waited and nobody did; asked, answered: who speaks; withdrawn: who claimed; cloned: whose key two machines run with; forked: who contradicts itself; removed, rekeyed, promoted: the admin who did it, absent for the recovery code' }
+        desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
+        lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock now, unless it is free; pending: the claim' }
+        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: who has it; given: who left it, null where this member waited and nobody did; asked, answered: who speaks; withdrawn: who claimed; cloned: whose key two machines run with; forked: who contradicts itself; removed, rekeyed, promoted: the admin who did it, absent for the recovery code' }
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, left, renamed: who' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: to whom' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: who waits now, the first first' }
         reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost' }
-        why: { type: string, description: 'lost, removed, rekeyed: why, in the words of whoever took it over or removed the member' }
-        since: { $ref: '#/components/schemas/Time', description: 'lost: when the other got it' }
-        answer: { type: string, examples: [decline, later, busy], description: 'answered: what the holder says' }
-        message: { type: string, description: 'asked, answered: a word to the other' }
-        seconds: { type: integer, description: 'asked: how long this editor may still take; answered, `later`: in how many' }
-        notice: { type: string, description: 'lost, answered, cloned, removed, rekeyed, promoted: the notice''s id, where there is one; it is told as it happens, and again at the beginning of a stream until it was seen. Of an answer it is its question''s' }
+        why: { type: [string, 'null'], description: 'lost, removed, rekeyed: why, in the words of whoever took it over or removed the member' }
+        since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the other got it' }
+        answer: { type: [string, 'null'], examples: [decline, later, busy], description: 'answered: what the holder says' }
+        message: { type: [string, 'null'], description: 'asked, answered: a word to the other' }
+        seconds: { type: [integer, 'null'], description: 'asked: how long this editor may still take; answered, `later`: in how many' }
+        notice: { type: [string, 'null'], description: 'lost, answered, cloned, removed, rekeyed, promoted: the notice''s id, where there is one; it is told as it happens, and again at the beginning of a stream until it was seen. Of an answer it is its question''s' }
         notices: { type: array, items: { type: string }, description: 'seen: the notices that this editor has seen' }
-        at: { $ref: '#/components/schemas/Time', description: 'lost, answered, cloned: when it was noticed, by this machine''s clock' }
-        session: { $ref: '#/components/schemas/SessionID', description: 'session, moved: which one is told' }
+        at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost, answered, cloned: when it was noticed, by this machine''s clock' }
+        session: { oneOf: [{ $ref: '#/components/schemas/SessionID' }, { type: 'null' }], description: 'session, moved: the session that the event is for; lost: the first of `sessions`' }
         articles: { type: array, items: { type: string }, description: 'session: what it holds or waits for' }
         unverified: { type: array, items: { type: string }, description: 'session: what of that this machine cannot vouch for now' }
         goesOn: { type: string, examples: [elsewhere, here, nowhere], description: 'moved: in a newer session until that ends; in this one again; or nowhere, for its editor released it' }
@@ -765,9 +770,10 @@ components:
     Error:
       description: A problem document (RFC 9457)
       type: object
-      required: [error, status, detail]
+      required: [error, status, detail, message]
       properties:
         error: { type: string, examples: [badRequest, badArticle, unauthorized, forbidden, free, noSession, noEditor, noDesk, noInvite, noRoute, wrongMethod, tooLarge, notJSON, misdirected, limit, internal, unavailable] }
         status: { type: integer, description: The HTTP status }
         detail: { type: string, description: 'The thing, the cause or limit, and what to do next' }
+        message: { type: string, deprecated: true, description: 'The same as `detail`' }
         field: { type: string, description: 'The field of the request''s body that is wrong, if it is one' }

@@ -89,6 +89,8 @@ struct Daemon {
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, hub: hub, recent: recent, board: board,
             history: history, sinks: sinks, discovery: { finder.backend })
+        let socketLink = SocketLink(for: location, logger: logger)
+        defer { socketLink?.remove() }
         let server = LocalServer(
             socketPath: location.socket, board: board, routes: newsroom.routes,
             logger: logger, eventLoop: node.eventLoop,

@@ -19,6 +19,7 @@ struct Lock: Decodable, Equatable {
     struct SeenBy: Decodable, Equatable {
         let count: Int
         let of: Int
+        let lowerBound: Bool?
     }
 
     let article: String

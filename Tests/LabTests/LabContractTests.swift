@@ -7,6 +7,13 @@ extension LabSuite {
     @Suite struct Contract {
         private static let schemathesis = ".build/python/bin/schemathesis"
 
+        /// For a token that the daemon has not heard of, 503 is the documented answer.
+        private static let configuration = """
+            [[operations]]
+            include-path = "/v1/locks/{article}/check"
+            checks.not_a_server_error.expected-statuses = ["2xx", "4xx", "503"]
+            """
+
         @Test(
             "what openapi.yaml allows is taken, what it forbids is refused, all answers are known",
             .enabled(
@@ -21,6 +28,9 @@ extension LabSuite {
                 ]
                 let root = FileManager.default.currentDirectoryPath
                 let log = lab[1].directory.appendingPathComponent("schemathesis.log")
+                try Self.configuration.write(
+                    to: lab[1].directory.appendingPathComponent("schemathesis.toml"),
+                    atomically: true, encoding: .utf8)
                 let search = try Command.start(
                     [
                         "scripts/lab", "exec", "1",

@@ -38,7 +38,8 @@ extension LabSuite {
                 return try Set(states.map(\.stateDigest)).count <= 1
                     && states.allSatisfy { $0.peers == running.count - 1 }
                     && running.allSatisfy { host in
-                        try host.locks().allSatisfy { $0.seenBy?.count == $0.seenBy?.of }
+                        try host.locks().compactMap(\.seenBy)
+                            .allSatisfy { $0.lowerBound == true || $0.count == $0.of }
                     }
             }
         }

@@ -56,7 +56,7 @@ struct Browser {
     /// A token for a link that `client` asks for.
     func token(_ client: DaemonClient) async throws -> String {
         let code = try Self.code(of: try await client.boardLink().url)
-        return try await redeem(code).decoded(BoardToken.self).token
+        return try await redeem(code).decoded(LocalAPI.BoardToken.self).token
     }
 
     static func code(of url: String) throws -> String {

@@ -28,6 +28,7 @@ import Testing
             }
 
             let names: [Name]?
+            let shouldDisplay: Bool
             let valueName: String?
         }
 
@@ -87,7 +88,7 @@ import Testing
                     lines.firstIndex(of: ".SS \"\(program) \(command.commandName)\""))
                 let rest = lines[(start + 1)...]
                 let end = rest.firstIndex { $0.hasPrefix(".S") } ?? lines.endIndex
-                for argument in command.arguments ?? [] {
+                for argument in command.arguments ?? [] where argument.shouldDisplay {
                     for label in labels(argument) where !Self.isCommon(label) {
                         #expect(rest[..<end].contains { $0.contains(label) }, "\(label)")
                     }

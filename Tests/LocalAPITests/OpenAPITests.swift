@@ -43,12 +43,17 @@ import Testing
     ) throws {
         let schema = try schema(name)
         let fields = Mirror(reflecting: value).children
-        #expect(fields.count == schema.properties.count, "\(schema.properties.sorted())")
-        let always = fields.count { Mirror(reflecting: $0.value).displayStyle != .optional }
-        #expect(always == schema.required.count, "\(schema.required.sorted())")
+        // `message` is computed from `text`.
+        let computed = value is LockAnswer || value is CheckAnswer ? 1 : 0
+        #expect(
+            fields.count + computed == schema.properties.count, "\(schema.properties.sorted())")
         let json = try JSONSerialization.jsonObject(with: try APICoding.encode(value))
         let keys = Set(try #require(json as? [String: Any]).keys)
         #expect(keys.isSubset(of: schema.properties), "\(keys.sorted())")
         #expect(schema.required.isSubset(of: keys), "\(keys.sorted())")
+        let nulls = (json as? [String: Any] ?? [:]).filter { $0.value is NSNull }.keys
+        let always = fields.count { Mirror(reflecting: $0.value).displayStyle != .optional }
+        #expect(schema.required.isSuperset(of: nulls), "\(nulls.sorted())")
+        #expect(always + nulls.count <= schema.required.count, "\(schema.required.sorted())")
     }
 }

@@ -13,7 +13,7 @@ import Testing
         #expect(try APICoding.decode(LockAnswer.self, from: answer) == perhaps)
     }
 
-    @Test func `what has no value is absent, and nothing is null`() throws {
+    @Test func `a lock has the same keys with and without values`() throws {
         let lock = Lock(
             article: "a", state: .held, holder: FakeNewsroom.grace, term: 1, token: 4711,
             claim: "4711-bb", since: FakeNewsroom.noon, established: true,
@@ -21,11 +21,12 @@ import Testing
         let event = Event(.claimed, "Grace claimed a", of: "a") { $0.lock = lock }
         let json = String(decoding: try APICoding.encode(event), as: UTF8.self)
         let expected = """
-            {"article":"a","event":"claimed","lock":{"article":"a","claim":"4711-bb",\
-            "established":true,"holder":{"device":"host-2","editor":"Grace","kind":"person",\
-            "member":"bb","self":false},"line":[],"seenBy":{"count":2,"of":3},\
-            "since":"2025-11-23T12:00:00.250Z","state":"held","term":1,"token":4711},\
-            "text":"Grace claimed a"}
+            {"article":"a","desk":null,"event":"claimed","lock":{"activity":null,"article":"a",\
+            "claim":"4711-bb","desk":null,"established":true,"holder":{"agent":null,\
+            "device":"host-2","editor":"Grace","kind":"person","member":"bb","self":false},\
+            "lastActive":null,"lastRevision":null,"line":[],"missing":null,"note":null,\
+            "reason":null,"seenBy":{"count":2,"of":3},"since":"2025-11-23T12:00:00.250Z",\
+            "state":"held","term":1,"title":null,"token":4711},"text":"Grace claimed a"}
             """
         #expect(json == expected)
     }

@@ -47,6 +47,6 @@ struct Rule: Sendable, CustomStringConvertible {
     static let all: [Rule] = [
         imports, clocks, randomness, tasks, unorderedIteration,
         traps, leftovers, functionLength, fileLength, lineLength,
-        waitsInTests, machinePaths, deadCode, terms,
+        waitsInTests, machinePaths, deadCode, terms, deprecations,
     ]
 }

@@ -7,6 +7,14 @@ extension RuleTests {
 
     private static let walls: [Example] = [
         Example(
+            .deprecations, "Sources/Redux/Deprecated/Old.swift",
+            bad: ["public struct Old {}", "extension Store {}"],
+            good: ["@available(*, deprecated)\npublic struct Old {}", "public import Swift"]),
+        Example(
+            .deprecations, "Sources/Redux/Store.swift",
+            bad: ["@available(*, deprecated)\npublic struct Old {}"],
+            good: ["public struct New {}"]),
+        Example(
             .imports, reducer,
             bad: [
                 "import Foundation", "internal import NIOCore", "@preconcurrency import Glibc",

@@ -9,8 +9,7 @@ public struct APIError: StatusReply, Error {
     public let field: String?
 
     private enum CodingKeys: String, CodingKey {
-        case error, status, field
-        case message = "detail"
+        case error, status, detail, message, field
     }
 
     /// A word for programs.
@@ -27,15 +26,16 @@ public struct APIError: StatusReply, Error {
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         error = try container.decode(Code.self, forKey: .error)
-        message = try container.decode(String.self, forKey: .message)
+        message = try container.decode(String.self, forKey: .detail)
         field = try container.decodeIfPresent(String.self, forKey: .field)
     }
 
-    /// Writes it, with its status.
+    /// Writes it with its status. The message is in both `detail` and `message`.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(error, forKey: .error)
         try container.encode(status, forKey: .status)
+        try container.encode(message, forKey: .detail)
         try container.encode(message, forKey: .message)
         try container.encodeIfPresent(field, forKey: .field)
     }

@@ -24,4 +24,11 @@ public struct BoardStatus: Codable, Hashable, Sendable {
         self.url = url
         self.message = message
     }
+
+    /// Writes every field, with `null` for a missing value.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(url, forKey: .url)
+        try container.encode(message, forKey: .message)
+    }
 }

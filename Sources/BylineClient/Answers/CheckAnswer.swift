@@ -38,4 +38,18 @@ public struct CheckAnswer: StatusReply {
 
     /// 200 permits a save; 503 says that the daemon cannot tell, 409 that it must not be.
     public var status: Int { outcome == .current ? 200 : outcome == .unverified ? 503 : 409 }
+
+    /// The same as ``text``, unless the token is current; then nil.
+    public var message: String? { outcome == .current || text.isEmpty ? nil : text }
+
+    private enum EncodingKeys: String, CodingKey { case outcome, text, message, lock }
+
+    /// Also writes ``message``, and `null` for a missing lock.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: EncodingKeys.self)
+        try container.encode(outcome, forKey: .outcome)
+        try container.encode(text, forKey: .text)
+        try container.encodeIfPresent(message, forKey: .message)
+        try container.encode(lock, forKey: .lock)
+    }
 }

@@ -40,7 +40,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var notices: [String]?
     /// When a notice was made, by the asked daemon's clock.
     public var at: Timestamp?
-    /// The session that is told.
+    /// The session that the event is for. For a loss, the first of ``sessions``.
     public var session: String?
     /// The articles that it holds or waits for.
     public var articles: [String]?
@@ -65,7 +65,7 @@ public struct Event: Codable, Hashable, Sendable {
     /// Whether a stream could not go on where its reader wanted; in a snapshot.
     public var gap: Bool?
 
-    private enum CodingKeys: String, CodingKey {
+    enum CodingKeys: String, CodingKey {
         case name = "event"
         case text, article, desk, lock, by, member, to, line, reason, why, since, answer, message
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,

@@ -13,10 +13,16 @@ public struct HistoryQuery: Hashable, Sendable {
     /// What was held at this time or later.
     public var since: Timestamp?
     /// Whether each tenure comes with the signed changes that tell of it.
-    public var evidence = false
+    public var evidence: Bool
 
-    /// A question that asks for all.
-    public init() {}
+    /// Creates a query. Without arguments it selects everything.
+    public init(
+        article: String? = nil, editor: String? = nil, desk: String? = nil, at: Timestamp? = nil,
+        since: Timestamp? = nil, evidence: Bool = false
+    ) {
+        (self.article, self.editor, self.desk) = (article, editor, desk)
+        (self.at, self.since, self.evidence) = (at, since, evidence)
+    }
 }
 
 /// Who had which article, as far as the asked daemon learned of it.
@@ -38,6 +44,14 @@ public struct History: Codable, Hashable, Sendable {
     private enum CodingKeys: String, CodingKey {
         case tenures, begins
         case isCut = "cut"
+    }
+
+    /// Writes every field, with `null` for a missing value.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(tenures, forKey: .tenures)
+        try container.encode(isCut, forKey: .isCut)
+        try container.encode(begins, forKey: .begins)
     }
 }
 
@@ -99,6 +113,16 @@ public struct PastTenure: Codable, Hashable, Sendable {
             self.at = at
             self.learned = learned
             self.revision = revision
+        }
+
+        /// Writes every field, with `null` for a missing value.
+        public func encode(to encoder: any Encoder) throws {
+            var container = encoder.container(keyedBy: CodingKeys.self)
+            try container.encode(way, forKey: .way)
+            try container.encode(by, forKey: .by)
+            try container.encode(at, forKey: .at)
+            try container.encode(learned, forKey: .learned)
+            try container.encode(revision, forKey: .revision)
         }
     }
 
@@ -183,6 +207,23 @@ public struct PastTenure: Codable, Hashable, Sendable {
         let until = end.at.map { " until \($0.dayAndMinute)" } ?? ""
         let revision = end.revision.map { ", revision \($0)" } ?? ""
         return "\(holder) had \(article) from \(since.dayAndMinute)\(until): \(end)\(revision)"
+    }
+
+    /// Writes `null` for a missing value, except for `changes`.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(text, forKey: .text)
+        try container.encode(article, forKey: .article)
+        try container.encode(desk, forKey: .desk)
+        try container.encode(title, forKey: .title)
+        try container.encode(note, forKey: .note)
+        try container.encode(holder, forKey: .holder)
+        try container.encode(claim, forKey: .claim)
+        try container.encode(token, forKey: .token)
+        try container.encode(since, forKey: .since)
+        try container.encode(learned, forKey: .learned)
+        try container.encode(end, forKey: .end)
+        try container.encodeIfPresent(changes, forKey: .changes)
     }
 }
 

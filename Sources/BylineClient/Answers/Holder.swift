@@ -41,6 +41,17 @@ public struct Holder: Codable, Hashable, Sendable {
         case member, editor, device, kind, agent
         case isSelf = "self"
     }
+
+    /// Writes every field, with `null` for a missing value.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(member, forKey: .member)
+        try container.encode(editor, forKey: .editor)
+        try container.encode(device, forKey: .device)
+        try container.encode(isSelf, forKey: .isSelf)
+        try container.encode(kind, forKey: .kind)
+        try container.encode(agent, forKey: .agent)
+    }
 }
 
 extension Holder: CustomStringConvertible {

@@ -13,4 +13,12 @@ public struct Waiter: Codable, Hashable, Sendable {
         self.note = note
         self.asks = asks
     }
+
+    /// Writes every field, with `null` for a missing value.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(who, forKey: .who)
+        try container.encode(note, forKey: .note)
+        try container.encode(asks, forKey: .asks)
+    }
 }

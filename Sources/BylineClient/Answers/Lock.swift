@@ -18,11 +18,15 @@ public struct SeenBy: Codable, Hashable, Sendable {
     public let count: Int
     /// Members here.
     public let of: Int
+    /// True if more members than `count` may have the claim; nil if the count is exact.
+    public let lowerBound: Bool?
 
     /// `count` of `of` members.
-    public init(count: Int, of: Int) {
-        self.count = count
-        self.of = of
+    public init(count: Int, of: Int) { (self.count, self.of, lowerBound) = (count, of, nil) }
+
+    /// At least `count` of `of` members.
+    public init(atLeast count: Int, of: Int) {
+        (self.count, self.of, lowerBound) = (count, of, true)
     }
 }
 
@@ -65,8 +69,8 @@ public struct Lock: Codable, Hashable, Sendable {
     public let note: String?
     /// Whether a majority of the newsroom has acknowledged the claim.
     public let established: Bool
-    /// How many of the members here have acknowledged the claim: its holder alone knows, so nil for
-    /// another's lock, and under the policy `quorum`, where `established` says enough.
+    /// How many of the members here are known to have the claim. The count is exact only for an own
+    /// lock under the policy `advisory`. Older daemons leave it out in all other cases.
     public let seenBy: SeenBy?
     /// The acks that an own pending claim lacks; nil for all others.
     public let missing: MissingAcks?
@@ -107,5 +111,28 @@ public struct Lock: Codable, Hashable, Sendable {
         self.activity = activity
         self.lastActive = lastActive
         self.lastRevision = lastRevision
+    }
+
+    /// Writes `null` for a missing value, so that scripts always find the same keys.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(article, forKey: .article)
+        try container.encode(desk, forKey: .desk)
+        try container.encode(title, forKey: .title)
+        try container.encode(state, forKey: .state)
+        try container.encode(holder, forKey: .holder)
+        try container.encode(term, forKey: .term)
+        try container.encode(token, forKey: .token)
+        try container.encode(claim, forKey: .claim)
+        try container.encode(since, forKey: .since)
+        try container.encode(note, forKey: .note)
+        try container.encode(established, forKey: .established)
+        try container.encodeIfPresent(seenBy, forKey: .seenBy)
+        try container.encode(missing, forKey: .missing)
+        try container.encode(line, forKey: .line)
+        try container.encode(reason, forKey: .reason)
+        try container.encode(activity, forKey: .activity)
+        try container.encode(lastActive, forKey: .lastActive)
+        try container.encode(lastRevision, forKey: .lastRevision)
     }
 }

@@ -108,4 +108,27 @@ public struct LockAnswer: StatusReply {
     }
     /// 200 when the asker got what was asked for, 202 when it may get it yet, else 409.
     public var status: Int { outcome.isSuccess ? 200 : outcome.isOpen ? 202 : 409 }
+
+    /// The same as ``text``, unless the request succeeded; then nil.
+    public var message: String? { outcome.isSuccess || text.isEmpty ? nil : text }
+
+    private enum EncodingKeys: String, CodingKey {
+        case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
+    }
+
+    /// Also writes ``message``, and `null` for a missing lock.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: EncodingKeys.self)
+        try container.encode(outcome, forKey: .outcome)
+        try container.encode(text, forKey: .text)
+        try container.encodeIfPresent(message, forKey: .message)
+        try container.encode(lock, forKey: .lock)
+        try container.encodeIfPresent(refusal, forKey: .refusal)
+        try container.encodeIfPresent(warning, forKey: .warning)
+        try container.encodeIfPresent(place, forKey: .place)
+        try container.encodeIfPresent(next, forKey: .next)
+        try container.encodeIfPresent(question, forKey: .question)
+        try container.encodeIfPresent(seconds, forKey: .seconds)
+        try container.encodeIfPresent(more, forKey: .more)
+    }
 }

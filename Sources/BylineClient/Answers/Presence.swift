@@ -80,4 +80,23 @@ public struct Presence: Codable, Hashable, Sendable {
         case isSelf = "self"
         case isOwn = "own"
     }
+
+    /// Writes `null` for a missing time or activity.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encode(member, forKey: .member)
+        try container.encode(editor, forKey: .editor)
+        try container.encode(device, forKey: .device)
+        try container.encode(state, forKey: .state)
+        try container.encode(isSelf, forKey: .isSelf)
+        try container.encode(editing, forKey: .editing)
+        try container.encode(lastHeard, forKey: .lastHeard)
+        try container.encode(kind, forKey: .kind)
+        try container.encode(activity, forKey: .activity)
+        try container.encode(lastActive, forKey: .lastActive)
+        try container.encode(viewing, forKey: .viewing)
+        try container.encode(agents, forKey: .agents)
+        try container.encodeIfPresent(role, forKey: .role)
+        try container.encode(isOwn, forKey: .isOwn)
+    }
 }

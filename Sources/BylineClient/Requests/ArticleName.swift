@@ -7,21 +7,13 @@ public enum ArticleName {
     public static func normalized(_ typed: String) throws(Obstacle) -> String {
         let article = typed.normalFormC
         let bytes = article.utf8.count
-        guard bytes > 0 else {
-            throw Obstacle(
-                "the article id is empty; give 1 to \(Limits.articleBytes) bytes of UTF-8")
-        }
-        guard bytes <= Limits.articleBytes else {
-            throw Obstacle(
-                "the article id has \(bytes) bytes; give at most \(Limits.articleBytes) bytes, for "
-                    + "example your CMS's id instead of the headline")
-        }
+        guard bytes > 0 else { throw emptyID }
+        guard bytes <= Limits.articleBytes else { throw longID(bytes: bytes) }
         let scalars = article.unicodeScalars
         if let control = scalars.first(where: {
             $0.value < 0x20 || (0x7F...0x9F).contains($0.value)
         }) {
-            throw Obstacle(
-                "the article id has the control character \(code(control)); leave it out")
+            throw controlInID(control)
         }
         if let unseen = unseen(in: article) {
             let name = unseen.properties.name.map { " (\($0))" } ?? ""
@@ -35,6 +27,19 @@ public enum ArticleName {
                     + "choose another")
         }
         return article
+    }
+
+    static let emptyID = Obstacle(
+        "the article id is empty; give 1 to \(Limits.articleBytes) bytes of UTF-8")
+
+    static func longID(bytes: Int) -> Obstacle {
+        Obstacle(
+            "the article id has \(bytes) bytes; give at most \(Limits.articleBytes) bytes, for "
+                + "example your CMS's id instead of the headline")
+    }
+
+    static func controlInID(_ control: Unicode.Scalar) -> Obstacle {
+        Obstacle("the article id has the control character \(code(control)); leave it out")
     }
 
     /// The first character without which the id would look the same.

@@ -4,6 +4,9 @@ public struct DeviceRequest: Codable, Hashable, Sendable {
     public let member: String
     /// Whether the machine is this editor's, too; false takes that back, and nil is yes.
     public let own: Bool?
+
+    /// Creates a request.
+    public init(member: String, own: Bool = true) { (self.member, self.own) = (member, own) }
 }
 
 extension DaemonClient {

@@ -60,7 +60,9 @@ public struct WithdrawRequest: Codable, Hashable, Sendable {
 
 extension DaemonClient {
     /// `POST /v1/invites`: a code with which others join.
-    public func invite(_ request: InviteRequest) async throws(ClientError) -> Invitation {
+    public func invite(
+        _ request: InviteRequest = InviteRequest()
+    ) async throws(ClientError) -> Invitation {
         try await ask("/v1/invites", request)
     }
 

@@ -66,8 +66,8 @@ public struct LockRequest: Codable, Hashable, Sendable {
     /// Whether a streamed answer only waits for the acks of a claim that was made already, and
     /// never gets in line.
     public var acksOnly: Bool?
-    /// The token of `claim`, if it is to be compared with that; alone it is refused, for two sides
-    /// of a partition can give one token to two claims.
+    /// The token to check. Without `claim` it is refused if the daemon knows two claims with this
+    /// token, which a partition can cause.
     public var token: UInt64?
     /// The claim to check, as ``Lock/claim`` names it; nil for whatever the asked daemon's member
     /// holds.
@@ -117,7 +117,7 @@ extension DaemonClient {
     ) async throws(ClientError) -> EventStream<LockAnswer> {
         try await stream(path(article, .wait), request)
     }
-    private func path(_ article: String, _ verb: LockRequest.Verb) -> String {
+    func path(_ article: String, _ verb: LockRequest.Verb) -> String {
         "/v1/locks/\(PathSegment.encode(article))/\(verb.rawValue)"
     }
 }

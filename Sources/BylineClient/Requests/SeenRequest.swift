@@ -2,6 +2,9 @@
 public struct SeenRequest: Codable, Hashable, Sendable {
     /// The ids of the notices that the editor has seen.
     public let notices: [String]
+
+    /// Creates a request.
+    public init(notices: [String]) { self.notices = notices }
 }
 
 /// The answer to it.

@@ -6,6 +6,11 @@ public struct SessionRequest: Codable, Hashable, Sendable {
     public let session: String?
     /// The program that works in it by itself; nil where a person uses it.
     public let agent: String?
+
+    /// Creates a request.
+    public init(session: String? = nil, agent: String? = nil) {
+        (self.session, self.agent) = (session, agent)
+    }
 }
 
 /// Where an article goes on that a session claimed.

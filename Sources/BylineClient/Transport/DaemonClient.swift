@@ -10,6 +10,7 @@ public final class DaemonClient: Sendable {
     public let socketPath: String
     /// Told of a daemon of another version, once.
     private let versionListener = Mutex<(@Sendable (String) -> Void)?>(nil)
+    let connections = OpenConnections()
 
     /// A client of the daemon that listens at `socketPath`, see ``HomeLocation``. It connects with
     /// each question.
@@ -170,7 +171,13 @@ extension DaemonClient {
         }
         let answer = try await HTTPAnswer.to(
             head, content, at: socketPath, silence: .seconds(silence)
-        ) { [socketPath] in Self.requireOwnDaemon(on: $0, at: socketPath) }
+        ) { [socketPath, connections] channel in
+            guard connections.add(channel) else {
+                return channel.eventLoop.makeFailedFuture(
+                    ClientError.disconnected(socket: socketPath, cause: "the client is shut down"))
+            }
+            return Self.requireOwnDaemon(on: channel, at: socketPath)
+        }
         checkVersion(answer.head)
         return answer
     }

@@ -16,6 +16,9 @@ public struct HomeLocation: Hashable, Sendable {
     public let settings: String
     /// Whether ``UserUnit`` runs its daemon.
     public let hasUnit: Bool
+    /// `$XDG_RUNTIME_DIR/byline/byline.sock`, which the daemon links to ``socket``; nil for a named
+    /// home, or without a runtime directory.
+    package let socketLink: String?
 
     /// The home named by `home` (the option `--home`), else by `$BYLINE_HOME`, else the user's:
     /// `$XDG_STATE_HOME/byline` (`~/.local/state/byline`).
@@ -24,12 +27,13 @@ public struct HomeLocation: Hashable, Sendable {
     public init(
         home: String?, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws(Obstacle) {
-        if home == "" { throw Obstacle("--home is empty; name a directory, or leave it out") }
+        if home == "" { throw Self.emptyHome }
         if let home = home ?? environment["BYLINE_HOME"], !home.isEmpty {
             state = Self.absolute(home)
             named = state
             settings = Self.file("config.toml", in: state)
             hasUnit = false
+            socketLink = nil
         } else {
             // XDG Base Directory Specification: a relative path in these variables is no path.
             let stateHome = environment["XDG_STATE_HOME"].flatMap(Self.absoluteOnly)
@@ -39,6 +43,8 @@ public struct HomeLocation: Hashable, Sendable {
             let usual = userHome + "/.local/state"
             state = Self.file("byline", in: stateHome ?? usual)
             named = nil
+            socketLink = environment["XDG_RUNTIME_DIR"].flatMap(Self.absoluteOnly)
+                .map { Self.file("byline/byline.sock", in: $0) }
             let configuration = environment["XDG_CONFIG_HOME"].flatMap(Self.absoluteOnly)
             settings = Self.file(
                 "byline/config.toml", in: configuration ?? userHome + "/.config")
@@ -48,14 +54,20 @@ public struct HomeLocation: Hashable, Sendable {
         }
         socket = Self.file("byline.sock", in: state)
         guard socket.utf8.count <= Limits.socketPathBytes else {
-            let remedy =
-                named == nil
-                ? "set $XDG_STATE_HOME to a shorter path, or name a shorter home with --home"
-                : "choose a home with a shorter path (--home or $BYLINE_HOME)"
-            throw Obstacle(
-                "the socket's path \(socket) has \(socket.utf8.count) bytes, and a Unix socket's "
-                    + "path has at most \(Limits.socketPathBytes); \(remedy)")
+            throw Self.longSocketPath(socket, isNamed: named != nil)
         }
+    }
+
+    static let emptyHome = Obstacle("--home is empty; name a directory, or leave it out")
+
+    static func longSocketPath(_ socket: String, isNamed: Bool) -> Obstacle {
+        let remedy =
+            isNamed
+            ? "choose a home with a shorter path (--home or $BYLINE_HOME)"
+            : "set $XDG_STATE_HOME to a shorter path, or name a shorter home with --home"
+        return Obstacle(
+            "the socket's path \(socket) has \(socket.utf8.count) bytes, and a Unix socket's "
+                + "path has at most \(Limits.socketPathBytes); \(remedy)")
     }
 
     /// How a user starts this home's daemon.

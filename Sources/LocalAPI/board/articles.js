@@ -185,7 +185,8 @@ class Row {
     this.#state.dataset.state = lock.state;
     setText(this.#detail, this.#details(lock));
     this.#updateSince(lock);
-    setText(this.#seen, lock.seenBy ? `seen by ${lock.seenBy.count} of ${lock.seenBy.of}` : "");
+    const isCounted = lock.seenBy && !lock.seenBy.lowerBound;
+    setText(this.#seen, isCounted ? `seen by ${lock.seenBy.count} of ${lock.seenBy.of}` : "");
     setText(this.#line, words.names(lock.line));
     this.#updateButtons(choices(lock, cutOff));
     this.#saved.hidden = !lock.holder.self || lock.state === "pending";

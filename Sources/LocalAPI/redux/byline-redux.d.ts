@@ -18,13 +18,13 @@ export interface Holder {
   device: string;
   self: boolean;
   kind: "person" | "agent" | string;
-  agent?: string;
+  agent?: string | null;
 }
 export interface Member extends Omit<Holder, "agent"> {
   state: "here" | "quiet" | "gone" | string;
-  activity?: "active" | "idle" | string;
-  lastActive?: string;
-  lastHeard?: string;
+  activity?: "active" | "idle" | string | null;
+  lastActive?: string | null;
+  lastHeard?: string | null;
   viewing: string[];
   agents: { agent: string; editing: string[] }[];
   role?: "editor" | "admin" | string;
@@ -33,9 +33,9 @@ export interface Member extends Omit<Holder, "agent"> {
 }
 export interface Lock {
   article: string;
-  desk?: string;
-  title?: string;
-  note?: string;
+  desk?: string | null;
+  title?: string | null;
+  note?: string | null;
   state: "held" | "orphaned" | "unverified" | "pending" | string;
   holder: Holder;
   term: number;
@@ -43,18 +43,18 @@ export interface Lock {
   claim: string;
   since: string;
   established: boolean;
-  seenBy: { count: number; of: number };
+  seenBy: { count: number; of: number; lowerBound?: boolean };
   [more: string]: unknown;
 }
-export interface Waiter { who: Holder; asks: boolean; note?: string }
+export interface Waiter { who: Holder; asks: boolean; note?: string | null }
 /** An event of the daemon's; `openapi.yaml` describes its fields. */
 export interface NewsroomEvent {
   event: string;
   text: string;
   article?: string;
-  lock?: Lock;
-  by?: Holder;
-  notice?: string;
+  lock?: Lock | null;
+  by?: Holder | null;
+  notice?: string | null;
   [more: string]: any;
 }
 export interface Connection {

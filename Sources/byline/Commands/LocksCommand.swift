@@ -35,11 +35,17 @@ struct LocksCommand: AsyncParsableCommand {
                 Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
                 Cell(Self.holder(lock, now: now)),
                 Cell(Clock.since(lock.since, now: now)),
-                Cell(lock.seenBy.map { "\($0.count) of \($0.of)" } ?? "", .faint),
+                Cell(Self.seenBy(lock), .faint),
                 Cell(Wording.about(lock)),
             ]
         }
         try Output.table(["ARTICLE", "STATE", "HOLDER", "SINCE", "SEEN BY", "ABOUT"], rows)
+    }
+
+    /// "2 of 3", or nothing if the exact count is not known.
+    private static func seenBy(_ lock: Lock) -> String {
+        guard let seen = lock.seenBy, seen.lowerBound != true else { return "" }
+        return "\(seen.count) of \(seen.of)"
     }
 
     /// "Grace on host-2, idle 1 h".

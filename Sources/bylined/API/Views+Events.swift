@@ -224,6 +224,7 @@ extension Views {
             $0.why = winner?.reason?.description
             $0.since = since
             $0.sessions = state.workplace.sessions(thatLost: notice.claim).map(\.description)
+            $0.session = $0.sessions?.first
             $0.notice = "\(notice.claim)"
             $0.at = timestamp(notice.at)
         }

@@ -50,7 +50,8 @@ struct Views {
     func lock(_ view: LockView) -> Lock {
         lock(
             view.claim, .init(view.condition), view.isEstablished,
-            view.seenBy.map { SeenBy(count: $0, of: view.membersHere) },
+            view.seenBy.map { SeenBy(count: $0, of: view.membersHere) }
+                ?? leastSeenBy(view.claim, of: view.membersHere),
             line: line(of: view.claim.article))
     }
 
@@ -90,10 +91,21 @@ struct Views {
             term: claim.term.number, token: claim.id.lamport.value, claim: "\(claim.id)",
             since: timestamp(state.localTime(claim.since, of: claim.member)),
             note: claim.note?.description,
-            established: isEstablished, seenBy: seenBy, missing: missing,
+            established: isEstablished,
+            seenBy: seenBy ?? leastSeenBy(claim, of: state.membersHere.count), missing: missing,
             reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
             lastActive: state.lastActive(claim.member).map(timestamp),
             lastRevision: claim.revision.map(revision), line: line)
+    }
+
+    /// Acks go only to the holder. Any node knows that it has the claim itself, and that the
+    /// claimant and the signers of its certificate have it.
+    private func leastSeenBy(_ claim: Claim, of membersHere: Int) -> SeenBy {
+        let signers = claim.certificate?.acks.map(\.member) ?? []
+        let others = Set(signers + [claim.member]).count {
+            $0 != state.member && state.detector.peers[$0]?.status == .here
+        }
+        return SeenBy(atLeast: min(1 + others, membersHere), of: membersHere)
     }
 
     private func activity(_ activity: Activity?) -> ActivityState? {

@@ -1,0 +1,59 @@
+package import BylineClient
+internal import Glibc
+package import Logging
+internal import PrivateFiles
+
+/// A symbolic link to the daemon's socket in the user's runtime directory. The first release
+/// listened there, and programs written for it connect to that path.
+package struct SocketLink {
+    private let path: String
+    private let target: String
+
+    /// Creates the link if the home has a path for it. A failure is only logged: the daemon works
+    /// without the link.
+    package init?(for home: HomeLocation, logger: Logger) {
+        guard let link = home.socketLink, link != home.socket else { return nil }
+        (path, target) = (link, home.socket)
+        do {
+            try create()
+        } catch {
+            logger.notice("\(path) is not linked to the socket: \(error); connect to \(target)")
+            return nil
+        }
+    }
+
+    /// Removes the link, unless another daemon has replaced it.
+    package func remove() {
+        var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))
+        let count = readlink(path, &bytes, bytes.count)
+        guard count > 0, bytes[..<count].elementsEqual(target.utf8CString.dropLast()) else {
+            return
+        }
+        unlink(path)
+    }
+
+    private func create() throws {
+        let directory = String(path[..<(path.lastIndex(of: "/") ?? path.endIndex)])
+        guard mkdir(directory, 0o700) == 0 || errno == EEXIST else { throw Self.systemError }
+        try PrivateFile.checkDirectory(directory)
+        var status = stat()
+        if lstat(path, &status) == 0 {
+            guard [S_IFLNK, S_IFSOCK].contains(status.st_mode & S_IFMT) else {
+                throw Obstacle("another file has that name")
+            }
+            guard !hasListener else { throw Obstacle("another daemon listens there") }
+            unlink(path)
+        }
+        guard symlink(target, path) == 0 else { throw Self.systemError }
+    }
+
+    private var hasListener: Bool {
+        let descriptor = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue), 0)
+        defer { close(descriptor) }
+        // EAGAIN: the listener's backlog is full.
+        return UnixAddress(path)?.with { connect(descriptor, $0, $1) == 0 || errno == EAGAIN }
+            ?? false
+    }
+
+    private static var systemError: Obstacle { Obstacle(String(cString: strerror(errno))) }
+}

@@ -1,0 +1,53 @@
+import BylineClient
+import Foundation
+import LocalAPI
+import Logging
+import Testing
+
+@Suite final class SocketLinkTests: Sendable {
+    private let folder = TestServer.freshHome()
+    private let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+    private var path: String { folder + "/byline/byline.sock" }
+    private var target: String? { try? FileManager.default.destinationOfSymbolicLink(atPath: path) }
+
+    init() throws {
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: folder) }
+
+    private func home(_ state: String, named: String? = nil) throws -> HomeLocation {
+        try HomeLocation(
+            home: named,
+            environment: ["XDG_STATE_HOME": "\(folder)/\(state)", "XDG_RUNTIME_DIR": folder])
+    }
+
+    @Test func `the link leads to the daemon, and a second daemon leaves it alone`() async throws {
+        let home = try home("first")
+        let link = try #require(SocketLink(for: home, logger: logger))
+        try await TestServer.run(socket: home.socket) { _ async throws in
+            #expect(try await DaemonClient(socketPath: path).status() == FakeNewsroom.status)
+            #expect(SocketLink(for: try self.home("second"), logger: logger) == nil)
+            #expect(target == home.socket)
+        }
+        link.remove()
+        #expect(target == nil)
+    }
+
+    @Test func `the link of a daemon that does not listen is replaced`() throws {
+        let stale = try #require(SocketLink(for: home("first"), logger: logger))
+        #expect(SocketLink(for: try home("second"), logger: logger) != nil)
+        stale.remove()
+        #expect(target == (try home("second").socket))
+    }
+
+    @Test func `a named home has no link, and another file is never replaced`() throws {
+        #expect(SocketLink(for: try home("first", named: folder), logger: logger) == nil)
+        #expect(target == nil)
+        try FileManager.default.createDirectory(
+            atPath: folder + "/byline", withIntermediateDirectories: true)
+        try "kept".write(toFile: path, atomically: true, encoding: .utf8)
+        #expect(SocketLink(for: try home("first"), logger: logger) == nil)
+        #expect(try String(contentsOfFile: path, encoding: .utf8) == "kept")
+    }
+}

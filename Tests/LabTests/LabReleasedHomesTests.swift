@@ -1,0 +1,173 @@
+import TestSupport
+import Testing
+
+extension LabSuite {
+    /// Today's daemons on the homes that released versions left behind.
+    @Suite struct Upgrades {
+        private static let policies = ["advisory", "quorum"]
+        private static let patience = Duration.seconds(30)
+
+        @Test(
+            "each machine alone shows its members, locks, history and notices",
+            arguments: Release.all, policies)
+        func alone(release: Release, policy: String) async throws {
+            try await Lab.with(hosts: 3) { lab in
+                let homes = try ReleasedHomes(release, policy: policy, in: lab)
+                try lab.partition([1], [2], [3])
+                for host in lab.hosts {
+                    let shown = try #require(homes.shown[host.number])
+                    // The second start reads what the first one migrated.
+                    for _ in 1...2 {
+                        try await start(host)
+                        #expect(try host.status().policy == policy)
+                        try expect(shown, on: host) { $0.holder.isSelf }
+                        try await host.stop()
+                    }
+                }
+                #expect(homes.shown.values.contains { !$0.notices.isEmpty })
+            }
+        }
+
+        @Test(
+            "with the founder first, the machines meet, claim, invite and remove",
+            arguments: Release.all, policies)
+        func founderFirst(release: Release, policy: String) async throws {
+            try await Lab.with(hosts: 4) { lab in
+                let homes = try ReleasedHomes(release, policy: policy, in: lab)
+                for number in [1, 2, 3] { try await start(lab[number]) }
+                try await expectReunion(in: lab, as: homes)
+                try await expectWorkingNewsroom(in: lab, policy: policy)
+            }
+        }
+
+        @Test(
+            "with the founder last, the other two claim before it comes",
+            arguments: Release.all, policies)
+        func founderLast(release: Release, policy: String) async throws {
+            try await Lab.with(hosts: 4) { lab in
+                let homes = try ReleasedHomes(release, policy: policy, in: lab)
+                for number in [3, 2] { try await start(lab[number]) }
+                try await meet([lab[2], lab[3]])
+                let early = try await claim("early", on: lab[3], seenBy: [lab[2]])
+                try await start(lab[1])
+                try await meet([lab[1], lab[2], lab[3]])
+                #expect(try lab[1].lock("early")?.claim == early.claim)
+                try await expectReunion(in: lab, as: homes, besides: "early")
+                try await expectWorkingNewsroom(in: lab, policy: policy)
+            }
+        }
+
+        @Test(
+            "with the founder second, it claims before the last machine comes",
+            arguments: Release.all, policies)
+        func founderSecond(release: Release, policy: String) async throws {
+            try await Lab.with(hosts: 3) { lab in
+                let homes = try ReleasedHomes(release, policy: policy, in: lab)
+                for number in [3, 1] { try await start(lab[number]) }
+                try await meet([lab[1], lab[3]])
+                let early = try await claim("early", on: lab[1], seenBy: [lab[3]])
+                try await start(lab[2])
+                try await expectReunion(in: lab, as: homes, besides: "early")
+                #expect(try lab[2].lock("early")?.claim == early.claim)
+            }
+        }
+
+        private func start(_ host: Host) async throws {
+            try host.launch(ReleasedHomes.daemonOptions)
+            try await eventually("\(host) answers", within: Self.patience) {
+                try !host.isUnharmed || host.status().members > 0
+            }
+            try #require(host.isUnharmed, "the daemon of \(host) refused its home")
+        }
+
+        /// Waits until these hosts hear each other and hold the same state.
+        private func meet(_ hosts: [Host]) async throws {
+            try await eventually("\(hosts) meet", within: Self.patience) {
+                try hosts.allSatisfy { try $0.who().count { $0.state == "here" } == hosts.count }
+                    && Set(try hosts.map { try $0.status().stateDigest }).count == 1
+            }
+        }
+
+        /// Claims an article, and waits until all these hosts show the lock as established.
+        @discardableResult
+        private func claim(
+            _ article: String, on host: Host, seenBy others: [Host]
+        ) async throws -> Lock {
+            try host.succeed("claim", article, "--wait", "20s")
+            let lock = try #require(try host.lock(article))
+            try await eventually("\(others) see the lock of \(article)", within: Self.patience) {
+                try ([host] + others).allSatisfy {
+                    let seen = try $0.lock(article)
+                    return seen?.claim == lock.claim && seen?.established == true
+                }
+            }
+            return lock
+        }
+
+        /// Compares what a host shows with what the release showed, for the locks that `isKnown`
+        /// selects. `added` is an article that was first claimed after the upgrade.
+        private func expect(
+            _ shown: ReleasedHomes.Shown, on host: Host, besides added: String? = nil,
+            locks isKnown: (ReleasedHomes.Lock) -> Bool
+        ) throws {
+            let members: Set<ReleasedHomes.Member> = try host.succeed("members", "--json").decoded()
+            let locks: [ReleasedHomes.Lock] = try host.succeed("locks", "--json").decoded()
+            let history: ReleasedHomes.History = try host.succeed("history", "--json").decoded()
+            let notices: [ReleasedHomes.Notice] = try host.succeed("notices", "--keep", "--json")
+                .decoded()
+            #expect(members == Set(shown.members), "\(host)")
+            #expect(locks.filter { $0.article != added } == shown.locks.filter(isKnown), "\(host)")
+            #expect(
+                history.tenures.filter { $0.article != added } == shown.history.tenures, "\(host)")
+            #expect(notices == shown.notices, "\(host)")
+        }
+
+        /// The three old machines meet, and each holder may save under its old token.
+        private func expectReunion(
+            in lab: Lab, as homes: ReleasedHomes, besides added: String? = nil
+        ) async throws {
+            let hosts = Array(lab.hosts.prefix(3))
+            try await meet(hosts)
+            for host in hosts {
+                let shown = try #require(homes.shown[host.number])
+                try await eventually("\(host) shows all locks as held", within: Self.patience) {
+                    try shown.locks.allSatisfy { try host.lock($0.article)?.state == "held" }
+                }
+                try expect(shown, on: host, besides: added) { _ in true }
+                for lock in shown.locks where lock.holder.isSelf {
+                    try host.succeed(
+                        "check", lock.article, "--token", "\(lock.token)", "--claim", lock.claim)
+                }
+            }
+        }
+
+        /// The upgraded newsroom takes an old lock over, admits host 4, and removes host 3.
+        private func expectWorkingNewsroom(in lab: Lab, policy: String) async throws {
+            let old = try #require(try lab[3].lock("budget"))
+            #expect(try lab[3].byline("claim", "budget").status == 3)
+            try lab[3].succeed("take", "budget", "--yes")
+            try await eventually("the founder loses budget", within: Self.patience) {
+                try lab[1].lock("budget").map { !$0.holder.isSelf && $0.token > old.token } == true
+            }
+
+            try lab[4].succeed("join", lab[1].succeed("invite").lastWord, "--name", "Newcomer")
+            try await start(lab[4])
+            try await meet(lab.hosts)
+            if policy == "quorum" { try await lab.vote(within: Self.patience) }
+            #expect(try lab[4].lock("derby")?.claim == lab[2].lock("derby")?.claim)
+            try await claim("weather", on: lab[4], seenBy: lab.hosts)
+
+            try lab[1].succeed("remove", "Editor 3", "--yes")
+            let remaining = [lab[1], lab[2], lab[4]]
+            try await eventually("Editor 3 is out, with its lock", within: Self.patience) {
+                try remaining.allSatisfy {
+                    try $0.status().members == 3 && $0.lock("budget") == nil
+                }
+            }
+            try await claim("budget", on: lab[2], seenBy: remaining)
+            try await eventually("Editor 3 cannot claim", within: Self.patience) {
+                try lab[3].byline("claim", "budget").errors.contains("removed")
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import Foundation
+import TestSupport
+
+/// The three homes that a release left behind, and what it showed for each of them.
+struct ReleasedHomes {
+    /// What one machine printed, as far as a later version must print the same.
+    struct Shown: Decodable {
+        let members: [Member]
+        let locks: [Lock]
+        let history: History
+        let notices: [Notice]
+
+        enum CodingKeys: String, CodingKey {
+            case members, locks, history
+            case notices = "notices --keep"
+        }
+    }
+
+    struct Member: Decodable, Hashable {
+        let member: String
+        let editor: String
+        let device: String
+        let role: String
+        let joined: String?
+    }
+
+    struct Lock: Decodable, Equatable {
+        let article: String
+        let holder: Holder
+        let token: Int
+        let claim: String
+        let since: String
+        let desk: String?
+        let title: String?
+        let reason: String?
+    }
+
+    struct History: Decodable, Equatable {
+        let tenures: [Tenure]
+    }
+
+    struct Tenure: Decodable, Equatable {
+        struct End: Decodable, Equatable {
+            let at: String
+            let way: String
+            let by: Holder?
+            let revision: String?
+        }
+
+        let article: String
+        let holder: Holder
+        let token: Int
+        let since: String
+        let desk: String?
+        let title: String?
+        let end: End?
+    }
+
+    struct Notice: Decodable, Equatable {
+        let notice: String
+        let event: String
+        let article: String
+        let at: String
+        let reason: String?
+        let why: String?
+        let by: Holder?
+    }
+
+    /// The options of a daemon on such a home: its history may be years old.
+    static let daemonOptions = ["--history-days", "3650"]
+
+    /// Locks expire seven days after their daemon last ran, so this sets that time to now. It exits
+    /// without closing the database, which leaves the write-ahead log as the killed daemon did.
+    private static let markAlive = """
+        import os, sqlite3, sys, time
+        database = sqlite3.connect(sys.argv[1], isolation_level=None)
+        database.execute("UPDATE meta SET last_alive = ?", [int(time.time() * 1000)])
+        os._exit(0)
+        """
+
+    /// By host number.
+    private(set) var shown: [Int: Shown] = [:]
+
+    /// Copies the homes to hosts 1 to 3 of a lab.
+    init(_ release: Release, policy: String, in lab: Lab) throws {
+        let directory = try release.unpack(policy)
+        defer { try? FileManager.default.removeItem(at: directory) }
+        let all = try JSONDecoder().decode(
+            [String: Shown].self,
+            from: Data(contentsOf: directory.appendingPathComponent("shown.json")))
+        for host in lab.hosts.prefix(3) {
+            let name = "home\(host.number)"
+            shown[host.number] = all[name]
+            try Command.run("cp", "-aT", "\(directory.path)/\(name)", host.home.path)
+            try Command.run("python3", "-c", Self.markAlive, "\(host.home.path)/byline.sqlite")
+        }
+    }
+}

@@ -1,0 +1,48 @@
+"""usage: homes.py POLICY ARCHIVE
+
+Archives the state directories of a three-member newsroom after its daemons were killed.
+"""
+
+import json
+import signal
+import sys
+import tempfile
+from pathlib import Path
+
+from lab import Host, lab, pack, settle
+
+
+def play(hosts: list[Host], policy: str) -> None:
+    """Leaves two locks, a released article with a revision, and an unseen notice of a takeover."""
+    first, second, third = hosts
+    first.found(policy)
+    first.start()
+    for host in (second, third):
+        host.join(first)
+        host.start()
+    settle(hosts)
+    steps = [
+        (first, ["claim", "budget", "--desk", "politics", "--title", "Budget passes"]),
+        (second, ["claim", "café/menü"]),
+        (second, ["release", "café/menü", "--revision", "42"]),
+        (third, ["claim", "derby"]),
+        (second, ["take", "derby", "--reason", "deadline", "--yes"]),
+    ]
+    for host, command in steps:
+        host.byline(*command)
+        settle(hosts)
+
+
+def main(policy: str, archive: str) -> None:
+    with lab(3) as hosts, tempfile.TemporaryDirectory() as scratch:
+        play(hosts, policy)
+        homes = {f"home{host.number}": host for host in hosts}
+        shown = Path(scratch, "shown.json")
+        shown.write_text(json.dumps({name: host.show() for name, host in homes.items()}, indent=1))
+        for host in hosts:
+            host.stop(signal.SIGKILL)
+        pack(Path(archive), {name: host.home for name, host in homes.items()} | {shown.name: shown})
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

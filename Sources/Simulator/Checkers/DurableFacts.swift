@@ -4,7 +4,7 @@ internal import Replication
 /// A change of the roster is on its author's disk before it takes effect there, and so before it is
 /// answered or sent. A change that the disk refused does not come back after a restart.
 final class DurableFacts: Checker {
-    /// The facts that have been on some disk.
+    /// The facts that have been on some disk, or came over a link.
     private var durable: Set<FactID> = []
     /// For each host, the changes that its disk refused in the current run.
     private var refused = PerHost<Set<FactID>>()
@@ -29,6 +29,8 @@ final class DurableFacts: Checker {
             for case .fact(let fact) in records where isUnwrittenChange(fact, of: host) {
                 refused[host.index] = (refused[host.index] ?? []).union([fact.id])
             }
+        // A copy of the host's key may have signed them on another machine.
+        case .reduced(_, .message(_, .facts(let facts)), _): durable.formUnion(facts.map(\.id))
         default: break
         }
         guard let host = observation.changedHost, let process = host.process,

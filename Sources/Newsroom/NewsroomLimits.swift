@@ -4,6 +4,8 @@ internal import Replication
 public enum NewsroomLimits {
     /// A daemon's version: a semantic version with room for a pre-release tag.
     public static let softwareBytes = 64
+    /// How long `status` names a newcomer that was too old: time for its editor to ask an admin.
+    public static let outdatedNewcomerShown = Span.seconds(3_600)
     /// An article's id: what fits into a path and a log line.
     public static let articleBytes = 256
     /// An article's title; a headline.

@@ -59,6 +59,26 @@ import Wire
         #expect(!store.state.isTooOld(member(1)))
     }
 
+    @Test(arguments: [true, false], [true, nil])
+    func onlyANewsroomOfFormat1RefusesANewcomerThatCannotReadIt(isUpgraded: Bool, reads: Bool?) {
+        let facts = founding.facts(2)
+        let signer = Signer(identity: founding.identities[0], newsroom: founding.newsroom)
+        let old = signer.sign(facts[1].body, lamport: .zero, format1ID: facts[0].id.digest)
+        if isUpgraded { store.settle(.command(RequestID(1), .adopt(old)), at: time) }
+        guard case .invite(let invite) = facts[1].body else { preconditionFailure("an invite") }
+        let (link, endpoint) = (LinkID(1), Endpoint(host: "10.0.0.9", port: 1))
+        store.settle(.linkUp(link, member(7), endpoint, isDialled: false), at: time)
+        var hello = Hello(
+            tag: founding.tag(from: member(7), to: member(0)), instance: run, lamport: run.start,
+            factsDigest: .zero, port: 7_947, digestHint: 0,
+            proof: InviteProof(inviteKey: invite.inviteKey, signature: []))
+        hello.readsFormat1 = reads
+        let effects = store.settle(.message(link, .hello(hello)), at: time)
+        let isRefused = isUpgraded && reads == nil
+        #expect(effects.contains(.send(.refused(.notAMember), to: [link])) == isRefused)
+        #expect(store.state.outdatedNewcomer == (isRefused ? endpoint : nil))
+    }
+
     @Test func anUnknownEntryIsCountedAndRelayedAndTheClaimBesideItCounts() throws {
         let (source, other) = (greet(1), greet(2))
         let article = try ArticleID("a")

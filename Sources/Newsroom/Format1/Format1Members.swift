@@ -25,6 +25,24 @@ extension NewsroomState {
         format1Peers.insert(other)
     }
 
+    /// Whether a newcomer is refused because it cannot read this newsroom's facts of format 1. It
+    /// would know only some of the members, and claim articles that the others hold.
+    mutating func turnsAway(_ hello: Hello, on link: Link) -> Bool {
+        guard hello.proof != nil, hello.readsFormat1 != true, facts.format1ID != nil else {
+            return false
+        }
+        turnedAway = link
+        return true
+    }
+
+    /// The address of a newcomer that was refused as too old lately, and has not joined since.
+    public var outdatedNewcomer: Endpoint? {
+        guard let link = turnedAway, !roster.includes(link.member),
+            moment - link.since < NewsroomLimits.outdatedNewcomerShown
+        else { return nil }
+        return link.endpoint
+    }
+
     /// Whether a member's daemon is known to be too old to work with this one.
     public func isTooOld(_ other: MemberID) -> Bool { format1Peers.contains(other) }
 }

@@ -28,12 +28,13 @@ extension NewsroomState {
     private mutating func sayHello(on id: LinkID, _ out: inout Outbox) {
         guard let other = linkTable.links[id]?.member, linkTable.greetsFirst(on: id) else { return }
         let tag = Hello.tag(of: newsroom, from: member, to: other, hash: out.signing.hash)
-        let hello = Hello(
+        var hello = Hello(
             tag: tag,
             instance: instance, lamport: clock.now, factsDigest: facts.digest, port: port,
             // A stranger need not know who there is.
             digestHint: !roster.includes(other) ? 0 : digestHint, wall: now.wall,
             proof: invitation == nil ? nil : out.signing.proveInvite(over: tag))
+        hello.readsFormat1 = true
         out.send(.hello(hello), to: [id])
     }
 
@@ -108,6 +109,7 @@ extension NewsroomState {
             if hello.factsDigest == facts.digest { refuse(id, .removed, &out) }
             return
         }
+        if turnsAway(hello, on: link) { return refuse(id, .notAMember, &out) }
         if let proof = hello.proof { welcome(proof, on: id, &out) }
         // Whoever dialled shows first who it is; a stranger learns no names before that.
         if link.isDialled { introduce(on: id, &out) }

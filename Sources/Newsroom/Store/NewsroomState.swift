@@ -61,6 +61,8 @@ public struct NewsroomState: Hashable, Sendable {
     var forks = Forks()
     /// The members whose daemons greeted in format 1 and have not been heard since.
     var format1Peers: Set<MemberID> = []
+    /// The last newcomer that was too old for this newsroom of format 1.
+    var turnedAway: Link?
     /// The links that are up, and the addresses to dial.
     public internal(set) var linkTable = LinkTable()
     /// The newsroom's key, and when another is due.

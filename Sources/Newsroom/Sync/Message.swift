@@ -38,6 +38,8 @@ public struct Hello: Hashable, Sendable, Codable {
     public let wall: WallTime?
     /// That the sender, who knows no facts yet, holds an invite.
     public let proof: InviteProof?
+    /// True if the sender understands facts of format 1; nil from a daemon of 0.1.0.
+    public var readsFormat1: Bool?
 
     /// A greeting by all its parts.
     public init(

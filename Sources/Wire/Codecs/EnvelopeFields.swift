@@ -115,6 +115,7 @@ extension Hello {
             $0.digestHint = digestHint
             $0.wall = wall?.millisecondsSinceEpoch ?? 0
             if let proof { $0.proof = proof.field }
+            $0.readsFormat1 = readsFormat1 == true
         }
     }
 
@@ -128,6 +129,7 @@ extension Hello {
             port: try UInt16(portField: field.port), digestHint: field.digestHint,
             wall: field.wall == 0 ? nil : WallTime(millisecondsSinceEpoch: field.wall),
             proof: field.hasProof ? try InviteProof(field: field.proof, over: field.tag) : nil)
+        if field.readsFormat1 { readsFormat1 = true }
     }
 }
 

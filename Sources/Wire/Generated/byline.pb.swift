@@ -1656,6 +1656,9 @@ nonisolated struct Byline_V1_Hello: Sendable {
   /// Clears the value of `proof`. Subsequent reads from it will return its default value.
   mutating func clearProof() {self._proof = nil}
 
+  /// the sender understands facts of format 1: version 0.2.0 and later
+  var readsFormat1: Bool = false
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4635,7 +4638,7 @@ nonisolated extension Byline_V1_Progress: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension Byline_V1_Hello: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Hello"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tag\0\u{1}instance\0\u{1}lamport\0\u{3}facts_digest\0\u{1}port\0\u{3}digest_hint\0\u{1}wall\0\u{1}proof\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}tag\0\u{1}instance\0\u{1}lamport\0\u{3}facts_digest\0\u{1}port\0\u{3}digest_hint\0\u{1}wall\0\u{1}proof\0\u{3}reads_format1\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4651,6 +4654,7 @@ nonisolated extension Byline_V1_Hello: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 6: try { try decoder.decodeSingularFixed64Field(value: &self.digestHint) }()
       case 7: try { try decoder.decodeSingularInt64Field(value: &self.wall) }()
       case 8: try { try decoder.decodeSingularMessageField(value: &self._proof) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.readsFormat1) }()
       default: break
       }
     }
@@ -4685,6 +4689,9 @@ nonisolated extension Byline_V1_Hello: SwiftProtobuf.Message, SwiftProtobuf._Mes
     try { if let v = self._proof {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
     } }()
+    if self.readsFormat1 != false {
+      try visitor.visitSingularBoolField(value: self.readsFormat1, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4697,6 +4704,7 @@ nonisolated extension Byline_V1_Hello: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.digestHint != rhs.digestHint {return false}
     if lhs.wall != rhs.wall {return false}
     if lhs._proof != rhs._proof {return false}
+    if lhs.readsFormat1 != rhs.readsFormat1 {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

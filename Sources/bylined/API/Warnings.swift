@@ -7,6 +7,11 @@ internal import Transport
 enum Warnings {
     static func sentences(about state: NewsroomState) -> [String] {
         var sentences = outdatedMembers(in: state)
+        if let newcomer = state.outdatedNewcomer {
+            sentences.append(
+                "the machine at \(newcomer.host) could not join, because its Byline is too old for "
+                    + "this newsroom. Install Byline 0.2.0 or later there, and use the code again")
+        }
         if state.detector.isCutOff {
             sentences.append(
                 "this machine hears no other member; locks are shown as last known. Look at its "

@@ -79,6 +79,7 @@ struct Daemon {
             recent.note(event, in: state)
             sinks.tell(event, on: node.eventLoop)
         }
+        await node.giveUpRefusedIDs(in: boot)
         let finder = Finder(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
             options: options.network, logger: logger)

@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -69,6 +70,22 @@ extension LabSuite {
                 try await start(lab[2])
                 try await expectReunion(in: lab, as: homes, besides: "early")
                 #expect(try lab[2].lock("early")?.claim == early.claim)
+            }
+        }
+
+        @Test("a lock whose id is refused today is released, because nobody else could release it")
+        func refusedID() async throws {
+            let directory = try Release("d7f7a53").unpack("eventful")
+            defer { try? FileManager.default.removeItem(at: directory) }
+            try await Lab.with(hosts: 1) { lab in
+                try ReleasedHomes.copyHome(from: directory, to: lab[1])
+                try await start(lab[1])
+                try await eventually("the other locks are left", within: Self.patience) {
+                    let locks: [Lock] = try lab[1].succeed("locks", "--json").decoded()
+                    return locks.map(\.article) == ["solo", "wanted"]
+                }
+                #expect(try Command.text(of: lab[1].log).contains("giving up le\u{A0}budget"))
+                try lab[1].succeed("release", "--all")
             }
         }
 

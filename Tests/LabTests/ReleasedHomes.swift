@@ -89,10 +89,14 @@ struct ReleasedHomes {
             [String: Shown].self,
             from: Data(contentsOf: directory.appendingPathComponent("shown.json")))
         for host in lab.hosts.prefix(3) {
-            let name = "home\(host.number)"
-            shown[host.number] = all[name]
-            try Command.run("cp", "-aT", "\(directory.path)/\(name)", host.home.path)
-            try Command.run("python3", "-c", Self.markAlive, "\(host.home.path)/byline.sqlite")
+            shown[host.number] = all["home\(host.number)"]
+            try Self.copyHome(from: directory, to: host)
         }
+    }
+
+    /// Gives a host the home of its number from an unpacked archive.
+    static func copyHome(from directory: URL, to host: Host) throws {
+        try Command.run("cp", "-aT", "\(directory.path)/home\(host.number)", host.home.path)
+        try Command.run("python3", "-c", markAlive, "\(host.home.path)/byline.sqlite")
     }
 }

@@ -144,10 +144,11 @@ let package = Package(
             name: "simulate",
             dependencies: ["Newsroom", "Simulator", "StandardStreams", argumentParser],
             swiftSettings: strict),
+        .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
         // What several test targets use.
         .target(
-            name: "TestSupport", dependencies: ["CDBus", "CSpawn"], path: "Tests/TestSupport",
-            swiftSettings: strict),
+            name: "TestSupport", dependencies: ["CDBus", "CSerialTests", "CSpawn"],
+            path: "Tests/TestSupport", swiftSettings: strict),
         .testTarget(name: "ReduxTests", dependencies: ["Redux"], swiftSettings: tests),
         .testTarget(
             name: "VocabularyTests", dependencies: ["TestSupport", "Vocabulary", crypto],

@@ -41,6 +41,15 @@ import Testing
         #expect(target == (try home("second").socket))
     }
 
+    @Test func `a daemon leaves its successor's link to the same path alone`() throws {
+        let old = try #require(SocketLink(for: home("first"), logger: logger))
+        let new = try #require(SocketLink(for: home("first"), logger: logger))
+        old.remove()
+        #expect(target == (try home("first").socket))
+        new.remove()
+        #expect(target == nil)
+    }
+
     @Test func `a named home has no link, and another file is never replaced`() throws {
         #expect(SocketLink(for: try home("first", named: folder), logger: logger) == nil)
         #expect(target == nil)

@@ -40,6 +40,19 @@ import Testing
         }
     }
 
+    @Test func `the board's file is not written into a home that replaced its own`() throws {
+        let (home, files) = (TestServer.freshHome(), FileManager.default)
+        defer { for path in [home, home + ".old"] { try? files.removeItem(atPath: path) } }
+        try files.createDirectory(atPath: home, withIntermediateDirectories: true)
+        let old = BoardFile(home: home)
+        try files.moveItem(atPath: home, toPath: home + ".old")
+        try files.createDirectory(atPath: home, withIntermediateDirectories: true)
+        let new = BoardFile(home: home)
+        new.write(BoardFile.Content(port: 2))
+        old.write(BoardFile.Content(port: 1))
+        #expect(new.read().port == 2)
+    }
+
     @Test func `a file that is no socket is left alone`() async throws {
         let home = TestServer.freshHome()
         let path = home + "/byline.sock"

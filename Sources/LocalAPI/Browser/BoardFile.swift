@@ -21,9 +21,13 @@ struct BoardFile: Sendable {
     }
 
     let path: String
+    private let home: PinnedFile
 
     /// The file `board.json` of a home.
-    init(home: String) { path = home + "/board.json" }
+    init(home: String) {
+        path = home + "/board.json"
+        self.home = PinnedFile(home + "/.")
+    }
 
     func read() -> Content {
         guard isOwn, let data = FileManager.default.contents(atPath: path) else {
@@ -32,9 +36,10 @@ struct BoardFile: Sendable {
         return (try? JSONDecoder().decode(Content.self, from: data)) ?? Content()
     }
 
-    /// Replaces the file whole; it is the owner's alone.
+    /// Replaces the file whole; it is the owner's alone. Writes nothing after the home was moved
+    /// aside, because the path may then belong to another daemon.
     func write(_ content: Content) {
-        guard let data = try? JSONEncoder().encode(content) else { return }
+        guard home.isInPlace, let data = try? JSONEncoder().encode(content) else { return }
         if !isOwn { unlink(path) }
         _ = FileManager.default.createFile(
             atPath: path, contents: data, attributes: [.posixPermissions: 0o600])

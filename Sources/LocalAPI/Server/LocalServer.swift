@@ -1,5 +1,4 @@
 internal import BylineClient
-internal import Glibc
 package import Logging
 package import NIOCore
 internal import NIOPosix
@@ -49,32 +48,16 @@ public struct LocalServer: Service {
     }
 
     private func runSocket() async throws {
-        let path = socketPath
         let listener = Listener(
             responder: Responder(api: api, gate: SocketGate(version: version)),
             owner: PeerCheck.ofSocket)
-        do {
-            try await listener.run { socket in
-                let channel = try await socket.bind(
-                    unixDomainSocketPath: path, cleanupExistingSocketFile: true
-                ).get()
-                // Nobody else may connect.
-                chmod(path, 0o600)
-                await onListening()
-                return [channel]
-            }
-        } catch is UnixDomainSocketPathWrongType {
-            throw Obstacle(
-                "\(path) is not a socket, so it is left alone; move it away and start again")
-        } catch let error as IOError {
-            let cause = String(cString: strerror(error.errnoCode))
-            throw Obstacle(
-                "cannot listen at \(path): \(cause); check who may write to its directory")
-        } catch {
-            unlink(path)
-            throw error
-        }
+        let socket = try SocketFile(at: socketPath)
         // So that clients see at once that nobody listens.
-        unlink(path)
+        defer { socket.file.remove() }
+        try await listener.run { bootstrap in
+            let channel = try await bootstrap.withBoundSocket(socket.descriptor).get()
+            await onListening()
+            return [channel]
+        }
     }
 }

@@ -6,33 +6,26 @@ internal import PrivateFiles
 /// A symbolic link to the daemon's socket in the user's runtime directory. The first release
 /// listened there, and programs written for it connect to that path.
 package struct SocketLink {
-    private let path: String
-    private let target: String
+    private let link: PinnedFile
 
     /// Creates the link if the home has a path for it. A failure is only logged: the daemon works
     /// without the link.
     package init?(for home: HomeLocation, logger: Logger) {
-        guard let link = home.socketLink, link != home.socket else { return nil }
-        (path, target) = (link, home.socket)
+        guard let path = home.socketLink, path != home.socket else { return nil }
         do {
-            try create()
+            try Self.create(at: path, to: home.socket)
         } catch {
-            logger.notice("\(path) is not linked to the socket: \(error); connect to \(target)")
+            logger.notice(
+                "\(path) is not linked to the socket: \(error); connect to \(home.socket)")
             return nil
         }
+        link = PinnedFile(path)
     }
 
     /// Removes the link, unless another daemon has replaced it.
-    package func remove() {
-        var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))
-        let count = readlink(path, &bytes, bytes.count)
-        guard count > 0, bytes[..<count].elementsEqual(target.utf8CString.dropLast()) else {
-            return
-        }
-        unlink(path)
-    }
+    package func remove() { link.remove() }
 
-    private func create() throws {
+    private static func create(at path: String, to target: String) throws {
         let directory = String(path[..<(path.lastIndex(of: "/") ?? path.endIndex)])
         guard mkdir(directory, 0o700) == 0 || errno == EEXIST else { throw Self.systemError }
         try PrivateFile.checkDirectory(directory)
@@ -41,13 +34,13 @@ package struct SocketLink {
             guard [S_IFLNK, S_IFSOCK].contains(status.st_mode & S_IFMT) else {
                 throw Obstacle("another file has that name")
             }
-            guard !hasListener else { throw Obstacle("another daemon listens there") }
+            guard !hasListener(at: path) else { throw Obstacle("another daemon listens there") }
             unlink(path)
         }
         guard symlink(target, path) == 0 else { throw Self.systemError }
     }
 
-    private var hasListener: Bool {
+    private static func hasListener(at path: String) -> Bool {
         let descriptor = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue), 0)
         defer { close(descriptor) }
         // EAGAIN: the listener's backlog is full.

@@ -33,12 +33,13 @@ import Testing
     }
 
     @Test(arguments: [
-        ("POST /v1/status", "GET"), ("DELETE /v1/locks/a", "GET"),
+        ("POST /v1/status", "GET, HEAD"), ("DELETE /v1/locks/a", "GET, HEAD"),
         ("GET /v1/locks/a/claim", "POST"), ("PUT /v1/locks/a/take", "POST"),
     ])
     func `a wrong method is told the right one`(line: String, right: String) async throws {
         try await Self.check(
-            RawConnection.request(line), status: 405, code: "wrongMethod", mentions: "use \(right)")
+            RawConnection.request(line), status: 405, code: "wrongMethod",
+            mentions: "use \(right.replacing(", ", with: " or "))")
         try await TestServer.run { server async throws in
             let answer = try await RawConnection.exchange(
                 server.socket, RawConnection.request(line))
@@ -49,7 +50,7 @@ import Testing
     @Test func `a refusal of HEAD has no body`() async throws {
         try await TestServer.run { server async throws in
             let answer = try await RawConnection.exchange(
-                server.socket, RawConnection.request("HEAD /v1/status"))
+                server.socket, RawConnection.request("HEAD /v1/locks/a/claim"))
             #expect(answer.hasPrefix("HTTP/1.1 405 ") && answer.hasSuffix("\r\n\r\n"))
         }
     }

@@ -149,11 +149,11 @@ import Testing
         }
     }
 
-    @Test func `a refusal of HEAD has no body`() async throws {
+    @Test func `HEAD needs a token like GET, and its answer has no body`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             for (line, token, status) in [
-                ("HEAD /", nil, 405), ("HEAD /v1/locks", token, 405), ("HEAD /v1/locks", nil, 401),
+                ("HEAD /", nil, 200), ("HEAD /v1/locks", token, 200), ("HEAD /v1/locks", nil, 401),
             ] {
                 let answer = try await browser.ask(line, token: token)
                 #expect(answer.status == status && answer.body.isEmpty, "\(line)")

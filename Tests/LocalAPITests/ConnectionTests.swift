@@ -48,6 +48,76 @@ import Testing
         }
     }
 
+    @Test func `HEAD is answered with the headers of GET, and the connection goes on`() async throws
+    {
+        let requests = Self.kept("HEAD /v1/status") + RawConnection.request("GET /v1/status")
+        try await TestServer.run { server async throws in
+            let parts = try await RawConnection.exchange(server.socket, requests)
+                .components(separatedBy: "\r\n\r\n")
+            try #require(parts.count == 3)
+            #expect(parts[0] == parts[1].replacing("Connection: close\r\n", with: ""))
+            #expect(parts[0].hasSuffix("Content-Length: \(parts[2].utf8.count)"))
+        }
+    }
+
+    @Test func `HEAD of a stream ends after the headers, and frees its place`() async throws {
+        var pace = StreamPace()
+        pace.streams = 1
+        try await TestServer.run(pace: pace) { server async throws in
+            for _ in 1...2 {
+                let answer = try await RawConnection.exchange(
+                    server.socket, Self.kept("HEAD /v1/events"))
+                #expect(answer.hasPrefix("HTTP/1.1 200") && answer.contains("text/event-stream"))
+                #expect(answer.components(separatedBy: "\r\n\r\n").dropFirst() == [""])
+            }
+        }
+    }
+
+    @Test(arguments: [0, 2])
+    func `a client that expects 100 Continue gets it after earlier answers`(ahead: Int) async throws
+    {
+        let head = RawConnection.request(
+            "POST /v1/locks/a/claim", headers: ["Expect: 100-Continue", "Content-Length: 2"])
+        let earlier = String(repeating: Self.kept("GET /nowhere"), count: ahead)
+        try await TestServer.run { server async throws in
+            let answers = try await RawConnection.open(server.socket) { inbound, outbound in
+                try await outbound.write(ByteBuffer(string: earlier + head))
+                var answers = ""
+                while let chunk = try await inbound.next() {
+                    answers += String(buffer: chunk)
+                    guard answers.hasSuffix("HTTP/1.1 100 Continue\r\n\r\n") else { continue }
+                    try await outbound.write(ByteBuffer(string: "{}"))
+                }
+                return answers
+            }
+            #expect(
+                Self.statuses(answers) == Array(repeating: "404", count: ahead) + ["100", "200"])
+        }
+    }
+
+    @Test func `a body that is announced as too large is refused before it is sent`() async throws {
+        let request =
+            "POST /v1/actions HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2000000\r\n\r\n"
+        try await TestServer.run { server async throws in
+            let answer = try await RawConnection.exchange(server.socket, request)
+            #expect(Self.statuses(answer) == ["413"] && answer.contains("Connection: close"))
+        }
+    }
+
+    @Test(arguments: [("GET /v1/status", ""), ("POST /v1/locks/a/claim", "{}")])
+    func `an upgrade is declined, and the connection closed`(line: String, body: String)
+        async throws
+    {
+        let request = RawConnection.request(line, headers: ["Upgrade: h2c"], body: body)
+            .replacing("Connection: close", with: "Connection: Upgrade, HTTP2-Settings")
+        var pace = StreamPace()
+        pace.idle = .hours(1)
+        try await TestServer.run(pace: pace) { server async throws in
+            let answer = try await RawConnection.exchange(server.socket, request)
+            #expect(Self.statuses(answer) == ["200"] && answer.contains("Connection: close"))
+        }
+    }
+
     @Test func `a client that has closed its half is answered`() async throws {
         let client = """
             one = connect(); one.sendall(status * 2); one.shutdown(socket.SHUT_WR)

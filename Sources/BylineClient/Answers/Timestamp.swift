@@ -21,16 +21,6 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
         self.init(milliseconds: Int64(exactly: milliseconds) ?? (milliseconds < 0 ? 0 : .max))
     }
 
-    /// Reads RFC 3339, with or without a fraction of a second; nil when it is not that.
-    public init?(_ text: String) {
-        let style = Date.ISO8601FormatStyle()
-        let fractional = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        guard let date = (try? fractional.parse(text)) ?? (try? style.parse(text)) else {
-            return nil
-        }
-        self.init(date)
-    }
-
     /// The same time for Foundation.
     public var date: Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
 

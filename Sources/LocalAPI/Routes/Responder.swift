@@ -55,7 +55,7 @@ struct Responder: Sendable {
     ) throws {
         if let answer = try gate.admit(request) { return promise.succeed(answer) }
         let method = request.method.rawValue
-        let match = matches.first { $0.route.method.rawValue == method }
+        let match = matches.first { $0.route.method.accepted.contains(method) }
         try gate.authorize(request, for: match?.route)
         guard let (route, segment) = match else {
             guard matches.isEmpty else {
@@ -77,7 +77,7 @@ struct Responder: Sendable {
     }
 
     private static func methods(of matches: [Match]) -> [String] {
-        matches.map(\.route.method.rawValue)
+        matches.flatMap(\.route.method.accepted)
     }
 
     private func article(_ segment: String) throws(APIError) -> String {

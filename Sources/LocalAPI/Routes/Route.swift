@@ -13,6 +13,9 @@ public struct Route: Sendable {
         case post = "POST"
         /// Ends something.
         case delete = "DELETE"
+
+        /// The request methods that such a route answers (RFC 9110, section 9.3.2).
+        var accepted: [String] { self == .get ? [rawValue, "HEAD"] : [rawValue] }
     }
 
     /// Who may use a route.

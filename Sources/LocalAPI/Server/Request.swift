@@ -11,6 +11,13 @@ struct Request: Sendable {
 
     var method: HTTPMethod { head.method }
 
+    /// Whether the client waits for `100 Continue` before it sends the body (RFC 9110, section
+    /// 10.1.1).
+    var expectsContinue: Bool {
+        head.version == .http1_1
+            && head.headers[canonicalForm: "expect"].contains { $0.lowercased() == "100-continue" }
+    }
+
     /// The target up to its question mark, percent-encoded as it came.
     var path: Substring { head.uri[..<questionMark] }
 

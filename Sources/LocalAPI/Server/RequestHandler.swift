@@ -13,11 +13,16 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     private enum Phase { case idle, answering, writing }
 
+    private static let tooLarge = APIError(
+        .tooLarge, "the request's body has more than \(Limits.bodyBytes) bytes; send less")
+
     private let responder: Responder
     /// The handlers before this one, which a stream has no use for.
     private let parsers: [any RemovableChannelHandler]
     private var phase = Phase.idle
     private var reading: Request?
+    /// The client of `reading` waits for `100 Continue`, which must follow all earlier answers.
+    private var owesContinue = false
     /// Requests that were sent ahead (RFC 9112, section 9.3.2): at most one read's.
     private var waiting: [Request] = []
     private var isReadWanted = false
@@ -36,12 +41,11 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch unwrapInboundIn(data) {
-        case .head(let head): reading = isEnding ? nil : Request(head: head)
+        case .head(let head): beginRequest(head, context)
         case .body(let bytes):
             reading?.body.writeImmutableBuffer(bytes)
             guard reading?.body.readableBytes ?? 0 > Limits.bodyBytes else { return }
-            reading?.bodyFailure = APIError(
-                .tooLarge, "the request's body has more than \(Limits.bodyBytes) bytes; send less")
+            reading?.bodyFailure = Self.tooLarge
             endRequest(context)
         case .end: endRequest(context)
         }
@@ -73,7 +77,21 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
+    private func beginRequest(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
+        reading = isEnding ? nil : Request(head: head)
+        guard reading?.expectsContinue == true else { return }
+        if head.headers.first(name: "content-length").flatMap({ Int($0) }) ?? 0 > Limits.bodyBytes {
+            // The body may never come, so the connection cannot carry another request.
+            isEnding = true
+            reading?.bodyFailure = Self.tooLarge
+            return endRequest(context)
+        }
+        owesContinue = true
+        answerNext(context)
+    }
+
     private func endRequest(_ context: ChannelHandlerContext) {
+        owesContinue = false
         if let request = reading.take() { waiting.append(request) }
         answerNext(context)
     }
@@ -81,7 +99,13 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private func answerNext(_ context: ChannelHandlerContext) {
         guard phase == .idle, context.channel.isActive else { return }
         guard !waiting.isEmpty else {
-            if isEnding { context.close(promise: nil) }
+            if isEnding {
+                context.close(promise: nil)
+            } else if owesContinue {
+                owesContinue = false
+                let head = HTTPResponseHead(version: .http1_1, status: .continue)
+                context.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)
+            }
             return
         }
         phase = .answering
@@ -97,9 +121,17 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         var head = HTTPResponseHead(
             version: request.version, status: response.status, headers: response.headers)
         switch response.body {
+        case .stream(let feed) where request.method == .HEAD:
+            feed.close()
+            // Without `.end`, for which the encoder would write a last chunk.
+            context.writeAndFlush(wrapOutboundOut(.head(head))).assumeIsolated().whenComplete { _ in
+                context.close(promise: nil)
+            }
         case .stream(let feed): stream(feed, after: head, context)
         case .bytes(let bytes):
-            let goesOn = request.isKeepAlive && request.version == .http1_1
+            // NIO's parser reads nothing after a request for another protocol, even a declined one.
+            let isUpgrade = request.method == .CONNECT || request.headers.contains(name: "upgrade")
+            let goesOn = request.isKeepAlive && request.version == .http1_1 && !isUpgrade
             if !goesOn { (isEnding, waiting, reading) = (true, [], nil) }
             if isEnding, waiting.isEmpty { head.headers.add(name: "Connection", value: "close") }
             head.headers.add(name: "Content-Length", value: String(bytes.readableBytes))

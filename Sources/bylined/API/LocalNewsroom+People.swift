@@ -77,7 +77,8 @@ extension StampID {
     /// Reads `stamp-member`, as it is described; nil if it is not of this form.
     init?(_ description: String) {
         let parts = description.split(separator: "-", omittingEmptySubsequences: false)
-        guard parts.count == 2, let lamport = UInt64(parts[0]), let key = Bytes32(hex: parts[1])
+        guard parts.count == 2, parts[0].count <= 16, parts[0].allSatisfy(\.isNumber),
+            let lamport = UInt64(parts[0]), let key = Bytes32(hex: parts[1])
         else { return nil }
         self.init(lamport: LamportStamp(clamping: lamport), member: MemberID(key))
     }

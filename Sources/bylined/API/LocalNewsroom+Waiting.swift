@@ -5,7 +5,9 @@ internal import Newsroom
 extension LocalNewsroom {
     /// Claims an article or gets in line, and answers at once.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
-        try await perform(
+        // Only a stream uses the value, but its bounds apply to every wait.
+        _ = try request.seconds.map(patience)
+        return try await perform(
             try entry(article, request, in: try sessionID(request.session)),
             having: try revision(request.revision))
     }
@@ -51,7 +53,7 @@ extension LocalNewsroom {
         guard (0...Double(DaemonLimits.waitSeconds)).contains(seconds) else {
             throw .badRequest(
                 "a wait takes 0 to \(DaemonLimits.waitSeconds) seconds, unlike \(seconds); leave "
-                    + "them out to wait for as long as it takes")
+                    + "them out to wait for as long as it takes", field: "seconds")
         }
         return .milliseconds(Int64(seconds * 1_000))
     }

@@ -9,6 +9,8 @@ info:
     of `Error`. Vocabularies (`state`, `outcome`, `event`, ...) are open: a newer daemon may say other words. A field without a value is
     null where its schema allows that, and absent otherwise; treat both alike. Any operation may answer with an `Error` whose status is not listed. A `text` is a sentence for people, without capital and period; other members' words in
     it cannot command a terminal.
+    Every GET route also answers HEAD. The daemon honours `Expect: 100-continue`. It answers a request with `Upgrade` in
+    HTTP/1.1, and then closes the connection.
 servers:
   - url: http://localhost
     description: |
@@ -66,6 +68,12 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The status, content: { application/json: { schema: { $ref: '#/components/schemas/Status' } } } }
+  /v1/settings:
+    get:
+      summary: The settings that the daemon uses, and where each comes from.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The settings, content: { application/json: { schema: { $ref: '#/components/schemas/DaemonSettings' } } } }
   /v1/presence:
     get:
       summary: Every member, this one included; with `desk`, who edits an article of it, and which.
@@ -342,7 +350,7 @@ paths:
   /v1/invites/withdraw:
     post:
       summary: Takes an invite back, so that nobody else joins with it; admins only. Whoever joined stays.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [invite], properties: { invite: { type: string, pattern: '^[0-9a-f]{1,64}$', description: 'Its id, or the first digits of it' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [invite], properties: { invite: { type: string, pattern: '^[0-9a-fA-F]{1,64}$', description: 'Its id, or the first digits of it' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The invites that are left, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/OpenInvite' } } } } }
@@ -416,7 +424,7 @@ components:
       content: { text/event-stream: { schema: { $ref: '#/components/schemas/Event' } } }
     Error: { description: What is wrong and what to do next, content: { application/problem+json: { schema: { $ref: '#/components/schemas/Error' } } } }
   schemas:
-    Time: { type: string, format: date-time, description: 'RFC 3339 in UTC with milliseconds, for people to read' }
+    Time: { type: string, format: date-time, description: 'RFC 3339, for people to read. Answers are in UTC with milliseconds; a query may use any offset and precision' }
     SessionID: { type: string, pattern: '^[0-9a-f]{32}$' }
     ArticleID: { type: string, minLength: 1, maxLength: 256, pattern: '^(?!\.{1,2}$)[^\x00-\x20\x7F-\x9F]([^\x00-\x1F\x7F-\x9F]*[^\x00-\x20\x7F-\x9F])?$', description: 'At most 256 bytes of UTF-8, of which each is to be seen' }
     Text: { type: [string, 'null'], pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'Without control characters; a limit is in bytes of UTF-8, of which a character has up to four' }
@@ -428,6 +436,22 @@ components:
       properties:
         state: { type: string, enum: [active, idle], description: 'active: somebody did something just now; idle: nobody is there' }
         viewing: { type: [array, 'null'], maxItems: 8, items: { $ref: '#/components/schemas/ArticleID' }, description: 'The articles on the screen, held or not' }
+    DaemonSettings:
+      type: object
+      required: [settings, file, changed]
+      properties:
+        settings:
+          type: array
+          items:
+            type: object
+            required: [name, value, origin]
+            properties:
+              name: { type: string, description: 'The option of bylined without its dashes, such as log-level' }
+              value: { type: string, description: 'Several values are separated by commas' }
+              origin: { type: string, description: '`command line`, an environment variable, the file with its line, or `default`' }
+        file: { type: string, description: 'The path of the settings file, which may not exist' }
+        changed: { type: array, items: { type: string }, description: 'The settings that a restart would change, because the file was edited' }
+        problem: { type: string, description: 'The error in the file that would keep the daemon from starting again' }
     Device:
       type: object
       required: [holder, state]

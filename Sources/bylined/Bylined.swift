@@ -49,6 +49,13 @@ struct Bylined: AsyncParsableCommand {
             "How long `byline history` looks back: 1 to 3650 days.", valueName: "days"))
     var historyDays = 90
 
+    @Option(
+        help: ArgumentHelp(
+            "Whether you may save while no colleague is reachable but the office's router answers.",
+            discussion: "Set it to false if the network isolates its clients from each other.",
+            valueName: "true|false"))
+    var alone = true
+
     @Flag(help: "Show nothing on the desktop.")
     var noNotify = false
 
@@ -75,7 +82,6 @@ struct Bylined: AsyncParsableCommand {
         StandardStream.prepare()
         do {
             var command = try await asyncParseAsRoot()
-            if let daemon = command as? Bylined { command = try daemon.withSettings() }
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {
@@ -83,18 +89,6 @@ struct Bylined: AsyncParsableCommand {
             }
         } catch {
             end(error)
-        }
-    }
-
-    /// The same with what the environment and the file of settings add.
-    private func withSettings() throws -> Bylined {
-        let typed = Array(CommandLine.arguments.dropFirst())
-        do {
-            let settings = try Settings.effective(at: HomeLocation(home: home), beside: typed)
-            return try Self.parse(settings.arguments + typed)
-        } catch let obstacle as Obstacle {
-            // So that a service manager does not try again.
-            throw ValidationError(obstacle.description)
         }
     }
 
@@ -132,6 +126,19 @@ struct Bylined: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let location: HomeLocation
+        let settings: Settings
+        do {
+            location = try HomeLocation(home: home)
+            settings = try Settings.effective(at: location)
+        } catch let obstacle as Obstacle {
+            // So that a service manager does not try again.
+            throw ValidationError(obstacle.description)
+        }
+        try await Self.parse(settings.arguments + settings.typed).run(at: location, with: settings)
+    }
+
+    private func run(at location: HomeLocation, with settings: Settings) async throws {
         LoggingSystem.bootstrap { StreamLogHandler(label: $0, stream: LogStream()) }
         var logger = Logger(label: "bylined")
         logger.logLevel = logLevel
@@ -139,8 +146,8 @@ struct Bylined: AsyncParsableCommand {
         _ = set_dumpable(0)
         CrashReport.install()
         defer { LogStream.flush() }
-        let location = try HomeLocation(home: home)
-        try await Daemon(options: self, location: location, logger: logger).run()
+        try await Daemon(options: self, settings: settings, location: location, logger: logger)
+            .run()
     }
 }
 

@@ -15,8 +15,9 @@ internal import Wire
 
 /// One daemon: its home, its node, and all that connects the node to the world.
 struct Daemon {
-    /// What the command line says.
+    /// The command line, with the settings applied.
     let options: Bylined
+    let settings: Settings
     let location: HomeLocation
     let logger: Logger
     /// The loop of the links, whose handshakes anybody can ask for.
@@ -93,7 +94,8 @@ struct Daemon {
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
-            socketPath: location.socket, board: board, routes: newsroom.routes,
+            socketPath: location.socket, board: board,
+            routes: newsroom.routes + [settings.route(at: location)],
             logger: logger, eventLoop: node.eventLoop,
             onListening: { settle.finish() })
         let reporter = ServiceManager().map {

@@ -28,10 +28,13 @@ struct JoinCommand: AsyncParsableCommand {
                 device: try Text(device, limit: VocabularyLimits.nameBytes), isAgent: agent)
             var logger = Logger(label: "bylined")
             logger.logLevel = .critical
-            let home = try HomeLocation(home: daemon.home).state
+            let location = try HomeLocation(home: daemon.home)
+            let home = location.state
+            let settings = try Settings.effective(at: location)
+            let configured = try Bylined.parseAsRoot(settings.arguments + settings.typed) as? Self
             let newcomer = Newcomer(
                 code: try JoinCode(parsing: readLine() ?? ""), names: names, home: home,
-                options: daemon.network, logger: logger)
+                options: (configured ?? self).daemon.network, logger: logger)
             try await newcomer.join(within: .seconds(seconds))
             return try Membership(of: home)
         }

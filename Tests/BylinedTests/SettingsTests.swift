@@ -36,20 +36,72 @@ import Testing
             file, typed: ["--no-notify", "--interface", "lo"], environment: ["BYLINE_PORT": "1"])
         #expect(other.arguments == ["--port=1"])
         #expect(setting("port", of: other)?.origin == "$BYLINE_PORT")
+        #expect(setting("interface", of: other) == Setting("interface", "lo", from: "command line"))
+        #expect(setting("no-notify", of: other)?.value == "true")
+    }
+
+    @Test func `the last of a typed option counts, and all of a repeatable one`() throws {
+        let typed = ["--port", "1", "--peer=a:1", "--port=2", "--peer", "b:2"]
+        let all = try settings("", typed: typed)
+        #expect(setting("port", of: all)?.value == "2")
+        #expect(setting("peer", of: all)?.value == "a:1, b:2")
+    }
+
+    @Test func `the file may use all of TOML's notation`() throws {
+        let file = #"""
+            interface = [
+                "eth0",  # the cable
+                "wl\u0061n0",
+            ]
+            "port" = 7_950
+            log-level = """debug"""
+            """#
+        let all = try settings(file)
+        #expect(
+            all.arguments
+                == ["--interface=eth0", "--interface=wlan0", "--port=7950", "--log-level=debug"])
+        #expect(setting("port", of: all)?.origin == "config.toml, line 5")
+    }
+
+    @Test(arguments: [
+        ("port = 007950", ["--port=007950"]),
+        (
+            "interface = [007, 99999999999999999999]",
+            ["--interface=007", "--interface=99999999999999999999"]
+        ),
+        ("port = 1\rno-notify = true\u{2028}", ["--port=1", "--no-notify"]),
+        ("port = 1\r\nno-notify = 'true'\r\n", ["--port=1", "--no-notify"]),
+        ("# \u{1b}[1m\0\nport = 1", ["--port=1"]),
+        ("interface = ['a#\u{7f}\\', \"1\"] # '", ["--interface=a#\u{7f}\\", "--interface=1"]),
+        ("interface = []", []),
+    ])
+    func `a file of Byline 0.2 still opens`(text: String, arguments: [String]) throws {
+        #expect(try settings(text).arguments == arguments)
+    }
+
+    @Test func `alone is true unless a setting turns it off`() throws {
+        #expect(setting("alone", of: try settings("")) == Setting("alone", "true", from: "default"))
+        for off in [
+            try settings("alone = false"), try settings("", typed: ["--alone", "false"]),
+            try settings("alone = true", environment: ["BYLINE_ALONE": "false"]),
+        ] {
+            #expect(setting("alone", of: off)?.value == "false")
+        }
     }
 
     @Test(arguments: [
         ("prot = 1", "line 1: there is no setting prot; did you mean port?"),
-        ("port = 1\nport = 2", "line 2: port is set a second time"),
+        ("port = 1\nport = 2", "line 2: this is not valid TOML"),
         ("port = 70000", "line 1: The value '70000' is invalid for '--port"),
-        ("port = \"1", "line 1: the text has no closing \""),
-        ("port", "line 1: this is no setting"),
-        ("[daemon]", "line 1: this is no setting"),
-        ("port = 1 2", "line 1: \"2\" follows the value"),
+        ("port = \"1", "line 1: this is not valid TOML"),
+        ("\nport", "line 2: this is not valid TOML"),
+        ("port = 1\n[daemon]", "line 2: daemon is a table"),
+        ("port = 1 2", "line 1: this is not valid TOML"),
         ("port = [1, 2]", "line 1: port has one value, and not 2"),
-        ("interface = [\"a\"", "line 1: the list does not end"),
+        ("interface = [\"a\"", "line 1: this is not valid TOML"),
+        ("port = 1.5", "line 1: port has a value of type floating-point number"),
         ("no-board = 1", "line 1: no-board is true or false"),
-        ("log-level = debug", "line 1: a value is a number"),
+        ("log-level = debug", "write settings as in `port = 7947` or `log-level = \"debug\"`"),
     ])
     func `a wrong line is named with what to do`(text: String, words: String) throws {
         let error = #expect(throws: Obstacle.self) { try settings(text) }

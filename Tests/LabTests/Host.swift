@@ -8,6 +8,8 @@ final class Host: CustomStringConvertible {
     let lab: Lab
     /// `$BYLINE_HOME` on this host.
     let home: URL
+    /// Arguments of env(1) for the daemons that start from now on, such as `BYLINE_PORT=7950`.
+    var environment: [String] = []
     private var daemon: Child?
 
     var description: String { "host-\(number)" }
@@ -70,8 +72,8 @@ extension Host {
     func launch(_ options: [String]) throws {
         precondition(daemon?.isRunning != true, "\(self) runs a daemon already")
         daemon = try Command.start(
-            ["scripts/lab", "exec", "\(number)", "bylined"] + options, lab: lab.name,
-            output: log, errors: log)
+            ["scripts/lab", "exec", "\(number)", "env"] + environment + ["bylined"] + options,
+            lab: lab.name, output: log, errors: log)
     }
 
     /// Starts a daemon that should not stay: waits until it has ended by itself.

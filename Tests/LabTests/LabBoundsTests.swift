@@ -5,8 +5,8 @@ import Testing
 extension LabSuite {
     /// The bounds that openapi.yaml gives for request bodies, each from both sides.
     @Suite struct Bounds {
-        /// A route, a body with `$` in place of one value, the last values within the bound, and the
-        /// first ones beyond it.
+        /// A route, a body with `$` in place of one value, the last values within the bound, and
+        /// the first ones beyond it.
         private typealias Bound = (path: String, body: String, inside: [String], outside: [String])
 
         private static func text(_ path: String, _ field: String, bytes: Int) -> Bound {

@@ -59,9 +59,11 @@ struct JoinCommand: AsyncParsableCommand {
         let names = try names.names(isAgent: agent)
         let code = try wholeCode()
         var command = [
-            "join", "--home=\(home.state)", "--name=\(names.editor)",
+            "join", "--name=\(names.editor)",
             "--device=\(names.device)", "--seconds=\(max(1, Int(timeout.seconds)))",
         ]
+        // The default home stays unnamed: a named one has another settings file.
+        if let named = home.named { command.append("--home=\(named)") }
         if agent { command.append("--agent") }
         command += peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
         try DaemonProgram.putOnStandardInput(code + "\n")

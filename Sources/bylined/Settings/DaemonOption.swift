@@ -61,8 +61,15 @@ struct DaemonOption: Decodable {
         return value == "true" ? ["--\(name)"] : []
     }
 
-    /// Whether a command line has it.
-    func isGiven(in words: [String]) -> Bool {
-        words.contains { $0 == "--\(name)" || $0.hasPrefix("--\(name)=") }
+    /// The option's values in a valid command line; nil if it is not there.
+    func values(in words: [String]) -> [String]? {
+        let flag = "--\(name)"
+        guard kind == .option else { return words.contains(flag) ? ["true"] : nil }
+        let values = words.indices.compactMap { index -> String? in
+            if words[index] == flag { return words.dropFirst(index + 1).first }
+            guard words[index].hasPrefix(flag + "=") else { return nil }
+            return String(words[index].dropFirst(flag.count + 1))
+        }
+        return values.isEmpty ? nil : isRepeating ? values : values.suffix(1)
     }
 }

@@ -6,6 +6,8 @@ internal import Foundation
 /// and that before the default. Of an option that may be repeated, the first of these has all
 /// values.
 struct Settings {
+    /// The words of the command line.
+    let typed: [String]
     /// What the environment and the file add to the command line.
     private(set) var arguments: [String] = []
     /// Each option's value, and where it comes from.
@@ -17,6 +19,7 @@ struct Settings {
     init(
         beside typed: [String], file: SettingsFile?, environment: [String: String]
     ) throws {
+        self.typed = typed
         let options = try DaemonOption.all()
         let names = options.map(\.name)
         for entry in file?.entries ?? [] where !names.contains(entry.name) {
@@ -25,9 +28,12 @@ struct Settings {
                 "\(entry.place): there is no setting \(entry.name); \(guess)"
                     + "`byline config` lists them all")
         }
-        for option in options where !option.isGiven(in: typed) {
+        for option in options {
             let entry = file?.entries.first { $0.name == option.name }
-            if let text = environment[option.variable], !text.isEmpty {
+            if let values = option.values(in: typed) {
+                let value = values.joined(separator: ", ")
+                all.append(Setting(option.name, value, from: "command line"))
+            } else if let text = environment[option.variable], !text.isEmpty {
                 let values = option.isRepeating ? text.split(separator: ",") : [text[...]]
                 try add(values.map(String.init), of: option, from: "$\(option.variable)")
             } else if let entry {
@@ -38,8 +44,11 @@ struct Settings {
         }
     }
 
-    /// Those of a home, as its file and this process's environment have them.
-    static func effective(at home: HomeLocation, beside typed: [String] = []) throws -> Settings {
+    /// The settings of a home, by default with this process's command line and environment.
+    static func effective(
+        at home: HomeLocation, beside typed: [String] = Array(CommandLine.arguments.dropFirst()),
+        environment: [String: String] = ProcessInfo.processInfo.environment
+    ) throws -> Settings {
         var file: SettingsFile?
         // A file that is there and cannot be read is no reason to run with other settings.
         if FileManager.default.fileExists(atPath: home.settings) {
@@ -48,8 +57,7 @@ struct Settings {
             }
             file = try SettingsFile(text, at: home.settings)
         }
-        return try Settings(
-            beside: typed, file: file, environment: ProcessInfo.processInfo.environment)
+        return try Settings(beside: typed, file: file, environment: environment)
     }
 
     private mutating func add(

@@ -1,7 +1,7 @@
 internal import BylineClient
+internal import TOMLKit
 
-/// A file of settings, in the part of TOML 1.0 that they need: lines of `name = value`, where a
-/// value is a string, a whole number, `true`, `false`, or a list of those on one line.
+/// A settings file in TOML 1.0. A value is a string, an integer, a boolean, or a list of those.
 struct SettingsFile {
     struct Entry {
         let name: String
@@ -10,97 +10,86 @@ struct SettingsFile {
         let place: String
     }
 
-    private(set) var entries: [Entry] = []
+    /// In the order of the file.
+    let entries: [Entry]
 
-    /// Reads the text of the file at `path`.
+    /// Parses the text of the file at `path`.
     init(_ text: String, at path: String) throws(Obstacle) {
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-        for (index, line) in lines.enumerated() {
-            let place = "\(path), line \(index + 1)"
-            do throws(Obstacle) {
-                var reader = LineReader(rest: line)
-                guard !reader.isAtEnd else { continue }
-                let (name, values) = try reader.assignment()
-                guard !entries.contains(where: { $0.name == name }) else {
-                    throw Obstacle("\(name) is set a second time; leave one of the lines out")
-                }
-                entries.append(Entry(name: name, values: values, place: place))
-            } catch {
-                throw Obstacle("\(place): \(error)")
+        let table = try Self.table(of: lines, at: path)
+        let names = table.keys.map { (line: Self.line(of: $0, in: lines), name: $0) }
+        var entries: [Entry] = []
+        for (line, name) in names.sorted(by: { $0.line ?? .max < $1.line ?? .max }) {
+            guard let value = table[name] else { continue }
+            let place = line.map { "\(path), line \($0)" } ?? path
+            var values: [String] = []
+            for element in value.array.map({ Array($0) }) ?? [value] {
+                values.append(try Self.text(of: element, named: name, at: place))
             }
+            entries.append(Entry(name: name, values: values, place: place))
         }
-    }
-}
-
-/// Reads one line from left to right.
-private struct LineReader {
-    private var rest: Substring
-
-    init(rest: Substring) {
-        self.rest = rest
-        skipBlanks()
+        self.entries = entries
     }
 
-    /// Whether only a comment is left, or nothing.
-    var isAtEnd: Bool { rest.isEmpty || rest.first == "#" }
-
-    mutating func assignment() throws(Obstacle) -> (name: String, values: [String]) {
-        let name = rest.prefix { $0.isLetter || $0.isNumber || "-_".contains($0) }
-        rest = rest.dropFirst(name.count)
-        skipBlanks()
-        guard !name.isEmpty, take("=") else {
-            throw Obstacle("this is no setting; write it as in `port = 7947`")
-        }
-        let values = try take("[") ? list() : [value()]
-        guard isAtEnd else {
-            throw Obstacle("\"\(rest)\" follows the value; put text into quotation marks")
-        }
-        return (String(name), values)
-    }
-
-    private mutating func list() throws(Obstacle) -> [String] {
-        var values: [String] = []
-        while !take("]") {
-            values.append(try value())
-            guard take(",") || rest.first == "]" else {
-                throw Obstacle("the list does not end; write it on one line, as in [\"a\", \"b\"]")
+    private static func table(of lines: [Substring], at path: String) throws(Obstacle) -> TOMLTable
+    {
+        do {
+            // The library reads a C string, and would silently drop all that follows a NUL.
+            return try TOMLTable(
+                string: lines.joined(separator: "\n").replacing("\0", with: "\u{1}"))
+        } catch {
+            if let table = try? TOMLTable(string: lines.map(repaired).joined(separator: "\n")) {
+                return table
             }
+            guard let error = error as? TOMLParseError else { throw Obstacle("\(path): \(error)") }
+            throw Obstacle(
+                "\(path), line \(error.source.begin.line): this is not valid TOML "
+                    + "(\(error.description)); write settings as in `port = 7947` or "
+                    + "`log-level = \"debug\"`")
         }
-        return values
     }
 
-    private mutating func value() throws(Obstacle) -> String {
-        defer { skipBlanks() }
-        if let mark = rest.first, mark == "\"" || mark == "'" { return try text(until: mark) }
-        let word = rest.prefix { $0.isLetter || $0.isNumber }
-        guard ["true", "false"].contains(word) || !word.isEmpty && word.allSatisfy(\.isNumber)
-        else {
-            throw Obstacle("a value is a number, true, false, or text in quotation marks")
+    /// Rewrites what Byline 0.2 accepted and TOML does not: numbers with leading zeros or beyond 64
+    /// bits, and control characters in strings and comments.
+    private static func repaired(_ line: Substring) -> String {
+        func quoted(_ text: Substring) -> String {
+            let escapes = text.unicodeScalars.map { scalar in
+                let digits = String(scalar.value, radix: 16)
+                return "\\U" + String(repeating: "0", count: 8 - digits.count) + digits
+            }
+            return "\"\(escapes.joined())\""
         }
-        rest = rest.dropFirst(word.count)
-        return String(word)
+        return String(line).replacing(/"[^"\\]*"|'[^']*'|"(?:[^"\\]|\\.)*"|#.*|[\w\p{N}-]+/) {
+            let token = $0.output
+            if token.hasPrefix("#") { return "" }
+            if token.hasPrefix("'") || token.hasPrefix("\"") && !token.contains("\\") {
+                return quoted(token.dropFirst().dropLast())
+            }
+            return token.allSatisfy(\.isNumber) ? quoted(token) : String(token)
+        }
     }
 
-    private mutating func text(until mark: Character) throws(Obstacle) -> String {
-        rest = rest.dropFirst()
-        let text = rest.prefix { $0 != mark }
-        guard text.endIndex < rest.endIndex else {
-            throw Obstacle("the text has no closing \(mark)")
+    /// The number of the line that defines a top-level key. The library does not report positions.
+    private static func line(of name: String, in lines: [Substring]) -> Int? {
+        let index = lines.firstIndex { line in
+            line.prefixMatch(of: /[\s\[]*["']?([^\s"'=.\]]+)["']?\s*[=.\]]/)?.1 == name[...]
         }
-        // No setting has a character that needs one.
-        guard mark == "'" || !text.contains("\\") else {
-            throw Obstacle("escapes with \\ are not known here; put the text into single quotes")
-        }
-        rest = rest.dropFirst(text.count + 1)
-        return String(text)
+        return index.map { $0 + 1 }
     }
 
-    private mutating func take(_ mark: Character) -> Bool {
-        guard rest.first == mark else { return false }
-        rest = rest.dropFirst()
-        skipBlanks()
-        return true
+    private static func text(
+        of value: any TOMLValueConvertible, named name: String, at place: String
+    ) throws(Obstacle) -> String {
+        if let text = value.string { return text }
+        if let number = value.int { return String(number) }
+        if let flag = value.bool { return String(flag) }
+        guard value.type != .table else {
+            throw Obstacle(
+                "\(place): \(name) is a table, and settings have none; write each setting at the "
+                    + "top level, as in `port = 7947`")
+        }
+        throw Obstacle(
+            "\(place): \(name) has a value of type \(value.type); use a whole number, true, false, "
+                + "or text in quotation marks")
     }
-
-    private mutating func skipBlanks() { rest = rest.drop { $0 == " " || $0 == "\t" } }
 }

@@ -22,6 +22,9 @@ extension NewsroomState {
 
     /// Gives the acks that were gathered, each a promise that is on disk first: of one term a
     /// member acknowledges one claim.
+    ///
+    /// A promise to a removed member is void. Its claim has vanished, so a claimant that never saw
+    /// it uses the same term again.
     mutating func giveAcks(_ out: inout Outbox) {
         let articles = lockTable.takeOwed()
         guard !isOutsider, !cloneWatch.isYielding, roster.includes(member) else { return }
@@ -29,14 +32,16 @@ extension NewsroomState {
         for article in articles {
             guard let (claim, ack) = due(article) else { continue }
             let promised = lockTable.promises[article]?[claim.term]
-            guard promised ?? claim.id == claim.id,
+            let isVoid = promised.map { !roster.includes($0.member) } ?? false
+            guard isVoid || promised ?? claim.id == claim.id,
                 !lockTable.mayHavePromised(claim.term, of: article)
             else { continue }
-            if promised == nil {
+            if promised != claim.id {
                 guard lockTable.hasRoom(forPromiseTo: claim.member) else {
                     refuse(.promises, of: claim.member)
                     continue
                 }
+                out.write(lockTable.revokePromise(claim.term, of: article))
                 promise(claim, &out)
             }
             lockTable.give(ack, of: article)

@@ -93,6 +93,16 @@ public struct LockTable: Hashable, Sendable {
         promises[claim.article] = terms
     }
 
+    /// Removes the promise of one term, if there is one, and returns the records for the disk.
+    mutating func revokePromise(_ term: Term, of article: ArticleID) -> [Record] {
+        guard let revoked = promises[article]?.removeValue(forKey: term) else { return [] }
+        promisesTo[revoked.member, default: 0] -= 1
+        // The disk can only delete all promises of an article, so the others are written again.
+        // order-free: sorted
+        let kept = (promises[article] ?? [:]).sorted { $0.key < $1.key }
+        return [.forgetPromises(article)] + kept.map { .promise(article, $0.key, $0.value) }
+    }
+
     /// Whether a promise of this term may be among those that were forgotten: with the article's
     /// claims, which were below all that was promised since, or beyond the cap, when all have
     /// dropped their claims after the horizon and terms begin anew.

@@ -103,7 +103,13 @@ final class Honesty: Checker {
     ) {
         guard !host.isTainted else { return }
         let promise = Promise(member: host.member, article: article, term: term)
-        let first = promises.updateValue(claim, forKey: promise)
+        var first = promises.updateValue(claim, forKey: promise)
+        // Under `advisory`, a promise to a removed member is void.
+        if simulation.options.policy == .advisory, let promised = first, promised != claim,
+            host.process?.state.roster.includes(promised.member) == false
+        {
+            first = nil
+        }
         let before = first ?? claim
         if before != claim {
             simulation.fail(

@@ -16,6 +16,16 @@ extension NewsroomState {
         out.add(.notify(.lost(notice)), resting: .onAllWrites)
     }
 
+    /// The notice that reports the loss of an own claim. One action can renew a claim and then lose
+    /// it, so the notice may name a later claim than the one that watchers know.
+    func loss(of mine: Claim) -> Notice? {
+        if let notice = inbox.notices[mine.id] { return notice }
+        // order-free: a minimum
+        return inbox.notices.values.filter {
+            $0.article == mine.article && $0.claim > mine.id && $0.at == now.wall
+        }.min { $0.claim < $1.claim }
+    }
+
     /// Drops what this member claimed beyond the horizon ago, as if it had never been, and tells
     /// its editor of what was still held.
     mutating func drop(_ claims: [Claim], _ out: inout Outbox) {

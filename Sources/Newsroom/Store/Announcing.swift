@@ -72,7 +72,7 @@ extension NewsroomState {
         _ before: AnnouncedLock, _ after: Claim, isOrphaned: Bool, _ out: inout Outbox
     ) {
         if before.claim.member == member, before.claim.id != after.id,
-            let notice = inbox.notices[before.claim.id]
+            let notice = loss(of: before.claim)
         {
             // It has told who has the article now, if that is still so.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
@@ -114,7 +114,7 @@ extension NewsroomState {
         }
     }
 
-    private func wasLost(_ claim: Claim) -> Bool { inbox.notices[claim.id] != nil }
+    private func wasLost(_ claim: Claim) -> Bool { loss(of: claim) != nil }
 
     private mutating func announceMembers(_ out: inout Outbox) {
         guard !out.touchedMembers.isEmpty else { return }

@@ -244,8 +244,6 @@ final class Notices: Checker {
         if !told.insert(notice.claim).inserted && !retold.contains(notice.claim) {
             simulation.fail(.notices, "node \(index) tells of the loss of \(name) twice")
         }
-        // Colleagues who have not heard of it remind the member after a crash.
-        if notice.reason == .expired { retold.insert(notice.claim) }
         if watched[index]?[notice.article] == notice.claim.member {
             let isHeld =
                 winnerHeld[notice.claim] ?? notice.winner.map { isHolder($0, host) } ?? false

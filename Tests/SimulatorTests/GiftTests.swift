@@ -87,6 +87,35 @@ import Wire
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
     }
 
+    @Test func aRestartMakesNoRoomWhenNobodyRemembersTheEarlierGifts() {
+        let cluster = clusterWithGiver()
+        let giver = cluster[2]
+        let clock = cluster[1].state.clock.now
+        shower(cluster, 1, by: giver, articles[..<20], from: clock)
+        [0, 1].forEach(cluster.crash)
+        [0, 1].forEach(cluster.start)
+        cluster.run(.seconds(5))
+        shower(cluster, 1, by: giver, articles[20...], from: clock)
+        #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
+    }
+
+    @Test func articlesThatWereNoGiftsTakeNoRoomAfterARestart() {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(17))
+        for article in articles { cluster[0].claim(article) }
+        cluster.run(.seconds(1))
+        for article in articles[..<20] { cluster[0].release(article) }
+        cluster.run(.seconds(1))
+        for article in articles[..<20] { cluster[1].claim(article) }
+        cluster.run(.seconds(1))
+        cluster.crash(1)
+        cluster.start(1)
+        cluster.run(.seconds(5))
+        cluster[0].give(articles[20], to: cluster[1])
+        cluster.run(.seconds(1))
+        #expect(held(by: cluster[1]) == 21)
+    }
+
     /// A dishonest daemon asks nobody how much it may give.
     @Test func whoeverGivesMoreThanThatFillsNobodysHands() throws {
         let cluster = clusterWithGiver()

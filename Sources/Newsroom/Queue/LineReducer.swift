@@ -138,7 +138,8 @@ extension NewsroomState {
 
     /// Whether this member takes one more gift from whoever left the article.
     private func hasRoom(for gift: Vacancy, under rules: LockRules) -> Bool {
-        !rules.boundsGifts || gift.claim.map { quotas.hasRoom(forGiftOf: $0.member) } ?? true
+        !rules.boundsGifts
+            || gift.claim.map { quotas.hasRoom(forGiftOf: $0.member, in: lockTable) } ?? true
     }
 
     /// Counts an article against whoever left it to this member unasked, for as long as this one

@@ -19,6 +19,9 @@ public struct Quotas: Hashable, Sendable {
     private var rests: [MemberID: Moment] = [:]
     /// The articles that members left to this one unasked, and that it has not given up since.
     private var gifts: [MemberID: Set<ArticleID>] = [:]
+    /// The articles that this member held at its start, by the members whose claims they
+    /// superseded. The disk does not record which of them were gifts.
+    private var possibleGifts: [MemberID: Set<ArticleID>] = [:]
     /// When a member last wanted more than its quota.
     private var excesses: [MemberID: [Quota: Moment]] = [:]
 
@@ -41,8 +44,24 @@ public struct Quotas: Hashable, Sendable {
         rests[member].map { now < $0 } ?? false
     }
 
-    func hasRoom(forGiftOf giver: MemberID) -> Bool {
-        gifts[giver]?.count ?? 0 < NewsroomLimits.openGifts
+    /// Notes the own claims that the disk kept over a restart.
+    mutating func restore(_ claims: [Claim]) {
+        for claim in claims where claim.isHeld {
+            for named in claim.supersedes where named.member != claim.member {
+                possibleGifts[named.member, default: []].insert(claim.article)
+            }
+        }
+    }
+
+    /// Whether this member accepts another gift. An article from before the restart counts as a
+    /// gift until the previous holder's release is known again.
+    func hasRoom(forGiftOf giver: MemberID, in table: LockTable) -> Bool {
+        let known = gifts[giver] ?? []
+        // order-free: a count
+        let presumed = (possibleGifts[giver] ?? []).count {
+            !known.contains($0) && table.claim(of: $0, by: giver) == nil
+        }
+        return known.count + presumed < NewsroomLimits.openGifts
     }
 
     mutating func accept(_ article: ArticleID, from giver: MemberID) {
@@ -51,8 +70,15 @@ public struct Quotas: Hashable, Sendable {
 
     /// This member has an article no more, whoever gave it.
     mutating func giveUp(_ article: ArticleID) {
-        guard !gifts.isEmpty else { return }
-        gifts = gifts.mapValues { $0.filter { $0 != article } }.filter { !$0.value.isEmpty }
+        Self.remove(article, from: &gifts)
+        Self.remove(article, from: &possibleGifts)
+    }
+
+    private static func remove(_ article: ArticleID, from sets: inout [MemberID: Set<ArticleID>]) {
+        // order-free: each on its own
+        for (giver, articles) in sets where articles.contains(article) {
+            sets[giver] = articles.count > 1 ? articles.subtracting([article]) : nil
+        }
     }
 
     mutating func exceed(_ quota: Quota, by member: MemberID, at now: Moment) {
@@ -67,6 +93,7 @@ public struct Quotas: Hashable, Sendable {
 
     mutating func forget(_ member: MemberID) {
         (entries[member], rests[member], gifts[member], excesses[member]) = (nil, nil, nil, nil)
+        possibleGifts[member] = nil
     }
 }
 

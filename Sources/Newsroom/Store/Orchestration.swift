@@ -119,6 +119,7 @@ extension NewsroomState {
     private mutating func start(_ boot: Boot, _ out: inout Outbox) {
         restore(boot, &out)
         let kept = keepClaims(boot, &out)
+        quotas.restore(kept)
         workplace.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
         if let last = actionWindow.restore(boot, at: now) {
             out.write([.forgetOwnActions(through: last)])

@@ -40,6 +40,8 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
                 600_039: "a promise that was forgotten with its article's claims was given again",
                 47_011_313: "a recorded datagram reminded a member of a claim that it had released",
                 41_000_547: "one of three machines with one key was told that it is alone",
+                56_006_509: "a claim made after a sleep counted as old once the wall clock jumped",
+                56_006_927: "a restart made room for more gifts from one member",
             ]),
         runs(
             .quorum, .all,
@@ -107,6 +109,7 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
             [
                 33: "two pairs of machines with two keys closed the links that joined them",
                 47_005_977: "a claim went past the line while a lock had vanished with a crash",
+                56_015_323: "a claim that was renewed and lost at once was also shown as released",
             ]),
         runs(
             .advisory, .none, nodes: 8,

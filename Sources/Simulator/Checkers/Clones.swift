@@ -25,7 +25,13 @@ final class Clones: Checker {
     }
 
     private func begin(_ simulation: Simulation) {
-        let hosts = simulation.newsroomHosts
+        let running = simulation.newsroomHosts
+        let active = running.filter { $0.process?.state.isOutsider == false }
+        // A machine that believes itself removed is silent and holds nothing. If the removal was
+        // overruled, colleagues dial it only once its active copy is gone.
+        let hosts = running.filter { host in
+            active.contains { $0 === host } || !active.contains { $0.member == host.member }
+        }
         members = Set(hosts.map(\.index))
         let made = Set(hosts.flatMap(claims))
         for host in hosts where host.process?.state.drops[.farAhead] != nil {

@@ -5,13 +5,42 @@ internal import Wire
 /// What must come to pass once faults have stopped: a connected core converges in ten seconds, and
 /// in the end every lock has one living, acknowledged holder.
 final class Liveness: Checker {
+    /// How long a new entry may take to reach everybody (DESIGN section 9).
+    private static let propagation = Delay.seconds(2)
+
+    /// When a holder last answered an ask. Asks time out by themselves, also after the faults.
+    private var lastAnswer: Instant?
+
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .converged: converged("10 s after the last fault", simulation)
-        case .finished:
+        case .carriesOut(_, .write(_, let records)):
+            if records.contains(where: isAnswer) { lastAnswer = simulation.now }
+        case .converged: checkConvergence(simulation)
+        case .finished where !isAnswerInFlight(simulation):
             converged("at the end", simulation)
             settled(simulation)
         default: return
+        }
+    }
+
+    private func isAnswer(_ record: Record) -> Bool {
+        switch record {
+        case .ownAnswer: true
+        case .notice(let notice): notice.reason == .unanswered
+        default: false
+        }
+    }
+
+    private func isAnswerInFlight(_ simulation: Simulation) -> Bool {
+        lastAnswer.map { Liveness.propagation > simulation.now - $0 } ?? false
+    }
+
+    private func checkConvergence(_ simulation: Simulation) {
+        guard isAnswerInFlight(simulation) else {
+            return converged("10 s after the last fault", simulation)
+        }
+        simulation.later(Liveness.propagation) { [weak self, weak simulation] in
+            if let simulation { self?.checkConvergence(simulation) }
         }
     }
 

@@ -39,7 +39,7 @@ final class Unverified: Checker {
             if simulation.now - since > Unverified.nap {
                 runs[host.index]?.blindSince = since
                 runs[host.index]?.awake = simulation.now
-                runs[host.index]?.known = .max
+                runs[host.index]?.known = host.process?.state.clock.now ?? .max
             }
         case .reduced(let host, let event, _):
             hear(event, host, simulation)

@@ -75,7 +75,10 @@ public final class Simulation {
         hosts.append(host)
         // Of two at one address the first answers; there are none.
         if hostsByEndpoint[host.endpoint] == nil { hostsByEndpoint[host.endpoint] = host }
+        // Growing also heals the network, so stalled links must resume.
+        let wasCut = connectivity.isAnyCut
         connectivity.grow(to: hosts.count)
+        if wasCut { roadsChanged() }
         return host
     }
 

@@ -1,0 +1,65 @@
+import Newsroom
+import Replication
+import Testing
+
+@testable import Simulator
+
+/// Correct behaviour that the checkers must accept.
+@Suite struct FalseAlarmTests {
+    private let article: ArticleID
+
+    init() throws { article = try ArticleID("front-page") }
+
+    @Test func anAskMayTimeOutJustBeforeConvergenceIsChecked() {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(3))
+        cluster[0].claim(article)
+        cluster.run(.seconds(1))
+        cluster[1].ask(for: article, within: NewsroomLimits.askAtLeast)
+        cluster.run(.milliseconds(NewsroomLimits.askAtLeast.milliseconds - 100))
+        let version = cluster[0].state.version
+        for _ in 0..<20_000 where cluster[0].state.version == version {
+            cluster.simulation.run(.microseconds(50))
+        }
+        #expect(cluster[0].digest != cluster[2].digest)
+        cluster.simulation.observe(.converged)
+        cluster.run(.seconds(5))
+        #expect(cluster.violation == nil)
+    }
+
+    @Test func aCopyThatBelievesItselfRemovedReturnsOnceTheOtherIsGone() {
+        let cluster = Cluster(4, founded: .withAdmins)
+        cluster.run(.seconds(3))
+        let twin = cluster.clone(3, as: cluster[3].disk)
+        cluster.partition([0, 2, twin], [1, 3])
+        cluster.run(.seconds(15))
+        // The founder's removal of the admin overrules the admin's removal of node 3.
+        #expect(cluster[1].ask(.remove(cluster[3].member)) == .adopted)
+        #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
+        cluster.run(.seconds(1))
+        cluster.heal()
+        cluster.run(.seconds(25))
+        #expect(cluster[3].state.isOutsider && cluster[0].state.roster.includes(cluster[3].member))
+        cluster.simulation.observe(.clonesMet)
+        cluster.stop(twin)
+        cluster.run(.seconds(45))
+        #expect(!cluster[3].state.isOutsider)
+        #expect(cluster.violation == nil)
+    }
+
+    @Test func linksResumeWhenANewMachineEndsAPartition() {
+        let cluster = Cluster(3)
+        cluster.run(.seconds(3))
+        cluster.rates.isMulticastOn = false
+        cluster.run(.seconds(5))
+        cluster.partition([0], [1, 2])
+        cluster[0].claim(article)
+        cluster.run(.seconds(2))
+        let foreign = TestNewsroom.foreign
+        cluster.simulation.addHost(
+            identity: foreign.identities[0], newsroom: foreign.newsroom,
+            disk: Disk(facts: foreign.facts(2), newsroomKey: nil), signatures: .keyedHash)
+        cluster.run(.seconds(2))
+        #expect(cluster[1].lock(article)?.claim.member == cluster[0].member)
+    }
+}

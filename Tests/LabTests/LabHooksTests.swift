@@ -67,6 +67,38 @@ extension LabSuite {
             }
         }
 
+        @Test("git pushes a merge or rebase of a colleague's change that the remote already has")
+        func prePushInherited() async throws {
+            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
+                let clone = try lab[1].clone()
+                try clone.commit("front-page.md")
+                try clone.git("checkout", "-q", "-b", "draft")
+                try clone.commit("match.md")
+                try clone.git("push", "-q", "origin", "draft", "draft:rebased")
+                try clone.git("checkout", "-q", "main")
+                try clone.commit("front-page.md")
+                try clone.git("push", "-q", "origin", "main")
+                #expect(try lab[2].claim("front-page").outcome == "held")
+                _ = try await lab.agreeOnLock(of: "front-page", within: .seconds(2))
+
+                try clone.git("checkout", "-q", "-b", "discarding", "draft")
+                try clone.git("merge", "-q", "--no-edit", "-s", "ours", "main")
+                #expect(try clone.push("discarding:main").status != 0, "it undoes her change")
+                #expect(try clone.push("+main~1:refs/heads/main").status != 0, "so does a rewind")
+
+                try clone.git("checkout", "-q", "draft")
+                try clone.git("merge", "-q", "--no-edit", "main")
+                #expect(try clone.push("draft:fresh").status == 0, "a merge on a new branch")
+                #expect(try clone.push("draft").status == 0, "a merge")
+                try clone.git("checkout", "-q", "rebased")
+                try clone.git("rebase", "-q", "main")
+                try clone.commit("front-page.md")
+                #expect(try clone.push("+rebased").status != 0, "an own change on top of hers")
+                try clone.git("reset", "-q", "--hard", "HEAD~1")
+                #expect(try clone.push("+rebased").status == 0, "a rebase")
+            }
+        }
+
         @Test("git refuses to push an article that somebody else holds, and nothing besides")
         func prePush() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in

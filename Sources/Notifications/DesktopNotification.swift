@@ -5,8 +5,7 @@ internal import Foundation
 struct DesktopNotification: Hashable, Sendable {
     /// One line, plain text.
     let summary: String
-    /// The rest, in the markup of the desktop notifications specification (1.2, section 5.3): text
-    /// of people's is escaped.
+    /// The rest, plain text.
     let body: String
 
     /// What is shown of an event; nil for one that needs nobody's attention.
@@ -14,7 +13,7 @@ struct DesktopNotification: Hashable, Sendable {
         // Where an article goes on is of its editor's own doing.
         guard event.isPersonal, event.name != .moved else { return nil }
         summary = Self.cut(event.article ?? "Byline")
-        body = Self.escaped(Self.cut(event.text.asSentence))
+        body = Self.cut(event.text.asSentence)
     }
 
     /// A text that is not too long, without its last characters where it is.
@@ -28,10 +27,10 @@ struct DesktopNotification: Hashable, Sendable {
         return kept + "…"
     }
 
-    /// A text in which nothing is markup.
-    static func escaped(_ text: String) -> String {
+    /// The body for a server that interprets markup (Desktop Notifications Specification 1.2).
+    var escapedBody: String {
         // Code point by code point: an accent may follow.
-        [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")].reduce(text) {
+        [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")].reduce(body) {
             $0.replacingOccurrences(of: $1.0, with: $1.1, options: .literal)
         }
     }

@@ -5,11 +5,13 @@ public struct NotificationLimits: Sendable {
     /// Bytes of a text that is shown: about what fits into one notification.
     static let textBytes = 512
 
-    /// How long a desktop has to take one.
+    /// How long the notification service may take to start: D-Bus's default for a call.
+    public var startup = Duration.seconds(25)
+    /// How long a running service has to take one.
     public var answer = Duration.seconds(2)
     /// Before one that nobody took is tried again: an editor logs in, a desktop restarts.
     public var pause = Duration.seconds(5)
-    /// Tries for each, a minute in all: what is older is no news, and `byline watch` tells of it.
+    /// Tries for each, at least a minute in all. After that, `byline notices` still lists a loss.
     public var tries = 12
 
     /// The caps of a daemon.

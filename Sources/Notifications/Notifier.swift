@@ -79,7 +79,7 @@ public final class Notifier: Sendable {
     private func work() {
         while let next = state.withLock({ $0.waiting.first }) {
             let outcome = SessionBus(in: environment)?
-                .show(next.notification, within: limits.answer)
+                .show(next.notification, within: limits)
             switch outcome ?? .absent("there is no session bus") {
             case .shown: finish(next.notification) { $0.shown += 1 }
             case .unknown: finish(next.notification) { $0.dropped += 1 }

@@ -25,7 +25,9 @@ struct SessionBus {
     }
 
     /// Has a notification shown. Waits for the answer, on no thread that serves anybody.
-    func show(_ notification: DesktopNotification, within limit: Duration) -> NotificationOutcome {
+    func show(_ notification: DesktopNotification, within limits: NotificationLimits)
+        -> NotificationOutcome
+    {
         var error = DBusError()
         dbus_error_init(&error)
         defer { dbus_error_free(&error) }
@@ -39,26 +41,68 @@ struct SessionBus {
         // Or a bus that goes would take the daemon along.
         dbus_connection_set_exit_on_disconnect(connection, 0)
         guard dbus_bus_register(connection, &error) != 0 else { return NotificationOutcome(error) }
-        guard let call = Self.call(notification) else { return .absent("there is no memory") }
-        defer { dbus_message_unref(call) }
-        let milliseconds = Int32(limit / .milliseconds(1))
-        let answer = dbus_connection_send_with_reply_and_block(
-            connection, call, milliseconds, &error)
-        guard let answer else { return NotificationOutcome(error) }
+        // This call starts the service. Unlike `Notify`, it can be repeated after a timeout.
+        guard let capabilities = Self.capabilities(on: connection, within: limits.startup, &error)
+        else { return .absent(error.summary) }
+        let hasMarkup = capabilities.contains("body-markup")
+        let body = hasMarkup ? notification.escapedBody : notification.body
+        let call = Self.notifyCall(summary: notification.summary, body: body)
+        guard let answer = Self.send(call, on: connection, within: limits.answer, &error) else {
+            return NotificationOutcome(error)
+        }
         dbus_message_unref(answer)
         return .shown
     }
 
-    /// `Notify(app_name, replaces_id, app_icon, summary, body, actions, hints, expire_timeout)`.
-    private static func call(_ notification: DesktopNotification) -> OpaquePointer? {
-        let name = "org.freedesktop.Notifications"
-        let call = dbus_message_new_method_call(
-            name, "/org/freedesktop/Notifications", name, "Notify")
+    /// The optional features that the service announces; nil if no service answers.
+    private static func capabilities(
+        on connection: OpaquePointer, within limit: Duration, _ error: inout DBusError
+    ) -> [String]? {
+        guard let answer = send(call("GetCapabilities"), on: connection, within: limit, &error)
+        else {
+            guard dbus_error_has_name(&error, "org.freedesktop.DBus.Error.UnknownMethod") != 0
+            else { return nil }
+            dbus_error_free(&error)
+            return []
+        }
+        defer { dbus_message_unref(answer) }
+        guard dbus_message_has_signature(answer, "as") != 0 else { return [] }
+        var (results, items) = (DBusMessageIter(), DBusMessageIter())
+        dbus_message_iter_init(answer, &results)
+        dbus_message_iter_recurse(&results, &items)
+        var names: [String] = []
+        while dbus_message_iter_get_arg_type(&items) != 0 {
+            var name: UnsafePointer<CChar>?
+            dbus_message_iter_get_basic(&items, &name)
+            if let name { names.append(String(cString: name)) }
+            dbus_message_iter_next(&items)
+        }
+        return names
+    }
+
+    /// Sends a call, releases it, and returns the reply.
+    private static func send(
+        _ call: OpaquePointer?, on connection: OpaquePointer, within limit: Duration,
+        _ error: inout DBusError
+    ) -> OpaquePointer? {
         guard let call else { return nil }
+        defer { dbus_message_unref(call) }
+        return dbus_connection_send_with_reply_and_block(
+            connection, call, Int32(limit / .milliseconds(1)), &error)
+    }
+
+    private static func call(_ method: String) -> OpaquePointer? {
+        let name = "org.freedesktop.Notifications"
+        return dbus_message_new_method_call(name, "/org/freedesktop/Notifications", name, method)
+    }
+
+    /// `Notify(app_name, replaces_id, app_icon, summary, body, actions, hints, expire_timeout)`.
+    private static func notifyCall(summary: String, body: String) -> OpaquePointer? {
+        guard let call = call("Notify") else { return nil }
         var arguments = DBusMessageIter()
         dbus_message_iter_init_append(call, &arguments)
         var isWhole = append("Byline", to: &arguments) && append(0 as UInt32, "u", to: &arguments)
-        for text in ["", notification.summary, notification.body] {
+        for text in ["", summary, body] {
             isWhole = isWhole && append(text, to: &arguments)
         }
         for element in ["s", "{sv}"] {
@@ -109,11 +153,18 @@ enum NotificationOutcome {
     case absent(String)
 
     init(_ error: DBusError) {
-        let name = error.name.map { String(cString: $0) } ?? "an error without a name"
+        let name = error.name.map { String(cString: $0) }
         let isUnanswered = ["NoReply", "Timeout", "TimedOut"].contains {
             name == "org.freedesktop.DBus.Error.\($0)"
         }
-        let message = error.message.map { String(cString: $0) } ?? "no more is known"
-        self = isUnanswered ? .unknown : .absent("\(name): \(message)")
+        self = isUnanswered ? .unknown : .absent(error.summary)
+    }
+}
+
+extension DBusError {
+    /// The error's name and message. libdbus sets neither if it runs out of memory for a call.
+    fileprivate var summary: String {
+        guard let name, let message else { return "out of memory" }
+        return "\(String(cString: name)): \(String(cString: message))"
     }
 }

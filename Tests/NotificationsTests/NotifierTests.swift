@@ -1,4 +1,5 @@
 import BylineClient
+import Foundation
 import Logging
 import TestSupport
 import Testing
@@ -44,6 +45,32 @@ import Testing
                     signature: "susssasa{sv}i")
             ])
         #expect(notifier.counts.dropped == 0)
+        service.stop()
+    }
+
+    @Test("a server without markup gets the text unescaped")
+    func withoutMarkup() async throws {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address, capabilities: ["body"])
+        #expect(await eventually { service.isReady })
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        notifier.take(lost("a"))
+        #expect(await eventually { notifier.counts.shown == 1 })
+        #expect(service.shown.map(\.body) == ["You lost a to <b>Grace</b> & co."])
+        service.stop()
+    }
+
+    @Test("a service that is slow to start gets the notification once")
+    func slowStart() async throws {
+        let marker = try bus.installActivation()
+        #expect(try await bus.start())
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        notifier.take(lost("a"))
+        #expect(await eventually { FileManager.default.fileExists(atPath: marker) })
+        try await steadily("it is kept", for: .seconds(3)) { notifier.counts.dropped == 0 }
+        let service = NotificationService(at: bus.address)
+        #expect(await eventually { notifier.counts.shown == 1 })
+        #expect(service.shown.map(\.summary) == ["a"])
         service.stop()
     }
 

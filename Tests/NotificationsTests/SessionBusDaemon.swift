@@ -20,9 +20,21 @@ final class SessionBusDaemon {
     var socket: String { directory + "/bus" }
     var address: String { "unix:path=\(socket)" }
 
+    /// Makes the notification service activatable, as KDE does: the bus holds calls back until a
+    /// program takes the name. Returns the file that appears when activation begins.
+    func installActivation() throws -> String {
+        let (services, marker) = (directory + "/dbus-1/services", directory + "/activated")
+        try FileManager.default.createDirectory(atPath: services, withIntermediateDirectories: true)
+        let name = "org.freedesktop.Notifications"
+        try "[D-BUS Service]\nName=\(name)\nExec=/usr/bin/touch \(marker)\n"
+            .write(toFile: "\(services)/\(name).service", atomically: true, encoding: .utf8)
+        return marker
+    }
+
     func start() async throws -> Bool {
         daemon = try Child([
-            "dbus-daemon", "--session", "--nofork", "--nopidfile", "--nosyslog",
+            "env", "XDG_DATA_HOME=\(directory)", "dbus-daemon", "--session", "--nofork",
+            "--nopidfile", "--nosyslog",
             "--address=\(address)",
         ])
         return await eventually { NotificationService.isBus(at: self.address) }

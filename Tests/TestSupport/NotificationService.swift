@@ -27,11 +27,16 @@ public final class NotificationService: Sendable {
 
     private let state = Mutex((shown: [Shown](), isStopped: false, isReady: false))
     private let queue = DispatchQueue(label: "notifications")
-    /// Whether calls get an answer.
+    /// Whether calls of `Notify` get an answer.
     private let answers: Bool
+    /// What `GetCapabilities` returns.
+    private let capabilities: [String]
 
     /// Takes the name on the bus at `address`.
-    public init(at address: String, answers: Bool = true) {
+    public init(
+        at address: String, answers: Bool = true, capabilities: [String] = ["body", "body-markup"]
+    ) {
+        self.capabilities = capabilities
         self.answers = answers
         queue.async { self.serve(address) }
     }
@@ -74,8 +79,29 @@ public final class NotificationService: Sendable {
         }
     }
 
+    private func sendCapabilities(for call: OpaquePointer, on connection: OpaquePointer) {
+        guard let reply = dbus_message_new_method_return(call) else { return }
+        var (results, items) = (DBusMessageIter(), DBusMessageIter())
+        dbus_message_iter_init_append(reply, &results)
+        dbus_message_iter_open_container(&results, 0x61, "s", &items)
+        for capability in capabilities {
+            capability.withCString { characters in
+                _ = withUnsafePointer(to: characters) {
+                    dbus_message_iter_append_basic(&items, 0x73, $0)
+                }
+            }
+        }
+        dbus_message_iter_close_container(&results, &items)
+        dbus_connection_send(connection, reply, nil)
+        dbus_connection_flush(connection)
+        dbus_message_unref(reply)
+    }
+
     private func take(_ message: OpaquePointer, on connection: OpaquePointer) {
         let name = "org.freedesktop.Notifications"
+        if dbus_message_is_method_call(message, name, "GetCapabilities") != 0 {
+            return sendCapabilities(for: message, on: connection)
+        }
         guard dbus_message_is_method_call(message, name, "Notify") != 0 else { return }
         var arguments = DBusMessageIter()
         dbus_message_iter_init(message, &arguments)

@@ -24,6 +24,11 @@ enum CommandLimits {
     static let activity = Duration.seconds(20)
     /// What a program may take to save its work between SIGTERM and SIGKILL.
     static let termination = Duration.seconds(5)
+    /// A command that ends sooner may only have launched an editor: nobody edits that fast.
+    static let launcher = Duration.seconds(10)
+    /// Characters of pasted text that are searched for a recovery code: a long mail, and at four
+    /// bytes each still less than a request may have.
+    static let pastedCharacters = 12_000
     /// Characters of an action's payload in a line for people; all of it is in `--json`.
     static let payloadShown = 160
     /// An opener of web pages that fails does so before this.

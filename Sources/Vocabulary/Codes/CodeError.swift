@@ -12,6 +12,10 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
     case invite
     /// A later version made it.
     case newer
+    /// A longer text contains nothing that looks like a code.
+    case notFound
+    /// A text contains this many different valid codes.
+    case several(Int)
 
     /// What is wrong, and what to do next.
     public var description: String {
@@ -35,6 +39,11 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
                 + "founded"
         case .newer:
             "a later byline made the code; update byline on this machine and try again"
+        case .notFound:
+            "the text contains no code, which has eight groups of seven letters and digits; copy "
+                + "it again"
+        case .several(let count):
+            "the text contains \(count) different codes; paste only the one that you want to use"
         }
     }
 }

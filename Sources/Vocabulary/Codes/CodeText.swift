@@ -15,8 +15,8 @@ public enum CodeText {
     private static let letters = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
     /// What people write for some of them.
     private static let alike: [Character: Character] = ["O": "0", "I": "1", "L": "1", "U": "V"]
-    private static let groupSize = 7
-    private static let groupCount = 8
+    static let groupSize = 7
+    static let groupCount = 8
     private static let dataCount = 52
     private static let code = ReedSolomon(polynomial: 0b100101, checks: 2)
 

@@ -49,13 +49,19 @@ public enum Founding {
     /// senior to all others; by its configuration others vote.
     ///
     /// - Parameters:
-    ///   - code: `Founded.recovery`. That it is this newsroom's is for the roster to judge.
+    ///   - code: a text that contains `Founded.recovery`. The roster checks that it is this
+    ///     newsroom's.
     ///   - lamport: above all stamps known: of two such facts the later one goes before.
     public static func recovery(
         code: String, _ body: FactBody, in newsroom: NewsroomID, lamport: LamportStamp
     ) throws(CodeError) -> Fact {
-        let old = try Format1RecoveryCode.seed(of: code)
-        let seed = if let old { old } else { try CodeText.decode(code, as: .recovery) }
+        let seed: [UInt8]
+        do {
+            seed = try CodeText.find(in: code, as: .recovery)
+        } catch {
+            guard let old = try Format1RecoveryCode.seed(of: code) else { throw error }
+            seed = old
+        }
         let recovery = Identity(checkedSeed: seed)
         return Signer(identity: recovery, newsroom: newsroom).sign(body, lamport: lamport)
     }

@@ -10,7 +10,8 @@ struct JoinCommand: AsyncParsableCommand {
         discussion: """
             Asks for the code, makes your key, and has a member of the newsroom let it in: one \
             colleague's daemon must run in the same network. Case, spaces and hyphens in the code \
-            do not matter. Start your own daemon afterwards.
+            do not matter, and you can paste the whole message that contains it. Start your own \
+            daemon afterwards.
 
             A machine on which only a program works, such as a build server, joins with --agent: \
             the others see that nobody sits there, and take articles from it without asking.
@@ -76,10 +77,7 @@ struct JoinCommand: AsyncParsableCommand {
 
     private func wholeCode() throws(Failure) -> String {
         switch code {
-        case "-"?:
-            var lines: [String] = []
-            while let line = readLine() { lines.append(line) }
-            return try read(lines.joined(separator: " "))
+        case "-"?: return try read(PastedText.readAll())
         case let code?:
             Output.error(
                 "byline: all users of this machine could see the code among the command's "
@@ -96,7 +94,7 @@ struct JoinCommand: AsyncParsableCommand {
 
     private func read(_ typed: String) throws(Failure) -> String {
         do throws(CodeError) {
-            return CodeText.encode(try CodeText.decode(typed, as: .join), as: .join)
+            return CodeText.encode(try CodeText.find(in: typed, as: .join), as: .join)
         } catch {
             throw Failure(.usage, "\(error)")
         }
@@ -104,9 +102,14 @@ struct JoinCommand: AsyncParsableCommand {
 
     /// Asks until the code has no slip.
     private func askForCode() throws(Failure) -> String {
+        var previous = ""
         while true {
-            Output.prompt("The code that `byline invite` printed: ")
-            guard let typed = readLine() else { throw Failure(.usage, "no code was given") }
+            guard let typed = PastedText.prompt("The code that `byline invite` printed: ") else {
+                throw Failure(.usage, "no code was given")
+            }
+            defer { previous = typed }
+            // The two halves of a wrapped code may be pasted one after the other.
+            if let code = try? read(previous + typed) { return code }
             do throws(Failure) {
                 return try read(typed)
             } catch {

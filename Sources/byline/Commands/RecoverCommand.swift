@@ -15,7 +15,8 @@ struct RecoverCommand: AsyncParsableCommand {
             Under the policy `quorum`, it also lets the members who are left vote, once a majority \
             of those who voted is lost for good. Remove the lost machines first.
 
-            The command asks for the code, or reads it from standard input. The code stays good.
+            The command asks for the code, or reads it from standard input. Text around the \
+            code is ignored. The code stays valid.
 
             EXAMPLES
               byline recover                          make yourself an admin
@@ -42,11 +43,13 @@ struct RecoverCommand: AsyncParsableCommand {
     private static func code() throws(Failure) -> String {
         let typed =
             isatty(STDIN_FILENO) == 1
-            ? getpass("Recovery code: ").map { String(cString: $0) }
-            : readLine(strippingNewline: true)
-        guard let typed, !typed.isEmpty else {
+            ? PastedText.prompt("Recovery code: ", isHidden: true) : try PastedText.readAll()
+        guard let typed, !typed.allSatisfy(\.isWhitespace) else {
             throw Failure(.usage, "no recovery code was given; type the one on the founder's paper")
         }
-        return typed
+        // Control characters, as in a UTF-16 file, would take six bytes each in the request.
+        let words = typed.unicodeScalars.prefix(CommandLimits.pastedCharacters)
+            .split { $0.value <= 0x20 }
+        return words.map { String($0) }.joined(separator: " ")
     }
 }

@@ -1,0 +1,43 @@
+internal import FoundationEssentials
+internal import Glibc
+
+/// Reads text that contains a code from standard input.
+enum PastedText {
+    /// Everything up to the end of the input, such as a saved mail.
+    static func readAll() throws(Failure) -> String {
+        String(decoding: try Data(contentsOf: STDIN_FILENO), as: UTF8.self)
+    }
+
+    /// Prompts on a terminal. Reads one line and everything that was pasted with it, so that no
+    /// pasted line reaches the shell afterwards.
+    ///
+    /// - Returns: nil at the end of the input.
+    static func prompt(_ question: String, isHidden: Bool = false) -> String? {
+        var original = termios()
+        tcgetattr(STDIN_FILENO, &original)
+        defer { tcsetattr(STDIN_FILENO, TCSANOW, &original) }
+        var modes = original
+        // As getpass(3) does: a signal would leave the terminal without echo.
+        if isHidden { modes.c_lflag &= ~tcflag_t(ECHO | ISIG) }
+        tcsetattr(STDIN_FILENO, TCSANOW, &modes)
+        Output.prompt(question)
+        var bytes = readChunk()
+        guard !bytes.isEmpty else { return nil }
+        // Without line buffering, a last line without a line break can be read too. `VMIN` 0 and
+        // `VTIME` 2 end the reading after a pause of 0.2 s.
+        modes.c_lflag &= ~tcflag_t(ICANON)
+        (modes.c_cc.6, modes.c_cc.5) = (0, 2)
+        tcsetattr(STDIN_FILENO, TCSANOW, &modes)
+        while case let chunk = readChunk(), !chunk.isEmpty { bytes += chunk }
+        if isHidden || bytes.last != UInt8(ascii: "\n") { Output.prompt("\n") }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    private static func readChunk() -> [UInt8] {
+        var chunk = [UInt8](repeating: 0, count: 4_096)
+        while true {
+            let count = read(STDIN_FILENO, &chunk, chunk.count)
+            if count >= 0 || errno != EINTR { return Array(chunk.prefix(max(0, count))) }
+        }
+    }
+}

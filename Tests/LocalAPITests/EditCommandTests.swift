@@ -25,6 +25,28 @@ import Testing
         }
     }
 
+    @Test func `a command that leaves a process behind gets a warning`() async throws {
+        try await TestServer.run { server async throws in
+            let script = "setsid tail -f --pid=$PPID /dev/null >/dev/null 2>&1 &"
+            let result = try await edit("budget", "--", "sh", "-c", script, home: server.home)
+            #expect(result.status == 0)
+            #expect(result.errors.contains("sh returned at once"), "\(result)")
+            #expect(try await edit("budget", "--", "true", home: server.home).errors.isEmpty)
+        }
+    }
+
+    @Test(arguments: [("code", "--wait"), ("gvim", "--nofork"), ("kate", "--block")])
+    func `a known editor's wait flag is named`(name: String, flag: String) async throws {
+        try await TestServer.run { server async throws in
+            let editor = "\(server.home)/\(name)"
+            try FileManager.default.createSymbolicLink(
+                atPath: editor, withDestinationPath: "/bin/true")
+            let result = try await edit("budget", "--", editor, "a.md", home: server.home)
+            #expect(result.errors.contains("add \(flag), as in"), "\(result)")
+            #expect(try await edit("budget", "--", editor, flag, home: server.home).errors.isEmpty)
+        }
+    }
+
     @Test func `an article of someone else's is not obtained, and nothing runs`() async throws {
         try await TestServer.run { server async throws in
             let refused = try await edit("mayor", "-n", "--", "echo", "ran", home: server.home)

@@ -13,6 +13,9 @@ struct EditCommand: AsyncParsableCommand {
             stays yours afterwards: it is released by `byline release`, or with the last COMMAND \
             that has it open.
 
+            COMMAND must run until you finish editing. Some editors return at once unless you pass \
+            a flag, such as `code --wait` or `gvim --nofork`; byline warns when that happens.
+
             COMMAND finds BYLINE_ARTICLE, BYLINE_TOKEN, BYLINE_CLAIM (the claim that the token is \
             of) and BYLINE_HOLDER (you) in its environment. While you type on its terminal, you \
             are shown as active. SIGINT, SIGQUIT, SIGTERM and SIGHUP are passed on to it. When \

@@ -22,13 +22,19 @@ extension EditCommand {
             setenv("BYLINE_TOKEN", "\(lock.token)", 1)
             setenv("BYLINE_CLAIM", lock.claim, 1)
             setenv("BYLINE_HOLDER", lock.holder.editor, 1)
-            return await ChildProcess.run(target.command, with: inherited) { child in
+            setenv(DetachedEditor.marker, "\(getpid())", 1)
+            let editor = DetachedEditor(command: target.command, id: "\(getpid())")
+            let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client)
                 async let monitoring: Void = monitor.keep(hearing: news)
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring
             }
+            if status == 0, let warning = editor.warning(about: article) {
+                Output.error("byline: warning: \(warning)")
+            }
+            return status
         }
     }
 

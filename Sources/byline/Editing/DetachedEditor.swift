@@ -1,0 +1,57 @@
+internal import FoundationEssentials
+
+/// Detects a command that returns while its editor is still open, which ends the lock too early.
+struct DetachedEditor {
+    /// The variable that marks the command's processes, also after they leave the process tree.
+    static let marker = "BYLINE_EDIT_ID"
+
+    /// Editors that detach or hand the file to a running instance, with the flags that make them
+    /// wait. The first flag is the one to recommend.
+    private static let waitFlags: [(editors: [String], flags: [String])] = [
+        (
+            ["code", "code-insiders", "code-oss", "codium", "cursor", "subl", "zed", "zeditor"],
+            ["--wait", "-w"]
+        ),
+        (["gedit", "pulsar", "atom", "idea", "pycharm", "webstorm"], ["--wait", "-w"]),
+        (["gvim", "gview", "evim"], ["--nofork", "-f", "--remote-wait", "--remote-tab-wait"]),
+        (["kate"], ["--block", "-b"]),
+        (["gnome-text-editor", "xed"], ["--standalone"]),
+        (["geany"], ["--new-instance", "-i"]),
+        (["mousepad"], ["--disable-server"]),
+    ]
+
+    /// The command and its arguments.
+    let command: [String]
+    /// The marker's value.
+    let id: String
+    private let start = ContinuousClock.now
+
+    init(command: [String], id: String) { (self.command, self.id) = (command, id) }
+
+    /// The warning for a command that has just ended successfully; nil if its work seems finished.
+    func warning(about article: String) -> String? {
+        guard start.duration(to: .now) < CommandLimits.launcher else { return nil }
+        let name = String(command[0].split(separator: "/").last ?? "")
+        let flags = Self.waitFlags.first { $0.editors.contains(name) }?.flags ?? []
+        let missingFlag = flags.contains(where: command.contains) ? nil : flags.first
+        guard missingFlag != nil || hasLeftProcesses else { return nil }
+        let remedy =
+            missingFlag.map {
+                "add \($0), as in `byline edit ARTICLE -- \(name) \($0) FILE`"
+            } ?? "use the editor's flag for waiting, such as `code --wait` or `gvim --nofork`"
+        return "\(name) returned at once and seems to continue in the background, where this "
+            + "command no longer holds \(article) for it; \(remedy)"
+    }
+
+    /// Whether a process that the command started is still running.
+    private var hasLeftProcesses: Bool {
+        let entry = "\(Self.marker)=\(id)".utf8
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        return names.contains { name in
+            guard Int32(name) != nil,
+                let environment = FileManager.default.contents(atPath: "/proc/\(name)/environ")
+            else { return false }
+            return environment.split(separator: 0).contains { $0.elementsEqual(entry) }
+        }
+    }
+}

@@ -4,6 +4,10 @@ public enum Limits {
     public static let articleBytes = 256
     /// Bytes in a Unix socket's path: `sockaddr_un.sun_path` holds 108, one of them the NUL.
     public static let socketPathBytes = 107
+    /// Bytes of JSON in an action's payload, `error` and `meta` together, as the core limits them.
+    package static let actionBytes = 16 * 1_024
+    /// Bytes in a request's body: several times the largest action.
+    package static let requestBytes = 64 * 1_024
     /// Arrays and objects within each other in what an application says: more than any has, and few
     /// enough to be read in no time.
     static let jsonDepth = 32

@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import FoundationEssentials
 internal import NIOCore
 
@@ -5,7 +6,7 @@ internal import NIOCore
 /// there so that a program gone wild cannot take the daemon along.
 enum Limits {
     /// Bytes in a request's body: the largest is a claim of a few hundred bytes.
-    static let bodyBytes = 64 * 1024
+    static let bodyBytes = BylineClient.Limits.requestBytes
     /// Bytes in all of a request's headers: ours have about a hundred.
     static let headerBytes = 16 * 1024
     /// Headers in a request.

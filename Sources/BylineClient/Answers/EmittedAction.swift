@@ -86,9 +86,15 @@ public struct EmittedAction: Codable, Hashable, Sendable {
         self.json = json
     }
 
-    /// What it says; nothing where that makes no sense.
+    /// What it says; nothing where that makes no sense. A number that is no `Int64` is rounded to a
+    /// `Double` here, but not in ``APICoding``'s JSON or in an ``ActionStream``.
     public var content: ActionContent {
         (try? APICoding.decode(ActionContent.self, from: json)) ?? ActionContent()
+    }
+
+    /// The content for ``APICoding`` to write with its numbers unchanged.
+    package var verbatimContent: ActionContent {
+        (try? APICoding.decodeVerbatim(ActionContent.self, from: json)) ?? ActionContent()
     }
 
     /// Reads what a daemon tells.
@@ -102,7 +108,8 @@ public struct EmittedAction: Codable, Hashable, Sendable {
 
     /// Writes the action as one object.
     public func encode(to encoder: any Encoder) throws {
-        let content = content
+        let unwraps = NumberLiterals.unwrapsKey.flatMap { encoder.userInfo[$0] } != nil
+        let content = unwraps ? verbatimContent : content
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(type, forKey: .type)
         try container.encodeIfPresent(content.payload, forKey: .payload)

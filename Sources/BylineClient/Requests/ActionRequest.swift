@@ -1,3 +1,5 @@
+internal import FoundationEssentials
+
 /// The body of `POST /v1/actions`: a Flux Standard Action.
 public struct ActionRequest: Codable, Hashable, Sendable {
     /// What it is, such as `chat/said`.
@@ -27,6 +29,23 @@ public struct ActionRequest: Codable, Hashable, Sendable {
     }
 }
 
+/// An ``ActionRequest`` whose content ``APICoding`` writes again with its numbers unchanged.
+package struct VerbatimActionRequest: Decodable, Sendable {
+    package let request: ActionRequest
+
+    package init(from decoder: any Decoder) throws { request = try ActionRequest(from: decoder) }
+}
+
+extension APIError {
+    /// An action whose content has more bytes of JSON than `limit`.
+    package static func actionTooLarge(bytes: Int, limit: Int) -> APIError {
+        APIError(
+            .tooLarge,
+            "the action has \(bytes) bytes of JSON, and the limit is \(limit); store the data "
+                + "elsewhere and emit a reference to it")
+    }
+}
+
 /// The answer to it.
 public struct EmittedID: Codable, Hashable, Sendable {
     /// The action's id, as ``Emission/id`` has it for everybody.
@@ -43,6 +62,11 @@ extension DaemonClient {
     public func emit(
         _ type: String, _ content: ActionContent = ActionContent()
     ) async throws(ClientError) -> String {
+        // The daemon would close the connection on a very large body before its answer is read.
+        if let bytes = try? APICoding.encode(content).count, bytes > Limits.actionBytes {
+            let error = APIError.actionTooLarge(bytes: bytes, limit: Limits.actionBytes)
+            throw .api(status: UInt(error.status), error)
+        }
         let emitted: EmittedID = try await ask("/v1/actions", ActionRequest(type, content))
         return emitted.id
     }
@@ -53,7 +77,7 @@ extension DaemonClient {
     {
         let value: JSONValue
         do {
-            value = try APICoding.decode(JSONValue.self, from: APICoding.encode(payload))
+            value = try APICoding.decodeVerbatim(JSONValue.self, from: APICoding.encode(payload))
         } catch {
             throw .badAnswer("the payload of \(type) is not JSON: \(error)")
         }

@@ -52,7 +52,7 @@ public struct ActionStream<Payload: Decodable & Sendable>: AsyncSequence, Sendab
             while true {
                 while let action = ready.popFirst() {
                     guard cursor.insert(action.emission) else { continue }
-                    let payload = action.content.payload ?? .null
+                    let payload = action.verbatimContent.payload ?? .null
                     let data = try APICoding.encode(payload)
                     guard let value = try? APICoding.decode(Payload.self, from: data) else {
                         continue

@@ -183,11 +183,18 @@ extension DaemonClient {
     }
 
     private func encoded(_ body: any Encodable) throws(ClientError) -> Data {
+        let data: Data
         do {
-            return try APICoding.encode(body)
+            data = try APICoding.encode(body)
         } catch {
             throw .badAnswer("the request is not JSON: \(error)")
         }
+        guard data.count > Limits.requestBytes else { return data }
+        let error = APIError(
+            .tooLarge,
+            "the request has \(data.count) bytes, and the limit is \(Limits.requestBytes); shorten "
+                + "its texts")
+        throw .api(status: UInt(error.status), error)
     }
 
     /// `?name=value&...` of the fields that have a value.

@@ -10,7 +10,8 @@ struct EmitCommand: AsyncParsableCommand {
         discussion: """
             An action has a type, and a payload in JSON if it needs one. Every member's programs \
             and pages that follow the newsroom get it: once, and in the order of your actions. \
-            Whoever is away gets those of the last day, up to 1,000.
+            Whoever is away gets those of the last day, up to 1,000. An action has at most 16 KiB \
+            of JSON. Numbers arrive exactly as you wrote them.
 
             `byline watch` shows actions. Types that begin with byline/ are the newsroom's own.
 
@@ -40,7 +41,7 @@ struct EmitCommand: AsyncParsableCommand {
     private func value(of text: String) throws(Failure) -> JSONValue {
         do {
             let data = text == "-" ? try Data(contentsOf: STDIN_FILENO) : Data(text.utf8)
-            return try APICoding.decode(JSONValue.self, from: data)
+            return try APICoding.decodeVerbatim(JSONValue.self, from: data)
         } catch {
             throw Failure(
                 .usage,

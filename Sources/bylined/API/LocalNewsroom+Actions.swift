@@ -12,7 +12,9 @@ extension LocalNewsroom {
                 let filter = EventFilter(type: try call.actionType())
                 return await node.read { Views(state: $0).emitted(filter) }
             },
-            Route(.post, "/v1/actions") { try await emit($0.decode(ActionRequest.self)) },
+            Route(.post, "/v1/actions") {
+                try await emit($0.decode(VerbatimActionRequest.self).request)
+            },
         ]
     }
 
@@ -30,10 +32,7 @@ extension LocalNewsroom {
             throw .badRequest("the action has a number that JSON cannot write; correct it")
         }
         guard json.count <= NewsroomLimits.actionPayloadBytes else {
-            throw APIError(
-                .tooLarge,
-                "the action says \(json.count) bytes of JSON, and may say "
-                    + "\(NewsroomLimits.actionPayloadBytes); emit where the rest is to be found")
+            throw .actionTooLarge(bytes: json.count, limit: NewsroomLimits.actionPayloadBytes)
         }
         let command = Command.emit(type, Array(json))
         return try await ask(command) { reply, state in

@@ -25,17 +25,22 @@ import Testing
         }
     }
 
-    @Test func `who counts articles that would fill the screen`() async throws {
+    @Test func `who counts articles that would fill a terminal, and lists them in a pipe`()
+        async throws
+    {
         try await TestServer.run { server async throws in
             let many = (1...2_000).map { "article-\($0)" }
             server.newsroom.show([
                 FakeNewsroom.presence(FakeNewsroom.ada, editing: ["budget", "mayor"]),
                 FakeNewsroom.presence(FakeNewsroom.grace, editing: many),
             ])
-            let who = try await Command.run(["who"], home: server.home)
-            #expect(who.output.contains("budget, mayor "))
-            #expect(who.output.contains(" 2,000 articles "), "\(who)")
-            #expect(who.output.utf8.count < 500)
+            let terminal = try PseudoTerminal()
+            _ = try await Command(["who"], home: server.home, output: terminal.user).result()
+            let shown = terminal.read()
+            #expect(shown.contains("budget, mayor "))
+            #expect(shown.contains(" 2,000 articles "), "\(shown)")
+            let piped = try await Command.run(["who"], home: server.home)
+            #expect(piped.output.contains(many.joined(separator: ", ")))
         }
     }
 

@@ -56,7 +56,7 @@ struct LockMonitor: Sendable {
                 case .lost:
                     // An earlier claim may have given way while this one waited.
                     let token = event.notice.flatMap { UInt64($0.prefix { $0 != "-" }) } ?? .max
-                    if token >= lock.token { return await lose(event.text) }
+                    if token >= lock.token { return await lose(event.localText) }
                 default: continue
                 }
             case .told: continue

@@ -22,8 +22,9 @@ enum Hints {
     ]
 
     static func text(_ event: Event) -> String {
-        guard let payload = event.action?.content.payload, let json = try? Output.compact(payload)
-        else { return add(events[event.name], to: event.text) }
+        guard let payload = event.action?.verbatimContent.payload,
+            let json = try? Output.compact(payload)
+        else { return add(events[event.name], to: event.localText) }
         let isLong = json.count > CommandLimits.payloadShown
         return "\(event.text): \(json.prefix(CommandLimits.payloadShown))\(isLong ? "…" : "")"
     }

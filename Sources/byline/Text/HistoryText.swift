@@ -2,21 +2,25 @@ internal import BylineClient
 
 /// The history as people and spreadsheets read it.
 enum HistoryText {
-    /// A table of at most 80 columns: long names are cut, `--json` and `--csv` have them whole.
+    /// A table. On a terminal, long names are cut so that it fits 80 columns.
     static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool) throws(Failure) {
         let rows = tenures.map { tenure in
             let what =
                 ofOneArticle
                 ? Cell(tenure.learned.dayAndMinute, .faint)
-                : Cell(tenure.article.cut(toCells: 18), .strong)
+                : Cell(fitted(tenure.article, to: 18), .strong)
             return [
                 Cell(tenure.since.dayAndMinute), Cell(until(tenure)), what,
-                Cell(editor(tenure.holder).cut(toCells: 12)),
-                Cell(ending(tenure).cut(toCells: 15), tenure.end == nil ? .good : .plain),
+                Cell(fitted(editor(tenure.holder), to: 12)),
+                Cell(fitted(ending(tenure), to: 15), tenure.end == nil ? .good : .plain),
             ]
         }
         let what = ofOneArticle ? "LEARNED" : "ARTICLE"
         try Output.table(["FROM", "UNTIL", what, "EDITOR", "HOW IT ENDED"], rows)
+    }
+
+    private static func fitted(_ text: String, to cells: Int) -> String {
+        Terminal.isOutput ? text.cut(toCells: cells) : text
     }
 
     private static func until(_ tenure: PastTenure) -> String {

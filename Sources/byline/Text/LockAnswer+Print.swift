@@ -15,6 +15,6 @@ extension LockAnswer {
         guard outcome.isSuccess else {
             throw Failure(outcome == .pending ? .pending : .notHeld, Hints.text(self))
         }
-        if !json { try Output.lines([text.asSentence], orElse: remedy) }
+        if !json { try Output.lines([localText.asSentence], orElse: remedy) }
     }
 }

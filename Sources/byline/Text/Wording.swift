@@ -21,9 +21,10 @@ enum Wording {
         return "idle \(Clock.length(from: last, to: now))"
     }
 
-    /// "budget-2025, mayor", or "2,000 articles" where the names would fill the screen.
+    /// "budget-2025, mayor", or "2,000 articles" where the names would fill a terminal.
     static func articles(_ names: [String], orElse nothing: String = "-") -> String {
         if names.isEmpty { return nothing }
+        guard Terminal.isOutput else { return names.joined(separator: ", ") }
         // Of so many the commas alone are too wide.
         let text = names.prefix(40).joined(separator: ", ")
         guard names.count > 1, text.cells > 40 else { return text }

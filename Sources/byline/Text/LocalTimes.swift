@@ -1,0 +1,32 @@
+internal import BylineClient
+
+// The daemon writes clock times into its sentences in its own time zone. A shell may have another
+// `TZ`, so these times are written again from the timestamps that come with the sentences.
+
+extension Event {
+    /// The event's sentence with its time in this process's time zone.
+    var localText: String {
+        guard name == .lost, reason == .takenOver, let since else { return text }
+        return text.replacingTime(after: text.firstRange(of: " took it over at "), with: since)
+    }
+}
+
+extension LockAnswer {
+    /// The answer's sentence with its time in this process's time zone.
+    var localText: String {
+        guard outcome == .held, let saved = lock?.lastRevision?.at else { return text }
+        return text.replacingTime(after: text.ranges(of: " at ").last, with: saved)
+    }
+}
+
+extension String {
+    /// Replaces the time after `words`, written as "14:03" or "2025-11-23 14:03", if there is one.
+    fileprivate func replacingTime(after words: Range<Index>?, with time: Timestamp) -> String {
+        guard let start = words?.upperBound else { return self }
+        let shape = self[start...].map { $0.isNumber ? "0" : $0 }
+        guard let form = ["0000-00-00 00:00", "00:00"].first(where: { shape.starts(with: $0) })
+        else { return self }
+        let rest = self[start...].dropFirst(form.count)
+        return "\(self[..<start])\(time.minute(now: Clock.now()))\(rest)"
+    }
+}

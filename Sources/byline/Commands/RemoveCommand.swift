@@ -13,6 +13,10 @@ struct RemoveCommand: AsyncParsableCommand {
             A removed machine never comes back with its old key. Its editor can join anew, with a \
             new code from `byline invite`. You cannot remove an admin of longer standing than you.
 
+            Under the policy `quorum`, a majority of the current voters must agree, and the \
+            removed member does not count. If too few are here, new claims block until enough are \
+            back. The confirmation prompt warns of this.
+
             EXAMPLES
               byline remove Grace --reason "the laptop was stolen"
               byline remove host-2 --yes

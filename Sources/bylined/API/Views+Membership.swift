@@ -105,7 +105,26 @@ extension Views {
                 + "nobody gets an article until `byline recover` is run, with the newsroom's "
                 + "recovery code"
         }
-        return "; a majority is then \(left.count / 2 + 1) of \(left.count) members"
+        return blockedClaims(without: id)
+            ?? "; a majority is then \(left.count / 2 + 1) of \(left.count) members"
+    }
+
+    /// Warns that claims block until absent voters return; nil if they do not. The present voters
+    /// must agree to the change, and the member that goes no longer counts among them.
+    private func blockedClaims(without id: MemberID) -> String? {
+        guard let current = state.facts.voters.current?.configuration else { return nil }
+        let voters = current.voters.filter { $0 != id && state.roster.members[$0] != nil }
+        let here = state.membersHere
+        let absent = voters.filter { !here.contains($0) }
+        let missing = current.majority - (voters.count - absent.count)
+        guard missing > 0, missing <= absent.count else { return nil }
+        let names = absent.map { "\(holder($0))" }
+        let who =
+            missing == absent.count
+            ? names.joined(separator: " and ") : "\(missing) of \(names.joined(separator: ", "))"
+        return "; all new claims will block until \(who) \(missing == 1 ? "is" : "are") back, "
+            + "because this change needs \(current.majority) of the \(current.voters.count) "
+            + "current voters and only \(voters.count - absent.count) can agree now"
     }
 
     /// That others vote once a majority is lost, where it is.
@@ -119,15 +138,18 @@ extension Views {
     /// What is so now.
     func outcome(of change: RosterChange, of id: MemberID) -> String {
         let who = holder(id)
+        let blocked = blockedClaims(without: id) ?? ""
         switch change {
         case .promotion, .recovery: return "\(who) \(who.isSelf ? "are" : "is") an admin now"
         case .removal:
             return "\(who) is removed; who is away learns of it as soon as it meets a colleague"
+                + blocked
         case .rekeying:
             return "the key of \(who) is out; hand the code to its editor in person, for whoever "
-                + "has it goes on in their place"
+                + "has it goes on in their place\(blocked)"
         case .departure:
             return "you left the newsroom; let this daemon run until a colleague's has heard of it"
+                + blocked
         case .renaming: return "you are \(who.editor) on \(who.device) now"
         }
     }

@@ -97,10 +97,15 @@ extension StorageError: CustomStringConvertible {
         }
     }
 
+    /// Only an admin can invite, and this machine may have been the only one.
+    private static let withoutAdmin =
+        "If no other admin can run `byline invite`, a colleague first becomes one with "
+        + "`byline recover` and the newsroom's recovery code"
+
     private var keyDescription: String {
         let recover =
             "put it back from a backup, or move the whole home aside and run `byline join` "
-            + "with a new code"
+            + "with a new code. \(Self.withoutAdmin)"
         return switch self {
         case .keyMissing(let path): "the identity key \(path) is missing: \(recover)"
         case .keySize(let path, let bytes):
@@ -115,7 +120,8 @@ extension StorageError: CustomStringConvertible {
     private var databaseDescription: String {
         let recover =
             "Nothing was changed, and the identity key is untouched. Move that file (with its -wal "
-            + "and -shm) aside, then restore it from a backup, or run `byline join` with a new code"
+            + "and -shm) aside, then restore it from a backup, or run `byline join` with a new "
+            + "code, which lists the locks that are gone. \(Self.withoutAdmin)"
         return switch self {
         case .otherMember(let path, let holds):
             "\(path) belongs to the member \(holds), not to the identity key beside it: "
@@ -124,7 +130,7 @@ extension StorageError: CustomStringConvertible {
             "\(path) belongs to the newsroom \(holds): name that newsroom's home with --home"
         case .empty(let path):
             "\(path) is empty: if `byline init` or `byline join` was cut short, run it again. "
-                + "Else it was damaged: restore it from a backup. Nothing was changed"
+                + "Otherwise it is damaged. \(recover)"
         case .damaged(let path, let reason): "\(path) is damaged: \(reason). \(recover)"
         case .foreign(let path): "\(path) is not a database of Byline. \(recover)"
         case .newer(let path):

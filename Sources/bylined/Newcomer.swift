@@ -30,6 +30,9 @@ struct Newcomer {
         }
         try Home.create(
             at: home, identity: identity, newsroom: code.newsroom, records: records.all)
+        if let warning = await LostLocks.record(in: home) {
+            try? StandardStream.error.write("byline: warning: \(warning.withoutControls)\n")
+        }
     }
 
     /// Runs the node until it is a member, is refused, or its time is over; gives how far it came.

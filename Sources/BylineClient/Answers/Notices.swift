@@ -16,7 +16,7 @@ extension LossReason {
     public static var expired: Self { named() }
     /// The same editor went on with it on another device.
     public static var continued: Self { named() }
-    /// The daemon ended before its disk had the claim.
+    /// The database lacks the claim: the daemon crashed first, or the database was replaced.
     public static var unwritten: Self { named() }
     /// The daemon ended before its disk had the release, which counts all the same.
     public static var undone: Self { named() }

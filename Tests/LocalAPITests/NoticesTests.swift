@@ -41,22 +41,48 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `what watch shows on a terminal is seen, and on a pipe it is not`(
-        isTerminal: Bool
-    ) async throws {
+    func `a line that watch prints marks nothing as seen`(isTerminal: Bool) async throws {
         try await TestServer.run { server async throws in
             let terminal = try PseudoTerminal()
             let command = Command(
-                ["watch"], home: server.home, output: isTerminal ? terminal.user : nil)
+                ["watch", "--plain"], home: server.home, output: isTerminal ? terminal.user : nil)
             async let watched = command.result()
             for await _ in server.newsroom.subscriptions { break }
             let notices = try await server.newsroom.notices()
             server.newsroom.hub.publish(notices[0])
             await server.watchersAreBack()
             command.interrupt()
-            _ = try await watched
-            let left = try await server.newsroom.notices().map(\.notice)
-            #expect(left == (isTerminal ? ["n2"] : ["n1", "n2"]))
+            let text = try await watched.output + terminal.read()
+            #expect(text.contains("you lost essay"))
+            #expect(try await server.newsroom.notices().map(\.notice) == ["n1", "n2"])
+        }
+    }
+
+    @Test func `the live view keeps notices on top until Enter is pressed`() async throws {
+        try await TestServer.run { server async throws in
+            let terminal = try PseudoTerminal()
+            try terminal.resize(lines: 24, columns: 80)
+            let command = Command(
+                ["watch"], home: server.home, input: terminal.user, output: terminal.user)
+            async let watched = command.result()
+            for await _ in server.newsroom.subscriptions { break }
+            server.newsroom.hub.publish(try await server.newsroom.notices()[0])
+            for number in 1...30 { server.newsroom.hub.publish(Event(.line, "event \(number)")) }
+            var text = ""
+            try await eventually("the last event is drawn") {
+                text += terminal.read()
+                return text.contains("event 30")
+            }
+            let screen = try #require(text.split(separator: "\u{1B}[H").last)
+            #expect(screen.contains("You lost essay") && screen.contains("Press Enter"))
+            #expect(try await server.newsroom.notices().count == 2)
+            try await eventually("Enter marks them as seen") {
+                _ = terminal.read()
+                try terminal.type("\n")
+                return try await server.newsroom.notices().isEmpty
+            }
+            command.interrupt()
+            #expect(try await watched.status == 0)
         }
     }
 }

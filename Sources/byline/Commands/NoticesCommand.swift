@@ -8,8 +8,8 @@ struct NoticesCommand: AsyncParsableCommand {
         discussion: """
             Lists the articles that you lost, to whom and why, the answers to `byline ask`, and \
             what admins made of you: an admin, or a member no more. A notice stays \
-            until you have seen it: here, in `byline watch` on a terminal, or on the board, \
-            where you press Seen. It outlasts restarts of the daemon.
+            until you have seen it: run this command, press Enter in `byline watch`, or press \
+            Seen on the board. Scripts should pass --keep. A notice outlasts restarts.
 
             EXAMPLES
               byline notices

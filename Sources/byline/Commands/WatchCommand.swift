@@ -14,8 +14,8 @@ struct WatchCommand: AsyncParsableCommand {
             --desk limits locks to one desk, but shows all your losses.
 
             First come the losses and answers that you have not seen, and the colleagues who wait \
-            for your answer. A notice counts as seen once a terminal showed it, but not if a file \
-            or a program got it: see `byline notices`.
+            for your answer. In the live view, a notice stays at the top until you press Enter. \
+            Printing a notice never marks it as seen: run `byline notices` for that.
 
             When the daemon restarts, as for an upgrade, you are told so, and then what happened \
             meanwhile.
@@ -62,11 +62,6 @@ struct WatchCommand: AsyncParsableCommand {
                         ? try Output.compact(event)
                         : "\(Clock.now().second)  \(Hints.text(event))"
                     guard try Output.goesOn(line) else { return () }
-                    guard !daemon.json, Terminal.isOutput, let notice = event.notice else {
-                        continue
-                    }
-                    // A daemon that does not answer shows the notice again.
-                    _ = try? await client.see([notice])
                 }
                 return nil
             }

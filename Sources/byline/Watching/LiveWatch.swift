@@ -12,6 +12,8 @@ struct LiveWatch {
 
     /// What happened, for the view; and for the editor, what stays when the view is gone.
     private final class Log: Sendable {
+        /// The ids of the notices on the screen.
+        let shownNotices = Mutex<[String]>([])
         private let lines = Mutex<(all: [String], personal: [String])>(([], []))
 
         var all: [String] { lines.withLock { $0.all } }
@@ -59,8 +61,6 @@ struct LiveWatch {
         } each: { event -> Void? in
             for event in memory.news(event) where event.name != .snapshot {
                 log.add(Hints.text(event), isPersonal: event.isPersonal)
-                // A daemon that does not answer shows the notice again.
-                if let notice = event.notice { _ = try? await client.see([notice]) }
             }
             changes.continuation.yield()
             return nil
@@ -70,17 +70,32 @@ struct LiveWatch {
         }
     }
 
+    /// Marks the notices on the screen as seen whenever the editor presses Enter. Drawing them
+    /// proves nothing: the terminal may be a detached tmux session.
+    private func acknowledge() async {
+        for await _ in Keyboard.enterPresses() {
+            let notices = log.shownNotices.withLock { $0 }
+            // If the daemon does not answer, the notices stay on the screen.
+            if !notices.isEmpty { _ = try? await client.see(notices) }
+            changes.continuation.yield()
+        }
+    }
+
     /// Draws the view anew whenever it is out of date, a few times a second at most.
     private func show(_ view: NewsroomView) async throws {
         var view = view
         let screen = Screen()
+        async let _: Void = acknowledge()
         for await _ in changes.stream {
             // While the daemon is away, the view is what it said last.
             if let locks = try? await client.locks(desk: desk) { view.locks = locks }
             if let members = try? await client.presence() { view.members = members }
+            if let notices = try? await client.notices() { view.notices = notices }
             view.log = log.all
             guard let size = Terminal.size else { return }
             try screen.show(view.lines(within: size, now: Clock.now()))
+            let shown = view.notices(within: size.lines).compactMap(\.notice)
+            log.shownNotices.withLock { $0 = shown }
             try await Task.sleep(for: CommandLimits.viewPause)
         }
     }

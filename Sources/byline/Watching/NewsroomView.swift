@@ -5,6 +5,8 @@ struct NewsroomView {
     var name = ""
     var locks: [Lock] = []
     var members: [Presence] = []
+    /// The notices that the editor has not seen, the oldest first.
+    var notices: [Event] = []
     /// What happened, the newest last.
     var log: [String] = []
 
@@ -13,8 +15,9 @@ struct NewsroomView {
         let here = members.filter { $0.state != .gone }
         let title = "\(name): \(here.count) of \(members.count) here"
         var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered, ""]
+        lines += noticeLines(within: size)
         // What happened gets the other half.
-        let room = max(1, size.lines / 2 - 4)
+        let room = max(1, (size.lines - lines.count) / 2 - 3)
         lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
         lines.append("")
         lines += people(here, size.columns, now).prefix(max(1, size.lines / 6))
@@ -22,6 +25,19 @@ struct NewsroomView {
         let rest = max(0, size.lines - lines.count)
         lines += log.suffix(rest).map { $0.withoutControls.cut(toCells: size.columns) }
         return Array(lines.prefix(size.lines))
+    }
+
+    /// The notices that a screen of this height shows.
+    func notices(within lines: Int) -> ArraySlice<Event> { notices.prefix(lines / 4) }
+
+    private func noticeLines(within size: (lines: Int, columns: Int)) -> [String] {
+        let shown = notices(within: size.lines)
+        guard !shown.isEmpty else { return [] }
+        let more = notices.count - shown.count
+        let action = Keyboard.isPresent ? "Press Enter" : "Run `byline notices`"
+        let hint = "\(action) to mark as seen" + (more > 0 ? " (\(more) more)." : ".")
+        let cells = shown.map { Cell(Hints.text($0).asSentence, .warning) } + [Cell(hint, .faint)]
+        return cells.map { $0.cut(toCells: size.columns).rendered } + [""]
     }
 
     private func table(_ room: Int, _ columns: Int, _ now: Timestamp) -> [String] {

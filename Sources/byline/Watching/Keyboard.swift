@@ -1,0 +1,30 @@
+internal import Dispatch
+internal import Glibc
+
+/// The keys of the person at the terminal.
+enum Keyboard {
+    /// Whether standard input is a terminal.
+    static let isPresent = isatty(STDIN_FILENO) == 1
+
+    /// One element for each press of Enter from now on. Other keys are ignored.
+    static func enterPresses() -> AsyncStream<Void> {
+        let (presses, continuation) = AsyncStream<Void>.makeStream(
+            bufferingPolicy: .bufferingNewest(1))
+        guard isPresent else {
+            continuation.finish()
+            return presses
+        }
+        tcflush(STDIN_FILENO, TCIFLUSH)
+        DispatchQueue.global().async {
+            defer { continuation.finish() }
+            var key: UInt8 = 0
+            while true {
+                let count = read(STDIN_FILENO, &key, 1)
+                if count < 0, errno == EINTR { continue }
+                guard count == 1 else { return }
+                if key == UInt8(ascii: "\n") { continuation.yield() }
+            }
+        }
+        return presses
+    }
+}

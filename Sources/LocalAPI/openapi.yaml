@@ -176,6 +176,9 @@ paths:
         The holder is told by `asked`, and this member of the answer by `answered`, or by `given`. A holder who did nothing
         at all since it was asked, nor in the last two minutes, gives the article when the time is over; else it keeps it
         (`busy`). To ask whether the article may be saved (`check`) is to do something.
+
+        A request without an answer expires 15 seconds after its time, also across restarts and sleep. This member then
+        gets `answered` with the answer `expired`. After `later` it stays in line until an hour after the promised time.
       requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
@@ -528,7 +531,7 @@ components:
         to: { $ref: '#/components/schemas/Name', description: 'give (required), answer (needed when several ask): an editor''s name, a device''s, or a member''s key or its first 8 digits or more' }
         answer: { type: [string, 'null'], enum: [give, decline, later, null], description: 'answer (required)' }
         message: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'ask, answer: at most 256 bytes' }
-        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder may take, 1 to 86400, default 120; less than 30 is raised to that. answer, `later` (required): in how many, 1 to 86400. wait, in a stream: how long; default is as long as it takes' }
+        seconds: { type: [number, 'null'], minimum: 0, maximum: 31622400, description: 'ask: how long the holder may take, 1 to 86400, default 120; less than 30 is raised to that. answer, `later` (required): in how many, 1 to 86400. wait: how long, also across restarts and sleep; default is as long as it takes' }
         lasting: { type: [boolean, 'null'], default: false, description: 'wait: whether the claim stays when the session ends' }
         question: { type: [string, 'null'], description: 'wait, in a stream: the `question` that the holder was asked, whose no ends the waiting' }
         acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: only for the acks of a claim that was made already (policy quorum), and never in line' }
@@ -551,9 +554,9 @@ components:
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: who gets it; answered: who asked; refused: for whom it is kept' }
         refusal:
           type: string
-          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined]
+          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired]
           description: 'refused: why'
-        warning: { type: string, description: 'held, pending: another revision was saved last than the asker''s, in words' }
+        warning: { type: string, description: 'held, pending: another revision was saved last than the asker''s, or a colleague holds a similar id; in words' }
         question: { type: string, description: 'asked: the question''s id; the notice of its answer has the same' }
         seconds: { type: integer, minimum: 30, description: 'asked: how long the holder has; a shorter time was raised to 30' }
         more: { type: boolean, description: 'In a stream: the request goes on, and another answer follows' }
@@ -617,7 +620,7 @@ components:
       type: object
       properties:
         member: { $ref: '#/components/schemas/Name', description: 'Who is meant: an editor''s or a device''s name, or a member''s key or its first 8 digits or more' }
-        code: { $ref: '#/components/schemas/Name', description: 'recover: the code that was printed when the newsroom was founded' }
+        code: { $ref: '#/components/schemas/Name', description: 'recover: the code that was printed when the newsroom was founded, or a text that contains it' }
         editor: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'rename: the editor''s new name' }
         device: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'rename: the machine''s new name' }
         reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'remove, rekey: why, for everybody' }
@@ -731,7 +734,7 @@ components:
         reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost' }
         why: { type: [string, 'null'], description: 'lost, removed, rekeyed: why, in the words of whoever took it over or removed the member' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the other got it' }
-        answer: { type: [string, 'null'], examples: [decline, later, busy], description: 'answered: what the holder says' }
+        answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: what the holder says, or `expired` if the request ran out of time; `by` is then the present holder, or this member if there is none' }
         message: { type: [string, 'null'], description: 'asked, answered: a word to the other' }
         seconds: { type: [integer, 'null'], description: 'asked: how long this editor may still take; answered, `later`: in how many' }
         notice: { type: [string, 'null'], description: 'lost, answered, cloned, removed, rekeyed, promoted: the notice''s id, where there is one; it is told as it happens, and again at the beginning of a stream until it was seen. Of an answer it is its question''s' }
@@ -766,7 +769,7 @@ components:
       required: [type]
       properties:
         type: { type: string, minLength: 1, maxLength: 128, pattern: '^(?!byline/)[^\x00-\x1F\x7F-\x9F]+$', description: 'Such as chat/said; at most 128 bytes of UTF-8' }
-        payload: { description: Any JSON }
+        payload: { description: 'Any JSON; numbers are passed on exactly as written' }
         error: { type: [boolean, 'null'], description: Whether the payload is an error }
         meta: { type: [object, 'null'], description: 'The application''s own remarks' }
     EmittedAction:
@@ -775,7 +778,7 @@ components:
       required: [type, meta]
       properties:
         type: { type: string }
-        payload: { description: Any JSON }
+        payload: { description: 'Any JSON; numbers are passed on exactly as written' }
         error: { type: boolean }
         meta:
           type: object

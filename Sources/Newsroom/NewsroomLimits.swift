@@ -220,6 +220,8 @@ public enum NewsroomLimits {
     public static let askAtLeast = Span.seconds(30)
     /// How long a holder may be given to answer: beyond a day nobody remembers the question.
     public static let askWithin = Span.days(1)
+    /// How long an asker stays in line beyond the time that the holder promised: people run late.
+    public static let laterGrace = Span.seconds(3_600)
     /// A vacant article is kept this long for whose turn it is, then for the next: longer than a
     /// session's grace, and for whoever is gone nobody waits at all.
     public static let offerTurn = Span.seconds(15)

@@ -78,7 +78,7 @@ import Testing
         case .answered(let heard)? where heard.answer.word == .busy:
             return (
                 .answered(self.heard(.later(.seconds(600)))),
-                "\(holder) gives budget in 10 min, \"deadline\"; you stay in line"
+                "\(holder) gives budget in 10 min, \"deadline\""
             )
         case .answered?: return (.line(article), "in line for budget: nobody")
         case .line?:
@@ -252,7 +252,7 @@ import Testing
             (.unanswered, "you lost budget: nobody here answered Editor 1 on host-1"),
             (.continued, "budget is continued on host-1"),
             (.expired, "you lost budget: this machine"),
-            (.unwritten, "you lost budget: the daemon ended"),
+            (.unwritten, "you lost budget: your claim is missing from this machine's database"),
             (.undone, "budget is released, as you"),
             (.removed, "you lost budget: this machine is no member"),
         ] as [(Newsroom.LossReason, String)])

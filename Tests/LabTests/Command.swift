@@ -35,7 +35,7 @@ extension Command {
             errors: files[1])
     }
 
-    private static func environment(lab name: String) -> [String: String] {
+    static func environment(lab name: String) -> [String: String] {
         ProcessInfo.processInfo.environment.merging([
             "LAB_NAME": name, "BYLINE_BIN": Programs.directory.path,
         ]) { $1 }

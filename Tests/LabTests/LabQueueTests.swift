@@ -256,7 +256,7 @@ extension LabSuite {
                 let answered = try await asking.end(within: .seconds(10))
                 #expect(answered.status == 3, "\(answered)")
                 #expect(asking.said.contains("declines to give front-page"), "\(asking.said)")
-                #expect(try lab[2].notices().isEmpty, "the command has shown it")
+                #expect(try lab[2].notices().map(\.answer) == ["decline"], "printing is not seeing")
                 try await eventually("nobody waits any more", within: .seconds(15)) {
                     try lab[1].lock(Self.article)?.line.isEmpty == true
                 }

@@ -56,7 +56,7 @@ import Testing
             #expect(done.status == 0, "\(done)")
             #expect(
                 done.errors.contains("the daemon is back") && done.errors.contains("says later"))
-            #expect(try await newsroom.notices().map(\.notice) == ["q0"], "what was shown is seen")
+            #expect(try await newsroom.notices().map(\.notice) == ["q0", "q1"], "neither is seen")
         }
     }
 

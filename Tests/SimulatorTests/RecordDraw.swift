@@ -110,7 +110,8 @@ final class RecordDraw {
             article: article(), lamport: stamp(), member: founded.identities[0].member,
             note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes))
         return Wait(
-            wish: wish, session: number(3) == 0 ? nil : session(), isLasting: number(2) == 0)
+            wish: wish, session: number(3) == 0 ? nil : session(), isLasting: number(2) == 0,
+            deadline: number(2) == 0 ? nil : time(), askDeadline: number(2) == 0 ? nil : time())
     }
 
     private func heard() -> HeardAnswer {

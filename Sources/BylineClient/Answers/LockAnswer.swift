@@ -65,6 +65,8 @@ extension RefusalWord {
     public static var askedByMany: Self { named() }
     /// The holder declined to give the article.
     public static var declined: Self { named() }
+    /// The request to the holder expired without an answer.
+    public static var expired: Self { named() }
 }
 
 /// The answer to a wish to have or to give up an article.
@@ -77,7 +79,8 @@ public struct LockAnswer: StatusReply {
     public let lock: Lock?
     /// Why it was refused, as a word; nil unless it was.
     public let refusal: RefusalWord?
-    /// What the asker should know although it got the article: its copy is not the last revision.
+    /// What the asker should know although it got the article: its copy is not the last revision,
+    /// or a colleague holds a similar id.
     public let warning: String?
     /// The asker's place in line, from 1, while it waits.
     public let place: Int?

@@ -57,7 +57,7 @@ public struct LockRequest: Codable, Hashable, Sendable {
     /// A word of whoever asks or answers to the other.
     public var message: String?
     /// How long the holder has to answer, at most a day (nil for two minutes; less than 30 s is
-    /// raised to that); with `later`, in how many; or how long a streamed answer waits.
+    /// raised to that); with `later`, in how many; or how long a wait lasts.
     public var seconds: Double?
     /// Whether the claim that was waited for stays when the session ends.
     public var lasting: Bool?
@@ -89,6 +89,8 @@ extension AnswerWord {
     public static var later: Self { named() }
     /// Nobody answered, but the holder is at work; its daemon says so.
     public static var busy: Self { named() }
+    /// No answer arrived in time; the asker's own daemon reports it.
+    public static var expired: Self { named() }
 }
 
 extension DaemonClient {

@@ -16,6 +16,8 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var from: MemberID?
     /// The program that asks; nil for a person, or for the session's program.
     public var agent: Text?
+    /// When a wait in line ends; nil for no time limit.
+    public var waitDeadline: WallTime?
     /// The article is taken from a holder who may be at work.
     var isTakeover = false
 

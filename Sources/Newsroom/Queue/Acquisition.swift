@@ -24,8 +24,16 @@ public struct Acquisition: Hashable, Sendable {
     private let article: ArticleID
     private let entry: Command?
     private let deadline: Moment?
+    /// The same deadline for the store, which keeps it through a restart.
+    private let wallDeadline: WallTime?
+    /// The store's deadline for the place in line, as last seen.
+    private var lineDeadline: WallTime?
     private var question: StampID?
     private var stage = Stage.new
+    private var timedOutAt: Moment?
+
+    /// Whether the time ran out before the article was held or claimed.
+    public var hasTimedOut: Bool { timedOutAt != nil }
 
     /// A request that begins now.
     ///
@@ -42,6 +50,7 @@ public struct Acquisition: Hashable, Sendable {
         self.entry = entry
         self.question = question
         deadline = patience.map { state.moment + $0 }
+        wallDeadline = patience.map { state.now.wall.deadline(after: $0) }
     }
 
     /// What follows from the state and the last reply; nil while there is nothing new.
@@ -50,33 +59,64 @@ public struct Acquisition: Hashable, Sendable {
         case .forbidden, .cloned, .noSession, .full: return reply.map { .end($0) }
         default: break
         }
-        if stage == .new, let entry {
-            stage = .claimed
-            return .ask(entry)
+        let wait = state.waitQueue.waits[article]
+        if let wait { lineDeadline = wait.deadline }
+        let lock = state.lockTable.lock(of: article).flatMap {
+            $0.member == state.member ? $0 : nil
         }
-        if let lock = state.lockTable.lock(of: article), lock.member == state.member {
-            return .end(.held(lock))
-        }
-        if let heard = question.flatMap({ state.inbox.answers[$0.lamport] }) {
+        let pending = state.ownPending(article)
+        // An ask that was declined or has expired must not lead to a new claim.
+        let isAskOver = question != nil && wait == nil && lock == nil && pending == nil
+        if stage == .new, !isAskOver, let step = enter() { return step }
+        if let lock { return .end(.held(lock)) }
+        let heard = question.flatMap { state.inbox.answers[$0.lamport] }
+        if let heard, !heard.isExpiry {
             question = nil
             return heard.answer.isNo ? .end(.heard(heard)) : .tell(.heard(heard))
         }
-        let isLate = deadline.map { state.moment >= $0 } ?? false
-        if let mine = state.ownPending(article) {
-            if isLate { return .end(.pending(mine)) }
-            return change(to: .pending, telling: .pending(mine))
+        let isLate = heard != nil || hasTimedOut || isPastDeadline(in: state)
+        if let pending {
+            if isLate { return .end(.pending(pending)) }
+            return change(to: .pending, telling: .pending(pending))
         }
-        if state.waitQueue.waits[article] != nil {
-            if isLate { return .ask(.unwait(article)) }
+        if isLate { return timeOut(reporting: heard, in: state) }
+        if wait != nil {
             let place = state.place(of: state.member, for: article) ?? 1
             return change(to: .inLine(place), telling: .waiting(article, place: place))
         }
-        if let entry, stage == .pending, !isLate {
-            stage = .claimed
-            return .ask(entry)
-        }
-        if case .inLine = stage, !isLate { return .end(.leftLine) }
+        if stage == .pending, let step = enter() { return step }
+        if case .inLine = stage { return .end(.leftLine) }
         return .end(state.obstacle(to: article))
+    }
+
+    private mutating func enter() -> Step? {
+        guard case .wait(let article, var details, let isLasting)? = entry else { return nil }
+        // Waiting for an ask's answer does not outlast the ask.
+        let inherited = question == nil ? nil : lineDeadline
+        details.waitDeadline = [wallDeadline, inherited].compactMap(\.self).min()
+        stage = .claimed
+        return .ask(.wait(article, details, isLasting: isLasting))
+    }
+
+    private func isPastDeadline(in state: NewsroomState) -> Bool {
+        deadline.map { state.moment >= $0 } ?? false
+            || lineDeadline.map { state.now.wall >= $0 } ?? false
+    }
+
+    /// Leaves the line, then reports who has the article now. A node that has just woken up or
+    /// started gets a few seconds to find that out.
+    private mutating func timeOut(reporting expiry: HeardAnswer?, in state: NewsroomState) -> Step?
+    {
+        guard let timedOutAt else {
+            timedOutAt = state.moment
+            return .ask(.unwait(article))
+        }
+        let detector = state.detector
+        let isInformed = detector.isVerified && (detector.isCaughtUp || detector.isCutOff)
+        guard isInformed || state.moment - timedOutAt >= NewsroomLimits.goneAfter else {
+            return nil
+        }
+        return .end(expiry.map { .heard($0) } ?? state.obstacle(to: article))
     }
 
     private mutating func change(to next: Stage, telling reply: Reply) -> Step? {
@@ -89,7 +129,10 @@ public struct Acquisition: Hashable, Sendable {
 extension NewsroomState {
     /// Why a member that neither claims an article nor is in line for it does not have it.
     fileprivate func obstacle(to article: ArticleID) -> Reply {
-        if let lock = lockTable.lock(of: article) { return .refused(lock, .heldByOther) }
-        return pendingRival(of: article).map { .refused($0, .pendingOther) } ?? .free
+        if let lock = lockTable.lock(of: article) {
+            return .refused(lock, detector.isCutOff ? .cutOff : .heldByOther)
+        }
+        if let rival = pendingRival(of: article) { return .refused(rival, .pendingOther) }
+        return heir(of: article).flatMap { $0 == member ? nil : .kept(for: $0) } ?? .free
     }
 }

@@ -35,6 +35,11 @@ public struct Ask: Hashable, Sendable, Codable {
 
     /// How long the holder has: whatever the asker's daemon says, enough to read the question.
     var patience: Span { max(within, NewsroomLimits.askAtLeast) }
+
+    /// How long the ask is valid: the holder's time, and then the asker's turn to claim.
+    var lifetime: Span {
+        .milliseconds(patience.milliseconds + NewsroomLimits.offerTurn.milliseconds)
+    }
 }
 
 /// What a holder says to whoever asks for its article, short of giving it.
@@ -80,7 +85,7 @@ public struct Answer: Hashable, Sendable, Codable {
 public struct HeardAnswer: Hashable, Sendable, Codable {
     /// What was answered.
     public let answer: Answer
-    /// Who held the article, and answered.
+    /// Who held the article, and answered; the asker itself if the request expired.
     public let by: MemberID
     /// When this node heard it.
     public let at: WallTime
@@ -88,6 +93,9 @@ public struct HeardAnswer: Hashable, Sendable, Codable {
     /// The notice's id: the question's stamp and its asker. Stamps are never reused, so no claim
     /// has the same.
     public var id: StampID { StampID(lamport: answer.ask, member: answer.asker) }
+
+    /// Whether the request expired unanswered. The asker's own daemon then declines it.
+    public var isExpiry: Bool { by == answer.asker }
 
     /// A heard answer by its parts.
     public init(answer: Answer, by: MemberID, at: WallTime) {

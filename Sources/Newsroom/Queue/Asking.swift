@@ -20,12 +20,15 @@ extension NewsroomState {
             return out.answer(.full(limit: NewsroomLimits.wishes))
         }
         let stamp = clock.tick()
+        let ask = Ask(lamport: stamp, message: question.message, within: question.within)
+        let deadline = now.wall.deadline(after: ask.lifetime)
         var wait =
             waitQueue.waits[article]
             ?? Wait(
                 wish: Wish(article: article, lamport: stamp, member: member),
-                session: question.session, isLasting: true)
-        wait.wish.ask = Ask(lamport: stamp, message: question.message, within: question.within)
+                session: question.session, isLasting: true, deadline: deadline)
+        (wait.wish.ask, wait.askDeadline) = (ask, deadline)
+        wait.extend(to: deadline)
         keep(wait, stamp: stamp, &out)
         out.answer(.asked(lock))
     }
@@ -39,9 +42,12 @@ extension NewsroomState {
             case .answer(let answer) = said, answer.ask == ask.lamport
         else { return }
         let heard = HeardAnswer(answer: answer, by: holder, at: now.wall)
-        let hasOnlyAsked = wait.wish.lamport == ask.lamport && wait.session == nil
-        if answer.isNo && hasOnlyAsked { return leaveLine(article, having: heard, &out) }
-        wait.wish.ask = nil
+        if answer.isNo && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
+        if case .later(let delay) = answer.word {
+            let promised = now.wall.deadline(after: delay)
+            wait.extend(to: promised.deadline(after: NewsroomLimits.laterGrace))
+        }
+        wait.closeAsk()
         keep(wait, stamp: nil, having: heard, &out)
     }
 
@@ -139,7 +145,8 @@ extension NewsroomState {
     mutating func hearAsks(about article: ArticleID, _ out: inout Outbox) {
         let isMine = lockTable.lock(of: article)?.member == member
         let wishes = isMine ? openAsks(about: article) : []
-        for wish in waitQueue.hear(wishes, about: article, at: moment) {
+        let absent = isMine ? detector.lapsed : []
+        for wish in waitQueue.hear(wishes, about: article, absent: absent, at: moment) {
             out.add(.notify(.asked(wish)))
         }
     }
@@ -150,9 +157,14 @@ extension NewsroomState {
         guard !waitQueue.asked.isEmpty, detector.isVerified, canVouch, isHeeded else { return }
         for (wish, question) in waitQueue.overdue(at: moment) {
             guard detector.peers[wish.member].map({ $0.status != .gone }) ?? false,
+                !isAbsent(wish.member), hasAllWrites(of: wish.member),
                 let lock = lockTable.lock(of: wish.article), lock.member == member
             else { continue }
-            if workplace.lastActivity > question.since
+            if moment - question.since > question.ask.lifetime {
+                // The asker should have withdrawn by now. If it still asks, the time starts again.
+                waitQueue.restart(question.ask, of: wish, at: moment)
+                out.add(.notify(.asked(wish)))
+            } else if workplace.lastActivity > question.since
                 || moment - workplace.lastActivity < NewsroomLimits.activeFor
             {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
@@ -162,5 +174,14 @@ extension NewsroomState {
                 lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
             }
         }
+    }
+
+    /// Whether this node has every write that a member's latest beacon announces. An asker that
+    /// wakes up is heard before the withdrawal of its expired ask arrives.
+    private func hasAllWrites(of asker: MemberID) -> Bool {
+        guard let beacon = detector.currentBeacon(of: asker),
+            let log = replica.namespaces[asker]?.current
+        else { return true }
+        return (log.instance, log.contiguous) >= (beacon.instance, beacon.version)
     }
 }

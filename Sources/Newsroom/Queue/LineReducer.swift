@@ -33,9 +33,10 @@ extension NewsroomState {
             ?? Wish(
                 article: article, lamport: clock.tick(), member: member, desk: details.desk,
                 title: details.title, note: details.note)
-        keep(
-            Wait(wish: wish, session: details.session, isLasting: isLasting), stamp: wish.lamport,
-            &out)
+        let wait = Wait(
+            wish: wish, session: details.session, isLasting: isLasting,
+            deadline: details.waitDeadline, askDeadline: waitQueue.waits[article]?.askDeadline)
+        keep(wait, stamp: wish.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
     }
@@ -71,7 +72,7 @@ extension NewsroomState {
 
     /// A fulfilled wish is not withdrawn: the claim says it, and a withdrawal that overtook the
     /// claim would have the next in line take the article.
-    private mutating func forgetWait(
+    mutating func forgetWait(
         for article: ArticleID, having heard: HeardAnswer? = nil, _ out: inout Outbox
     ) {
         guard waitQueue.spend(wishFor: article, at: moment) else { return }
@@ -124,6 +125,7 @@ extension NewsroomState {
         let given = waitQueue.vacancies.filter { isGiven($0.value, under: out.rules) }.map(\.key)
         for article in Set(waitQueue.waits.keys).union(given).sorted() {
             heedAnswer(about: article, &out)
+            expireWait(for: article, &out)
             takeTurn(article, &out)
             followVacancy(of: article)
         }
@@ -234,6 +236,7 @@ extension NewsroomState {
 
     /// Writes own wishes, and answers to those who still ask, for a new instance or floor.
     mutating func rewriteLines(_ out: inout Outbox) -> [NewsroomEntry] {
+        dropExpiredWaits(&out)
         let answers = waitQueue.standingAnswers
         waitQueue.collect()
         let wishes = waitQueue.waits.keys.sorted().compactMap { article in

@@ -129,9 +129,15 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Notes the open questions about an article that this member holds; gives the new ones.
-    mutating func hear(_ wishes: [Wish], about article: ArticleID, at moment: Moment) -> [Wish] {
+    ///
+    /// The question of an `absent` asker is remembered, so that it is not new when they return.
+    mutating func hear(
+        _ wishes: [Wish], about article: ArticleID, absent: Set<MemberID> = [], at moment: Moment
+    ) -> [Wish] {
         let before = asked[article] ?? [:]
-        var after: [MemberID: Asked] = [:]
+        var after = before.filter { asker, known in
+            absent.contains(asker) && lines[article]?[asker]?.ask == known.ask
+        }
         var news: [Wish] = []
         for wish in wishes {
             guard let ask = wish.ask else { continue }
@@ -144,6 +150,11 @@ public struct WaitQueue: Hashable, Sendable {
         }
         asked[article] = after.isEmpty ? nil : after
         return news
+    }
+
+    /// Gives the holder the whole time for an ask again.
+    mutating func restart(_ ask: Ask, of wish: Wish, at moment: Moment) {
+        asked[wish.article]?[wish.member] = Asked(ask: ask, since: moment)
     }
 
     /// The questions not answered in their time, and the wishes with them, by article and asker.

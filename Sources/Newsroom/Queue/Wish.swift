@@ -40,11 +40,28 @@ public struct Wait: Hashable, Sendable, Codable {
     public internal(set) var session: SessionID?
     /// The claim that fulfils it stays, whatever becomes of the session.
     public internal(set) var isLasting: Bool
+    /// When this member leaves the line; nil for no time limit.
+    public internal(set) var deadline: WallTime?
+    /// When the wish's ask expires. Nil without an ask, and for one that Byline 0.2 stored.
+    public internal(set) var askDeadline: WallTime?
 
     /// A wait by its parts.
-    public init(wish: Wish, session: SessionID?, isLasting: Bool) {
+    public init(
+        wish: Wish, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
+        askDeadline: WallTime? = nil
+    ) {
         self.wish = wish
         self.session = session
         self.isLasting = isLasting
+        self.deadline = deadline
+        self.askDeadline = askDeadline
     }
+
+    /// Whether this member is in line only because of its open ask.
+    var isOnlyAsking: Bool { wish.lamport == wish.ask?.lamport && session == nil }
+
+    /// Moves the deadline to `time`, unless it is later already or there is none.
+    mutating func extend(to time: WallTime) { deadline = deadline.map { max($0, time) } }
+
+    mutating func closeAsk() { (wish.ask, askDeadline) = (nil, nil) }
 }

@@ -12,6 +12,7 @@ extension NewsroomState {
         if standing != .stopping {
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
+                expireWaits(&out)
             } else if slept > NewsroomLimits.beaconPeriod {
                 // Ticks were missed, as in a nap.
                 tick(&out)

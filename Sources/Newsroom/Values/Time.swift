@@ -66,7 +66,7 @@ public struct Span: Hashable, Comparable, Sendable, Codable {
     public static let zero = Span(milliseconds: 0)
 }
 
-/// A wall clock's reading, for people to read: nothing is decided by it.
+/// A wall clock's reading, for people to read and for local deadlines that outlast a restart.
 public struct WallTime: Hashable, Comparable, Sendable, Codable {
     /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of whoever read it.
     public let millisecondsSinceEpoch: Int64

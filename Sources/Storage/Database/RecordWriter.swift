@@ -205,11 +205,14 @@ struct RecordWriter {
     private func keep(_ wait: Wait) throws {
         try run(
             """
-            INSERT OR REPLACE INTO own_wishes (article, wish, session, lasting) VALUES (?, ?, ?, ?)
+            INSERT OR REPLACE INTO own_wishes
+                (article, wish, session, lasting, deadline, ask_deadline)
+            VALUES (?, ?, ?, ?, ?, ?)
             """,
             [
                 wait.wish.article.data, Data(WishCodec.encode(wait.wish)),
-                wait.session?.description, wait.isLasting,
+                wait.session?.description, wait.isLasting, wait.deadline?.millisecondsSinceEpoch,
+                wait.askDeadline?.millisecondsSinceEpoch,
             ])
     }
 

@@ -18,6 +18,7 @@ enum Schema {
         Migration(name: "ceiling twice", sql: ceilingTwice),
         Migration(name: "admins heard", sql: adminsHeard),
         Migration(name: "inherited", sql: inherited),
+        Migration(name: "wait deadlines", sql: waitDeadlines),
     ]
 
     // Articles are blobs of UTF-8, as they are compared byte by byte. In `peers` the key rises
@@ -153,6 +154,11 @@ enum Schema {
     private static let inherited = """
         ALTER TABLE meta ADD COLUMN inherited INTEGER NOT NULL DEFAULT 0
             CHECK (inherited IN (0, 1));
+        """
+
+    private static let waitDeadlines = """
+        ALTER TABLE own_wishes ADD COLUMN deadline INTEGER;
+        ALTER TABLE own_wishes ADD COLUMN ask_deadline INTEGER;
         """
 
     private static let devices = """

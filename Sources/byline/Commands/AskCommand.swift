@@ -14,7 +14,9 @@ struct AskCommand: AsyncParsableCommand {
             if nobody holds it any more.
 
             You wait in line from now on; see `byline unwait`. A holder who declines takes you out \
-            of the line.
+            of the line. If no answer arrives, the request expires 15 s after --within, also while \
+            this machine is off or asleep. If the holder names a time, you stay in line until an \
+            hour after that time.
 
             EXAMPLES
               byline ask budget-2025 "I need five minutes"
@@ -22,7 +24,7 @@ struct AskCommand: AsyncParsableCommand {
 
             EXIT STATUS
               0   asked; with --wait, you hold the article
-              3   there is nobody to ask; with --wait, the holder declined
+              3   there is nobody to ask; with --wait, the holder declined or the request expired
               5   no daemon answers
               64  wrong usage
             """)
@@ -62,14 +64,6 @@ struct AskCommand: AsyncParsableCommand {
             }
             return try await Waiting(article: article, request: request, client: client)
                 .alone(within: nil)
-        }
-        if answer.outcome == .refused, let question = answer.question {
-            // The holder's no counts as seen only once it was shown.
-            if daemon.json { try Output.json(answer) }
-            if Output.error("byline: \(Hints.text(answer))") {
-                _ = try? await daemon.home.ask { try await $0.see([question]) }
-            }
-            throw Failure(.notHeld, nil)
         }
         guard answer.outcome == .asked else { return try answer.print(json: daemon.json) }
         let remedy = "the holder is asked all the same; `byline watch` tells the answer"

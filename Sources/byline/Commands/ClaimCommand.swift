@@ -12,7 +12,8 @@ struct ClaimCommand: AsyncParsableCommand {
 
             With --wait you get in line instead, and are told your place: whoever has waited \
             longest gets the article when it is released, or when its holder is gone. You leave \
-            the line with Ctrl-C, when the time is over (exit status 3), or with `byline unwait`.
+            the line with Ctrl-C, when the time is over (exit status 3), or with `byline unwait`. \
+            The time also runs while this machine is asleep.
 
             Under the policy `quorum` an article is yours once a majority has acknowledged your \
             claim. If that takes longer than --wait, or 2 s, you are told whose acks are missing, \
@@ -20,7 +21,8 @@ struct ClaimCommand: AsyncParsableCommand {
             give it up.
 
             You are told the last saved revision, if a holder named one with `byline release \
-            --revision`. With --revision you are warned if your copy is another.
+            --revision`. With --revision you are warned if your copy is another. You are also \
+            warned if a colleague holds a similar id, such as Front-Page for front-page.
 
             EXAMPLES
               byline claim budget-2025

@@ -58,23 +58,19 @@ struct Waiting: Sendable {
     /// - Returns: the last answer.
     func run(within limit: Duration?) async throws -> LockAnswer {
         let end = limit.map { ContinuousClock.now + $0 }
+        var isRetry = false
         return try await Following.follow(until: end, hasBegun: hasAnswered) {
             var request = request
+            // A command that reconnects after its time only reports, and must not claim.
+            if isRetry, let end, end <= .now { request.acksOnly = true }
+            isRetry = true
             request.seconds = end.map { max(0, ContinuousClock.now.duration(to: $0) / .seconds(1)) }
             return try await client.waiting(for: article, request)
         } each: { answer in
             guard answer.more == true else { return answer }
-            await tell(answer)
+            // Acks take milliseconds: only an editor who waits in line wants progress messages.
+            if request.acksOnly != true { Output.error("byline: \(answer.text)") }
             return nil
         }
-    }
-
-    /// Acks take milliseconds: only who waits in line wants to know. What the holder answers is
-    /// seen once it was shown.
-    private func tell(_ answer: LockAnswer) async {
-        guard request.acksOnly != true, Output.error("byline: \(answer.text)"),
-            let question = answer.question
-        else { return }
-        _ = try? await client.see([question])
     }
 }

@@ -5,10 +5,9 @@ internal import Newsroom
 extension LocalNewsroom {
     /// Claims an article or gets in line, and answers at once.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
-        // Only a stream uses the value, but its bounds apply to every wait.
-        _ = try request.seconds.map(patience)
+        let deadline = try request.seconds.map(patience).map(SystemTime.now.wall.deadline)
         return try await perform(
-            try entry(article, request, in: try sessionID(request.session)),
+            try entry(article, request, in: try sessionID(request.session), until: deadline),
             having: try revision(request.revision))
     }
 
@@ -42,10 +41,12 @@ extension LocalNewsroom {
     }
 
     private func entry(
-        _ article: String, _ request: LockRequest, in session: SessionID?
+        _ article: String, _ request: LockRequest, in session: SessionID?,
+        until deadline: WallTime? = nil
     ) throws(APIError) -> Command {
         var details = try details(request)
         details.session = session
+        details.waitDeadline = deadline
         return .wait(try id(article), details, isLasting: request.lasting == true)
     }
 
@@ -96,6 +97,7 @@ private actor Progress {
                 continue
             }
             var answer = try look.answer?.get()
+            if request.hasTimedOut { answer = answer?.afterTimeout }
             if case .end = look.step { isOver = true } else { answer?.more = true }
             return answer
         }

@@ -24,9 +24,10 @@ extension Views {
         case .heard(let heard):
             let event = answer(heard)
             let isOver = event.answer != .later
+            let refusal: RefusalWord = heard.isExpiry ? .expired : .declined
             return LockAnswer(
                 isOver ? .refused : .asked, event.text, lock: event.lock,
-                refusal: isOver ? .declined : nil, question: event.notice)
+                refusal: isOver ? refusal : nil, question: event.notice)
         case .answered(let claim, let asker):
             let asker = holder(asker)
             return LockAnswer(.answered, "you answered \(asker)", lock: lock(claim), next: asker)
@@ -82,9 +83,11 @@ extension Views {
     }
 
     private func warning(_ claim: Claim, having copy: Text?) -> String? {
-        claim.revision(missedBy: copy).map {
+        let stale = claim.revision(missedBy: copy).map {
             warning(of: $0, missedBy: copy, in: claim.article)
         }
+        let warnings = [stale, similarLocksWarning(for: claim.article)].compactMap { $0 }
+        return warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
     }
 
     /// What the asker is warned of: somebody saved another revision than the one that it has.

@@ -184,6 +184,7 @@ extension Views {
     }
 
     func answer(_ heard: HeardAnswer) -> Event {
+        guard !heard.isExpiry else { return expiry(heard) }
         let (answer, holder) = (heard.answer, holder(heard.by))
         let (article, said) = ("\(answer.article)", quoted(answer.message))
         let (word, text): (AnswerWord, String)
@@ -196,9 +197,8 @@ extension Views {
             let count = Int(span.milliseconds / 1_000)
             let time = Self.length(seconds: count)
             seconds = count
-            (word, text) = (
-                .later, "\(holder) gives \(article) in \(time)\(said); you stay in line"
-            )
+            let line = state.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
+            (word, text) = (.later, "\(holder) gives \(article) in \(time)\(said)\(line)")
         }
         return Event(.answered, text, of: article) {
             $0.by = holder
@@ -245,7 +245,9 @@ extension Views {
         case .continued:
             return "\(article) is continued on \(holder?.device ?? "another device of yours")"
         case .expired: return lost + "this machine was away for more than seven days"
-        case .unwritten: return lost + "the daemon ended before its disk had your claim"
+        case .unwritten:
+            return lost + "your claim is missing from this machine's database, after a crash or "
+                + "because the database was replaced; claim it again"
         case .removed: return lost + "this machine is no member of the newsroom any more"
         case .undone: return "\(article) is released, as you said before the daemon ended"
         }

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.2.0
+  version: 0.3.0
   description: |
     What `bylined` serves on its Unix socket, for its user's own programs, and on loopback TCP, for its user's browsers
     (the board, see `byline board`). Bodies are JSON. An article's id is
@@ -16,7 +16,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The header `Server` of its answers names
-      the daemon's version, as in `bylined/0.2.0`.
+      the daemon's version, as in `bylined/0.3.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board, see `board` in the status for its port. A browser opens six connections to one name, and a stream
@@ -100,7 +100,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Claims an article that is free or orphaned. What this member holds already stays its own; the named session has it open, too.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -139,7 +139,7 @@ paths:
         time is up; the last has no `more`. Such a stream is a connection of the named session, which it opens if need be:
         whoever loses it has ten seconds to ask again with the same session, and keeps its place. DELETE /v1/sessions/{session}
         leaves the line at once.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, seconds: { $ref: '#/components/schemas/LockRequest/properties/seconds' }, lasting: { $ref: '#/components/schemas/LockRequest/properties/lasting' }, question: { $ref: '#/components/schemas/LockRequest/properties/question' }, acksOnly: { $ref: '#/components/schemas/LockRequest/properties/acksOnly' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`; or a stream' }
@@ -523,9 +523,10 @@ components:
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session with which that ends' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait: the program that asks by itself, at most 64 bytes; default is the session''s' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: that of the asker''s copy, who is warned if another was saved last; release: what was saved last, as the CMS names it, for whoever claims next; check: what the text to be saved was made from; at most 128 bytes' }
-        offline: { type: [boolean, 'null'], default: false, description: 'claim: an orphan, take: anything, although this machine is cut off' }
+        offline: { type: [boolean, 'null'], default: false, description: 'claim, take: a colleague''s article although this machine is cut off, or alone without knowing that the holder has left' }
+        above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock' }
         reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'take: why, for whoever has it; at most 256 bytes' }
-        confirmed: { type: [boolean, 'null'], default: false, description: 'take: whether somebody was asked, because the holder may be at work' }
+        confirmed: { type: [boolean, 'null'], default: false, description: 'take: whether somebody was asked, because the holder may be at work; claim in a session: a person has just asked for it, so it verifies a lock while the daemon is alone' }
         from: { type: [string, 'null'], description: 'take: of whom that was asked: a name, or a member''s key; should another hold it by now, it is refused with needsConfirmation again' }
         force: { type: [boolean, 'null'], default: false, description: 'take: whether a program takes it from a person all the same' }
         to: { $ref: '#/components/schemas/Name', description: 'give (required), answer (needed when several ask): an editor''s name, a device''s, or a member''s key or its first 8 digits or more' }
@@ -568,6 +569,10 @@ components:
         text: { type: string, description: 'What that means, and what to do before saving' }
         message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock, or the pending claim' }
+        connectivity: { $ref: '#/components/schemas/Connectivity' }
+        lastContact: { $ref: '#/components/schemas/Time', description: 'When a colleague was last heard; absent while connected, and if none ever was' }
+        warning: { type: string, description: 'current: the daemon has never seen the revision, which may have been saved while it was away' }
+    Connectivity: { type: string, examples: [connected, alone, cutOff], description: 'A daemon permits saves only while it is connected or alone' }
     Presence:
       type: object
       required: [member, editor, device, state, self, own, editing, kind, viewing, agents, activity, lastActive, lastHeard]
@@ -643,7 +648,10 @@ components:
         self: { type: object, required: [member, editor, device], properties: { member: { type: string }, editor: { type: string }, device: { type: string } } }
         peers: { type: integer, description: Members here, itself not counted }
         members: { type: integer }
-        cutOff: { type: boolean }
+        cutOff: { type: boolean, description: 'Whether a colleague''s article can be claimed only with `offline`. Under the policy quorum that is so only while the daemon hears nobody' }
+        connectivity: { $ref: '#/components/schemas/Connectivity' }
+        cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
+        lastContact: { $ref: '#/components/schemas/Time', description: When a colleague was last heard; absent if none ever was }
         discovery: { type: string }
         stateDigest: { type: string }
         pending: { type: array, items: { type: string }, description: Articles that this member waits for the acks of }
@@ -722,17 +730,17 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'What happened, said to this daemon''s editor' }
         article: { type: string, description: 'What it is about, unless that is people, several articles or this reader' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock now, unless it is free; pending: the claim' }
-        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: who has it; given: who left it, null where this member waited and nobody did; asked, answered: who speaks; withdrawn: who claimed; cloned: whose key two machines run with; forked: who contradicts itself; removed, rekeyed, promoted: the admin who did it, absent for the recovery code' }
+        by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: who has it; given: who left it, null where this member waited and nobody did; asked, answered: who speaks; withdrawn: who claimed; cloned: whose key two machines run with; forked: who contradicts itself; revisionForked: who saved the other revision; removed, rekeyed, promoted: the admin who did it, absent for the recovery code' }
         member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, left, renamed: who' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: to whom' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: who waits now, the first first' }
         reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost' }
-        why: { type: [string, 'null'], description: 'lost, removed, rekeyed: why, in the words of whoever took it over or removed the member' }
+        why: { type: [string, 'null'], description: 'lost, removed, rekeyed: why, in the words of whoever took it over or removed the member; unverified: the cause and what to do' }
         since: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'lost: when the other got it' }
         answer: { type: [string, 'null'], examples: [decline, later, busy, expired], description: 'answered: what the holder says, or `expired` if the request ran out of time; `by` is then the present holder, or this member if there is none' }
         message: { type: [string, 'null'], description: 'asked, answered: a word to the other' }
@@ -759,7 +767,8 @@ components:
       properties:
         name: { type: string, description: 'The newsroom''s' }
         policy: { type: string, examples: [advisory, quorum] }
-        cutOff: { type: boolean, description: Whether it hears nobody at all although it knows others }
+        cutOff: { type: boolean, description: 'Whether a colleague''s article can be claimed only with `offline`. Under the policy quorum that is so only while the daemon hears nobody' }
+        connectivity: { $ref: '#/components/schemas/Connectivity' }
         version: { type: string }
         instance: { type: string, description: This run of the daemon }
         warnings: { type: array, items: { type: string } }

@@ -299,4 +299,29 @@ public enum NewsroomLimits {
     static let secondOpinion = Span.seconds(2)
     /// A link must greet within this time.
     public static let greetWithin = Span.seconds(5)
+
+    /// Networks that are remembered as offices: a few sites, each with wire and Wi-Fi.
+    public static let knownNetworks = 8
+    /// The longest subnet or link-layer address in text.
+    public static let networkBytes = 64
+    /// Between two surveys of the network while nobody is heard.
+    static let surveyPeriod = Span.seconds(2)
+    /// How long a survey counts, and may take: one lost survey changes nothing.
+    static let surveyValid = Span.seconds(6)
+    /// How long a gateway's answer counts. The kernel confirms a neighbour within 50 s.
+    static let gatewayValid = Span.seconds(60)
+    /// The longest pause between two lookups of the network that peers are on.
+    static let identificationPauseMax = Span.seconds(60)
+    /// Two peers that fall silent within this time, without a goodbye, suggest a partition.
+    static let jointSilence = Span.seconds(10)
+    /// How long a node stays alone after the first sign of a colleague: enough to dial and sync.
+    package static let arrivalGrace = Span.seconds(3)
+    /// How long an announced sleep may take to begin. Some systems let programs delay it by 30 s.
+    static let sleepDelay = Span.seconds(35)
+    /// Saves remembered of one article, by which an older copy is recognised.
+    static let savesPerArticle = 32
+    /// Saves remembered that one member reported: 90 a day for as long as they are kept.
+    static let savesPerMember = 8_192
+    /// How long an article's revisions are kept after its last save, as its history is by default.
+    package static let revisionsKept = Span.days(90)
 }

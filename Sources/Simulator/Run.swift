@@ -27,14 +27,28 @@ public enum Run {
         var random = SplitMix64(seed: options.seed ^ 0x7275_6e)
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
+        if options.isWorkingWeek { options.faults = .none }
         let simulation = Simulation(options)
         simulation.trace.sink = tell
+        simulation.watch(with: checkers)
+        if options.isWorkingWeek {
+            WorkingWeek(simulation).play()
+        } else {
+            playBadDay(simulation, using: &random)
+        }
+        return Outcome(
+            seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
+            milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions)
+    }
+
+    private static func playBadDay(_ simulation: Simulation, using random: inout SplitMix64) {
+        let options = simulation.options
+        simulation.hasRouters = options.seed % 5 < 3
         // No run is long enough for too many releases.
         if options.seed % 3 == 0 { simulation.keeping = .little }
         let count = options.nodes ?? Int.random(in: 3...8, using: &random)
         simulation.rates = .drawn(options.faults, using: &random)
         simulation.sample.isOn = options.faults.contains(.network)
-        simulation.watch(with: checkers)
         // Where majorities count, who comes and goes matters more.
         let late = options.policy == .quorum ? 0...4 : 0...1
         let known = max(2, count - Int.random(in: late, using: &random))
@@ -85,9 +99,6 @@ public enum Run {
             var check = ProgressCheck(simulation, seed: options.seed)
             check?.run()
         }
-        return Outcome(
-            seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
-            milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions)
     }
 
     /// How long things go wrong, in seconds.
@@ -98,7 +109,7 @@ public enum Run {
             SameState(), OneHolder(), Clocks(), Tokens(), Certificates(), Voters(), Honesty(),
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
-            DurableFacts(), Liveness(),
+            DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
         ]
     }
 }

@@ -16,7 +16,8 @@ struct Overview {
             ])
         }
         let lines = try await home.ask { client in
-            if try await !client.status().cutOff {
+            let first = try await client.status()
+            if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
                 try await Progress.during("getting to know who is here") {
                     try await Self.awaitKnowledge(of: client)
                 }
@@ -26,7 +27,8 @@ struct Overview {
             async let members = client.presence()
             let status = try await client.status()
             let warning = status.warnings.isEmpty ? [] : ["All is not well: see `byline status`."]
-            return try await [newsroom(status, members)] + articles(locks, notices) + warning
+            return try await [newsroom(status, members)] + articles(locks, notices, status)
+                + warning
         }
         try Output.lines(lines + ["", "`byline help` lists what else there is."])
     }
@@ -47,7 +49,13 @@ struct Overview {
 
     /// "The Daily Example: Grace and Linus are here, 2 others are not."
     private func newsroom(_ status: Status, _ members: [Presence]) -> String {
-        if status.cutOff { return "\(status.name): this machine hears none of its colleagues." }
+        if status.cutOff && status.peers == 0 {
+            return "\(status.name): this machine hears none of its colleagues."
+        }
+        if status.cutOff { return "\(status.name): this machine is cut off from its colleagues." }
+        if status.connectivity == .alone && status.members > 1 && status.peers == 0 {
+            return "\(status.name): you are alone in the office."
+        }
         let others = members.filter { !$0.isSelf }
         let here = others.filter { $0.state != .gone }.map(\.editor)
         let absent = others.count - here.count
@@ -60,11 +68,14 @@ struct Overview {
         }
     }
 
-    private func articles(_ locks: [Lock], _ notices: [Event]) -> [String] {
+    private func articles(_ locks: [Lock], _ notices: [Event], _ status: Status) -> [String] {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         let held = mine.isEmpty ? "no article" : Wording.list(mine.map(\.article))
         var lines = ["You hold \(held)."]
         for lock in mine {
+            if lock.state == .unverified && status.connectivity == .alone {
+                lines.append("\(lock.article) is unverified: see `byline check \(lock.article)`.")
+            }
             for waiter in lock.line {
                 lines.append(
                     waiter.asks

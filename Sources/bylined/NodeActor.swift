@@ -77,9 +77,9 @@ actor NodeActor {
     /// What may be said of a save of `article`, once the state knows what time it is: a machine
     /// that just woke up may be asked before its next tick.
     func check<Value: Sendable>(
-        _ article: ArticleID, _ body: @Sendable (NewsroomState) -> Value
+        _ article: ArticleID, revision: Text?, _ body: @Sendable (NewsroomState) -> Value
     ) -> Value {
-        dispatch(.checked(article))
+        dispatch(.checked(article, revision: revision))
         return body(store.state)
     }
 
@@ -336,6 +336,7 @@ actor NodeActor {
                 }
             case .dial(let endpoint):
                 transport?.dial(endpoint)
+            case .surveyNetwork, .identifyNetwork: break
             case .close(let link):
                 transport?.close(link, reason: "closed by the newsroom's rules")
             case .rotateKey(let order):

@@ -21,7 +21,9 @@ func printPlantedTable(only name: String?) -> Bool {
     var isEveryOneFound = true
     for bug in bugs {
         print("\(bug.rawValue): \(bug.summary)")
-        let conditions = "  \(bug.policy), faults: \(FaultList(kinds: bug.faults).text)"
+        let workload =
+            bug.needsWorkingWeek ? "a working week" : "faults: \(FaultList(kinds: bug.faults).text)"
+        let conditions = "  \(bug.policy), \(workload)"
         let most: UInt64 = 5_000
         let first = name == "fast" ? lastFound[bug] ?? 1 : 1
         if let found = PlantedSearch.find(bug, seeds: first...most) {

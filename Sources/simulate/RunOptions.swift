@@ -35,7 +35,14 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "The newsroom was just upgraded from storage format 1.")
     var upgraded = false
 
+    @Flag(name: .long, help: "Play an ordinary working week in a small office, not a bad day.")
+    var week = false
+
     func validate() throws {
+        if week && (sessions || queue || minutes != nil || faultKinds != .all) {
+            throw ValidationError(
+                "--week has its own events; leave out --sessions, --queue, --minutes and --faults")
+        }
         if let nodes, !(2...12).contains(nodes) {
             throw ValidationError("--nodes \(nodes): a run has 2 to 12 members")
         }
@@ -57,6 +64,7 @@ struct RunOptions: ParsableArguments {
         options.hasLines = queue
         options.hasHistory = history
         options.isUpgraded = upgraded
+        options.isWorkingWeek = week
         options.signatures = signatures.signatures(seed: seed)
         return options
     }
@@ -69,6 +77,7 @@ struct RunOptions: ParsableArguments {
         if sessions { words.append("--sessions") }
         if queue { words.append("--queue") }
         if history { words.append("--history") }
+        if week { words.append("--week") }
         if upgraded { words.append("--upgraded") }
         return words + ["--signatures", signatures.rawValue]
     }

@@ -62,10 +62,10 @@ import Wire
         detector.noteSync()
         #expect(judge(at: 6_000, in: &detector) == Changes(areOfAll: true))
         #expect(judge(at: 60_000, in: &detector) == Changes())
-        #expect(detector.isCutOff && detector.lapsed.isEmpty)
+        #expect(detector.hearsNobody && detector.lapsed.isEmpty)
         let back = hear(members[1], at: 61_000, in: &detector)
         #expect(back == Changes(members: [members[1]], areOfAll: true))
-        #expect(!detector.isCutOff)
+        #expect(!detector.hearsNobody)
         #expect(!detector.isVerified, "somebody may have claimed what is at stake")
     }
 
@@ -78,10 +78,10 @@ import Wire
             #expect(changes == Changes(members: [other]))
         }
         #expect(judge(at: 10_000, in: &detector) == Changes())
-        #expect(detector.isVerified && !detector.isCutOff)
+        #expect(detector.isVerified && !detector.hearsNobody)
         let moved = detector.changeNetwork(roster, at: time(11_000).monotonic)
         #expect(moved == Changes(areOfAll: true))
-        #expect(detector.isCutOff)
+        #expect(detector.hearsNobody)
     }
 
     @Test("A late beacon is asked for over its member's own link, then over any")

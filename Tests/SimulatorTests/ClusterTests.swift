@@ -16,7 +16,7 @@ import Testing
         cluster.run(.seconds(2))
         for node in cluster.nodes {
             #expect(node.state.membersHere.count == 3)
-            #expect(!node.state.detector.isCutOff)
+            #expect(!node.state.isCutOff)
         }
         guard case .held(let claim)? = cluster[0].claim(article) else {
             Issue.record("not held")
@@ -96,7 +96,7 @@ import Testing
         cluster[0].claim(article)
         cluster[1].claim(article)
         cluster.run(.seconds(20))
-        #expect(cluster[0].state.detector.isCutOff && cluster[1].state.detector.isCutOff)
+        #expect(cluster[0].state.isCutOff && cluster[1].state.isCutOff)
         #expect(cluster[0].lock(article)?.condition == .unverified)
         cluster.heal()
         cluster.run(.seconds(10))
@@ -153,7 +153,7 @@ import Testing
         cluster.run(.seconds(17))
         cluster.partition([0], [1, 2])
         cluster.run(.seconds(10))
-        #expect(cluster[0].state.detector.isCutOff)
+        #expect(cluster[0].state.isCutOff)
         cluster.heal()
         cluster.run(.seconds(30))
         func told(_ isMeant: (Announcement) -> Bool) -> Int {
@@ -193,14 +193,14 @@ import Testing
         cluster.run(.seconds(1))
         cluster.partition([0, 1], [2])
         cluster.run(.seconds(6))
-        #expect(cluster[2].state.detector.isCutOff)
+        #expect(cluster[2].state.isCutOff)
         #expect(!cluster[2].state.presence.contains { $0.status == .gone })
         #expect(cluster[2].lock(article)?.condition == .unverified)
         #expect(cluster[0].state.detector.peers[cluster[2].member]?.status == .gone)
-        #expect(!cluster[0].state.detector.isCutOff)
+        #expect(!cluster[0].state.isCutOff)
         cluster.heal()
         cluster.run(.seconds(5))
-        #expect(!cluster[2].state.detector.isCutOff)
+        #expect(!cluster[2].state.isCutOff)
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
     }
 

@@ -175,11 +175,11 @@ import Testing
         #expect(doubt() == nil)
         cluster.crash(0)
         cluster.start(0)
-        #expect(doubt() == .away)
+        #expect(doubt() == .cutOff(.listening))
         cluster.run(.seconds(5))
         cluster.partition([0], [1, 2])
         cluster.run(.seconds(10))
-        #expect(doubt() == .cutOff)
+        #expect(doubt() == .cutOff(.hearsNobody))
     }
 
     @Test func aRestartedHolderIsUnverifiedUntilItHasHeardTheOthers() throws {
@@ -219,7 +219,7 @@ import Testing
         let old = try claim(cluster[0])
         cluster.partition([0, 1], [2, 3, 4])
         cluster.run(.seconds(10))
-        #expect(!cluster[0].state.detector.isCutOff, "it hears one")
+        #expect(!cluster[0].state.isCutOff, "it hears one")
         #expect(cluster.nodes.prefix(2).map { word($0, old) } == ["unverified", "unverified"])
         let other = try ArticleID("sports/derby")
         cluster[1].claim(other)

@@ -38,7 +38,7 @@ import Testing
     @Test(arguments: Leaving.allCases)
     func theLastOneWorksOn(leaving: Leaving) throws {
         let cluster = evening(leaving)
-        #expect(!cluster[2].state.detector.isCutOff)
+        #expect(!cluster[2].state.isCutOff)
         #expect(cluster[2].lock(article)?.condition == .orphaned)
         let other = try ArticleID("other")
         guard case .held? = cluster[2].claim(article), case .held? = cluster[2].claim(other) else {
@@ -55,7 +55,7 @@ import Testing
     func aLaptopThatLeftKnowsThatItIsCutOff(leaving: Leaving, founded: TestNewsroom) {
         let cluster = evening(leaving, founded: founded)
         cluster.carryAway(2)
-        #expect(cluster[2].state.detector.isCutOff)
+        #expect(cluster[2].state.isCutOff)
         cluster.start(0)
         cluster.start(1)
         cluster.run(.seconds(20))
@@ -71,7 +71,7 @@ import Testing
         cluster.settle()
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[0].member })
         #expect(cluster[0].losses.isEmpty)
-        #expect(!cluster[2].state.detector.isCutOff, "somebody is heard again")
+        #expect(!cluster[2].state.isCutOff, "somebody is heard again")
     }
 
     @Test func aChangeOfNetworkMeansNothingWhereSomebodyIsHeard() {
@@ -79,11 +79,11 @@ import Testing
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 2)
         cluster.run(.seconds(2))
-        #expect(!cluster[2].state.detector.isCutOff)
+        #expect(!cluster[2].state.isCutOff)
         cluster.stop(0)
         cluster.stop(1)
         cluster.run(.seconds(20))
-        #expect(!cluster[2].state.detector.isCutOff, "their goodbyes came over the new network")
+        #expect(!cluster[2].state.isCutOff, "their goodbyes came over the new network")
         cluster.start(0)
         cluster.start(1)
         cluster.settle()
@@ -94,6 +94,6 @@ import Testing
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 0)
         cluster.run(.seconds(10))
-        #expect(!cluster[0].state.detector.isCutOff)
+        #expect(!cluster[0].state.isCutOff)
     }
 }

@@ -11,6 +11,7 @@ final class RecordDraw {
     private var random: SplitMix64
     private let articles: [ArticleID]
     private let facts: [Fact]
+    private var versions: UInt64 = 0
 
     init(seed: UInt64) {
         random = SplitMix64(seed: seed)
@@ -24,7 +25,7 @@ final class RecordDraw {
     }
 
     private func record() -> Record {
-        switch Int.random(in: 0..<34, using: &random) {
+        switch Int.random(in: 0..<43, using: &random) {
         case 0: .ceiling(stamp())
         case 1: .alive(time())
         case 2: .fact(facts[number(facts.count)])
@@ -49,12 +50,55 @@ final class RecordDraw {
         case 29: .forgotten(stamp())
         case 32: .adminHeard(time())
         case 33: .inherited
+        case 35...: .memory(memoryRecord())
         case 30: .forgetPromises(article())
         // Without the first one no database opens.
         case 31: .forgetFact(facts[1 + number(facts.count - 1)].id)
         default: .ownDevices(Set((0..<number(4)).map { _ in member() }).sorted())
         }
     }
+
+    private func memoryRecord() -> MemoryRecord {
+        switch number(12) {
+        case 0...2: .peerEntries((0..<number(3)).map { _ in entry() })
+        case 3: .forgetPeerEntries(member())
+        case 4: .lastSeen(LastSeen(member: member(), at: time(), hasLeft: number(2) == 0))
+        case 5:
+            .knownNetworks(
+                (0..<number(3)).map { _ in NetworkID(subnet: name(), gateway: name()) })
+        case 6:
+            .departure(
+                Departure(
+                    colleaguesPresent: number(2) == 0,
+                    unverified: Set((0..<number(3)).map { _ in article() })))
+        case 7, 8: .save(save(), evidence: entry().payload.statement)
+        case 9: .forgetSave(article(), id(stamp: UInt64(1 + number(2))))
+        case 10: .forkSeen(article(), id(stamp: UInt64(1 + number(2))))
+        default: .savesImported
+        }
+    }
+
+    private func entry() -> NewsroomEntry {
+        let place = 1 + number(2)
+        let claim = claim(by: place)
+        versions += 1
+        return Signer(identity: founded.identities[place], newsroom: founded.newsroom).sign(
+            .claim(claim), key: .claim(claim.article), instance: Instance(start: .zero, nonce: 1),
+            version: Version(versions), lamport: claim.id.lamport, census: Census())
+    }
+
+    private func save() -> Save {
+        let position = Revision.Position(
+            term: Term(clamping: UInt64(1 + number(9))),
+            lamport: LamportStamp(clamping: UInt64(1 + number(2))))
+        let base = Revision.Base(name: name(), lamport: number(2) == 0 ? nil : stamp())
+        let revision = Revision(
+            name: name(), member: founded.identities[0].member, at: time(), position: position,
+            base: number(3) == 0 ? nil : base)
+        return Save(article: article(), revision: revision, reporter: member(), learned: time())
+    }
+
+    private func name() -> Text { (try? Text("name \(number(9))", limit: 9)) ?? articles[0].text }
 
     private func promise(isFaithful: Bool) -> Record {
         let term = UInt64(1 + number(60))

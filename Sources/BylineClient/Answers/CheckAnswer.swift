@@ -28,6 +28,12 @@ public struct CheckAnswer: StatusReply {
     public let text: String
     /// The article's lock, or the pending claim; nil when it is free.
     public let lock: Lock?
+    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
+    public var connectivity: Connectivity?
+    /// When the daemon last heard a colleague, unless it is connected: the age of its knowledge.
+    public var lastContact: Timestamp?
+    /// A caveat to a permitted save: the daemon has never seen the revision that was named.
+    public var warning: String?
 
     /// An answer.
     public init(_ outcome: CheckOutcome, _ text: String, lock: Lock?) {
@@ -42,7 +48,9 @@ public struct CheckAnswer: StatusReply {
     /// The same as ``text``, unless the token is current; then nil.
     public var message: String? { outcome == .current || text.isEmpty ? nil : text }
 
-    private enum EncodingKeys: String, CodingKey { case outcome, text, message, lock }
+    private enum EncodingKeys: String, CodingKey {
+        case outcome, text, message, lock, connectivity, lastContact, warning
+    }
 
     /// Also writes ``message``, and `null` for a missing lock.
     public func encode(to encoder: any Encoder) throws {
@@ -51,5 +59,8 @@ public struct CheckAnswer: StatusReply {
         try container.encode(text, forKey: .text)
         try container.encodeIfPresent(message, forKey: .message)
         try container.encode(lock, forKey: .lock)
+        try container.encodeIfPresent(connectivity, forKey: .connectivity)
+        try container.encodeIfPresent(lastContact, forKey: .lastContact)
+        try container.encodeIfPresent(warning, forKey: .warning)
     }
 }

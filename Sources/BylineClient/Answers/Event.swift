@@ -23,7 +23,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var line: [Waiter]?
     /// Why an article was lost.
     public var reason: LossReason?
-    /// Why, in the words of whoever took an article over, or removed a member.
+    /// The reason given for a take-over or a removal, or why a lock is unverified.
     public var why: String?
     /// When whoever has a lost article got it, by the clock of that machine.
     public var since: Timestamp?

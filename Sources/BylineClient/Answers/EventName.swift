@@ -37,6 +37,8 @@ extension EventName {
     public static var refreshed: Self { named() }
     /// Two machines run with one key: told to admins and to the two.
     public static var cloned: Self { named() }
+    /// This daemon's member and a colleague saved different texts from one revision.
+    public static var revisionForked: Self { named() }
     /// A member wrote two different things as one.
     public static var forked: Self { named() }
     /// A member was removed from the newsroom.

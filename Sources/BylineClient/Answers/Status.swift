@@ -21,7 +21,7 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     public let name: String
     /// The lock policy, `advisory` or `quorum`.
     public let policy: String
-    /// Whether it hears nobody at all although it knows others.
+    /// Whether it is cut off, so that a colleague's article can be claimed only with `offline`.
     public let cutOff: Bool
     /// The daemon's version.
     public let version: String
@@ -29,6 +29,8 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     public let instance: String
     /// What its keeper should know and do something about, a sentence each; empty when all is well.
     public let warnings: [String]
+    /// Whether it is connected, alone or cut off; nil from a daemon before 0.3.0.
+    public var connectivity: Connectivity?
 
     /// A summary.
     public init(
@@ -58,7 +60,7 @@ public struct Status: Codable, Hashable, Sendable {
     public let peers: Int
     /// Members in the roster, itself counted.
     public let members: Int
-    /// Whether it hears nobody at all although it knows others.
+    /// Whether it is cut off, so that a colleague's article can be claimed only with `offline`.
     public let cutOff: Bool
     /// How it finds peers: `avahi`, `embedded` or `off`.
     public let discovery: String
@@ -84,6 +86,12 @@ public struct Status: Codable, Hashable, Sendable {
     public let counters: [String: UInt64]
     /// The version of each other member; nil from a daemon of 0.1.0.
     public var peerVersions: [PeerVersion]?
+    /// Whether it is connected, alone or cut off; nil from a daemon before 0.3.0.
+    public var connectivity: Connectivity?
+    /// Why it is cut off; nil if it is not.
+    public var cutOffReason: CutOffReason?
+    /// When it last heard a colleague; nil if it never has.
+    public var lastContact: Timestamp?
 
     /// A status.
     public init(
@@ -118,6 +126,7 @@ public struct Status: Codable, Hashable, Sendable {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
         case version, instance, pid, port, board, warnings, counters, peerVersions
+        case connectivity, cutOffReason, lastContact
         case identity = "self"
     }
 }

@@ -40,9 +40,12 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var revision: String?
     /// Claim or take over although this daemon is cut off and cannot ask anyone.
     public var offline: Bool?
+    /// A token that the claim must exceed, because the CMS has seen it.
+    public var above: UInt64?
     /// Why, for whom the article is taken from.
     public var reason: String?
-    /// Take over although the holder is at work: the asker has been told so.
+    /// Take over although the holder is at work: the asker has been told so. For a claim in a
+    /// session: a person has just asked for it, so it verifies a lock while the daemon is alone.
     public var confirmed: Bool?
     /// The key of whom that was said of: of any other holder the asker wants to be told anew. Nil
     /// for whoever holds it.

@@ -16,10 +16,11 @@ const labels = {
 };
 
 /** What an editor can do about a lock, the likeliest first. */
-function choices(lock, isCutOff) {
+function choices(lock, isCutOff, isAlone) {
   const own = lock.holder.self;
   const inLine = lock.line.some((waiter) => waiter.who.self);
   if (lock.state === "pending") return own ? ["withdraw"] : ["take"];
+  if (own && isAlone && lock.state === "unverified") return ["claim", "release"];
   if (own) return ["give", "release"];
   const line = inLine ? "unwait" : "wait";
   if (lock.state === "orphaned") {
@@ -169,12 +170,12 @@ class Row {
   get revision() { return this.#saved.value.trim() || undefined; }
 
   update(lock) {
-    const { daemon: { cutOff }, said: saids } = this.#shared.board;
+    const { daemon: { cutOff, connectivity }, said: saids } = this.#shared.board;
     const said = saids.get(lock.article);
     const shown = this.#shown;
     if (shown.lock === lock && shown.said === said && shown.cutOff === cutOff
-      && Date.now() - shown.at < agoFor) return;
-    this.#shown = { lock, said, cutOff, at: Date.now() };
+      && shown.connectivity === connectivity && Date.now() - shown.at < agoFor) return;
+    this.#shown = { lock, said, cutOff, connectivity, at: Date.now() };
     this.lock = lock;
     setText(this.#title, words.clean(lock.title ?? ""));
     setText(this.#note, words.clean(lock.note ?? ""));
@@ -188,7 +189,7 @@ class Row {
     const isCounted = lock.seenBy && !lock.seenBy.lowerBound;
     setText(this.#seen, isCounted ? `seen by ${lock.seenBy.count} of ${lock.seenBy.of}` : "");
     setText(this.#line, words.names(lock.line));
-    this.#updateButtons(choices(lock, cutOff));
+    this.#updateButtons(choices(lock, cutOff, connectivity === "alone"));
     this.#saved.hidden = !lock.holder.self || lock.state === "pending";
     setText(this.#outcome, said?.text ?? "");
     this.#outcome.dataset.kind = said?.kind ?? "";

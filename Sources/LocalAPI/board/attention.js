@@ -100,9 +100,10 @@ export class Attention {
 function warningsOf(board) {
   const doubtful = board.locks.filter((lock) => lock.holder.self && lock.state === "unverified")
     .map((lock) => words.clean(lock.article));
+  const advice = board.daemon?.connectivity === "alone"
+    ? "check that your text is the newest, then claim it again" : "save nothing of it until it is";
   const doubt = doubtful.length === 0 ? [] : [
-    `unverified: this machine cannot tell whether you still hold ${doubtful.join(", ")}; save `
-      + "nothing of it until it is",
+    `unverified: this machine cannot tell whether you still hold ${doubtful.join(", ")}; ${advice}`,
   ];
   const now = board.daemon?.version ?? version;
   const upgrade = now === version ? [] : [`bylined is now of version ${now}; reload this page`];

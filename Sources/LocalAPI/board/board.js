@@ -146,11 +146,12 @@ class Board {
   // MARK: Showing
 
   #render() {
-    const { daemon, self } = this.#data;
+    const { daemon, self, members } = this.#data;
     if (daemon) {
+      const isAlone = daemon.connectivity === "alone" && members.length > 1;
       setText(byID("newsroom"), words.clean(daemon.name));
       setText(byID("self"), `${words.clean(self.editor)} on ${words.clean(self.device)}, policy `
-        + daemon.policy);
+        + daemon.policy + (isAlone ? "; you are alone in the office" : ""));
       this.#attention.render(this.#data);
       this.#articles.render(this.#data);
       this.#people.render(this.#data);

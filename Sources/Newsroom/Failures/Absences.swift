@@ -6,7 +6,7 @@ extension FailureDetector {
         var members: Set<MemberID> = []
         /// Who has been gone for the grace time since, or does not count as that any more.
         var lapsed: Set<MemberID> = []
-        /// This node was cut off, or is so no more: whatever anybody holds looks different.
+        /// This node began or ceased to hear nobody: every lock may look different.
         var areOfAll = false
     }
 
@@ -16,7 +16,7 @@ extension FailureDetector {
         // Whoever hears nobody cannot tell who is gone: only a witness lets it judge.
         var hasWitness = false
         var isAnyExpected = false
-        var hearsNobody = true
+        var isAllSilent = true
         // Whether anybody may have been gone for the grace time, or have come back after that.
         var mayLapse = !lapsed.isEmpty
         var missing: [(member: MemberID, peer: Peer, heard: Moment)] = []
@@ -25,9 +25,9 @@ extension FailureDetector {
             let heard = max(peer.heard ?? listeningSince, listeningSince)
             let silence = now - heard
             mayLapse = mayLapse || peer.goneSince != nil
-            if !peer.isDown {
+            if peer.goneSince == nil {
                 isAnyExpected = true
-                hearsNobody = hearsNobody && silence > goneAfter
+                isAllSilent = isAllSilent && silence > goneAfter
                 hasWitness = hasWitness || (peer.heard != nil && silence <= quietAfter)
             }
             let isSettled = peer.status == .gone && peer.goneSince != nil
@@ -35,8 +35,8 @@ extension FailureDetector {
                 missing.append((other, peer, heard))
             }
         }
-        if (isAnyExpected || isElsewhere) && hearsNobody { cutOff(roster, &changes) }
-        let canJudge = (hasWitness || !isAnyExpected) && !isCutOff
+        if (isAnyExpected || isElsewhere) && isAllSilent { loseContact(roster, &changes) }
+        let canJudge = (hasWitness || !isAnyExpected) && !hearsNobody
         for (other, peer, heard) in missing {  // order-free: a list
             if peer.isDown {
                 setGone(other, since: now, &changes)
@@ -50,6 +50,11 @@ extension FailureDetector {
         if mayLapse { judgeLapsed(roster, at: now, &changes) }
     }
 
+    /// Whether every peer is known to have left, and the network has not changed since.
+    func accountsForAll(_ roster: Roster) -> Bool {
+        !isElsewhere && watch.leftCount >= roster.members.count - 1
+    }
+
     /// When time alone changes what is thought of a member; nil if it does not.
     func judgementDue(of other: MemberID, _ roster: Roster, at now: Moment) -> Moment? {
         guard other != member else { return nil }
@@ -58,7 +63,7 @@ extension FailureDetector {
             return lapsed.contains(other) ? nil : since + NewsroomLimits.orphanGrace
         }
         // Who hears nobody judges nobody, until that ends.
-        if isCutOff { return nil }
+        if hearsNobody { return nil }
         let heard = max(peer.heard ?? listeningSince, listeningSince)
         let quiet = (heard + roster.quietAfter).next
         // Past, where nobody is heard who could witness it: that may change at any time.

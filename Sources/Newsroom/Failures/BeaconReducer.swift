@@ -16,10 +16,11 @@ extension NewsroomState {
         detector.scheduleBeacon(roster, at: moment, using: &random)
     }
 
-    private mutating func makeBeacon(_ signing: any Signing) -> Beacon {
+    mutating func makeBeacon(_ signing: any Signing) -> Beacon {
         let beacon = signing.signBeacon(
             instance: instance, counter: detector.countBeacon(), lamport: clock.now,
-            version: version, digestHint: digestHint, port: port, isGoodbye: isStopping,
+            version: version, digestHint: digestHint, port: port,
+            isGoodbye: isStopping || monitor.sleepAnnounced != nil,
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
             twin: cloneWatch.report, wall: now.wall, activity: workplace.activity(at: moment))
         detector.noteOwn(beacon, at: moment)
@@ -64,13 +65,16 @@ extension NewsroomState {
         let isDirect = source.flatMap { linkTable.links[$0]?.member } == beacon.member
         var heard = moment - ago
         var isRecent = true
-        switch detector.sight(beacon, isDirect: isDirect, roster, at: moment) {
+        let echoed = detector.echoes.newestOwnBeacon(
+            echoedBy: beacon.echoes, since: moment - roster.goneAfter * 2)
+        switch detector.sight(beacon, isDirect: isDirect, echoed: echoed, roster, at: moment) {
         case .outdated(let isNews):
             drop(.staleBeacon)
             return isNews
         case .unproven:
             // It raises nobody: a link may.
             drop(.unprovenBeacon)
+            if !beacon.isGoodbye { monitor.noteUnprovenBeacon(at: moment) }
             linkTable.addresses.hasten(beacon.member, at: moment)
             dialSoon(&out)
             return false
@@ -88,10 +92,10 @@ extension NewsroomState {
         hear(beacon.lamport, from: beacon.member, under: out.rules)
         takeRank()
         if beacon.isGoodbye {
-            follow(
-                detector.takeLeave(of: beacon.member, roster, saysGoodbye: true, at: moment), &out)
+            takeLeave(of: beacon.member, saysGoodbye: true, &out)
         } else {
             heardOf(beacon.member, at: heard, &out)
+            if let echoed { noteAcknowledgement(by: beacon.member, sent: echoed, received: heard) }
             syncIfBehind(beacon, isNew: isRecent, &out)
         }
         if beacon.twin != nil || cloneWatch.hasNotice(of: beacon.member) {
@@ -116,9 +120,10 @@ extension NewsroomState {
     }
 
     private mutating func heardOf(_ other: MemberID, at heard: Moment, _ out: inout Outbox) {
-        let isAtStake = detector.isCutOff && self.isAtStake
+        let isAtStake = detector.hearsNobody && self.isAtStake
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         follow(changes, &out)
+        monitor.hear(other, at: heard, isArrival: changes.members.contains(other))
         guard changes.members.contains(other) else { return }
         format1Peers.remove(other)
         // What watchers know as orphaned is announced again: its holder is here.
@@ -128,14 +133,17 @@ extension NewsroomState {
         dialSoon(&out)
     }
 
-    mutating func changeNetwork(_ out: inout Outbox) {
-        guard roster.members.count > 1 else { return }
-        follow(detector.changeNetwork(roster, at: moment), &out)
+    /// A member is known not to run.
+    mutating func takeLeave(of other: MemberID, saysGoodbye: Bool, _ out: inout Outbox) {
+        monitor.acknowledgements.forget(other)
+        follow(detector.takeLeave(of: other, roster, saysGoodbye: saysGoodbye, at: moment), &out)
+        peerCache.notePresenceChange()
     }
 
     /// Has locks and lines looked at again that depend on who is here.
     mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
         out.touchedMembers.formUnion(changes.members)
+        if changes.areOfAll || !changes.members.isEmpty { peerCache.notePresenceChange() }
         if changes.areOfAll { out.touched.formUnion(lockTable.contests.keys) }
         guard !changes.lapsed.isEmpty else { return }
         // order-free: a set comes out

@@ -48,7 +48,7 @@ extension FailureDetector {
     private func questionDue(about peer: Peer, _ period: Span, _ now: Moment) -> Moment? {
         switch peer.status {
         case .here: min(peer.lateFrom(period, now), peer.lapsingFrom(period))
-        case .quiet: isCutOff ? nil : peer.probeDue(period)
+        case .quiet: hearsNobody ? nil : peer.probeDue(period)
         case .gone: nil
         }
     }
@@ -78,7 +78,7 @@ extension FailureDetector {
         _ greeted: [LinkID], _ links: LinkTable, _ roster: Roster, at now: Moment,
         using random: inout SplitMix64
     ) -> [Effect] {
-        guard !isCutOff else { return [] }
+        guard !hearsNobody else { return [] }
         var wanted: [LinkID: [MemberID]] = [:]
         for other in roster.orderedIDs {
             guard let peer = peers[other], peer.status == .quiet,

@@ -13,15 +13,43 @@ struct EchoLog: Hashable, Sendable {
         let isOwn: Bool
         /// It was not signed before; nil where nothing shows how old it is.
         let notBefore: Moment?
+        /// When the newest own beacon was sent that it echoes, directly or through others.
+        let echoed: Moment?
     }
 
     /// In the order in which they came.
     private var log: [Heard] = []
+    private var lastOwn: Moment?
 
-    mutating func note(_ mark: BeaconMark, isOwn: Bool = false, notBefore: Moment?) {
+    mutating func note(_ mark: BeaconMark, notBefore: Moment?, echoed: Moment? = nil) {
+        append(Heard(mark: mark, isOwn: false, notBefore: notBefore, echoed: echoed))
+    }
+
+    mutating func noteOwn(_ mark: BeaconMark, at now: Moment) {
+        append(Heard(mark: mark, isOwn: true, notBefore: now, echoed: now))
+    }
+
+    private mutating func append(_ heard: Heard) {
         // Halved at once, so that no beacon pays for moving the whole log.
         if log.count >= 2 * NewsroomLimits.marks { log.removeFirst(NewsroomLimits.marks) }
-        log.append(Heard(mark: mark, isOwn: isOwn, notBefore: notBefore))
+        log.append(heard)
+        if heard.isOwn { lastOwn = heard.echoed }
+    }
+
+    /// When the newest own beacon was sent that these marks lead back to: somebody has heard it.
+    /// Beacons echo only four others, so in a large newsroom the way leads through several.
+    func newestOwnBeacon(echoedBy echoes: [BeaconMark], since: Moment) -> Moment? {
+        var newest: Moment?
+        for heard in log.reversed() {
+            guard let time = heard.echoed else { continue }
+            if time > newest ?? .distantPast, echoes.contains(heard.mark) {
+                newest = time
+                if time == lastOwn { break }
+            }
+            // What was logged before an own beacon leads back to older ones.
+            if heard.isOwn && time <= newest ?? since { break }
+        }
+        return newest
     }
 
     func holds(_ mark: BeaconMark) -> Bool { log.contains { $0.mark == mark } }

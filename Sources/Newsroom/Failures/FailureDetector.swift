@@ -5,7 +5,7 @@ public import Replication
 /// A member is quiet once some of its beacons are missing, and gone after a longer silence by any
 /// path; its locks are orphaned when it has been gone for the grace time. Silence is asked about
 /// first, as in SWIM (Das, Gupta and Motivala, DSN 2002; `requests`). Whoever hears nobody at
-/// all judges nobody, and counts itself as cut off.
+/// all judges nobody.
 public struct FailureDetector: Hashable, Sendable {
     /// This member, which is always here.
     let member: MemberID
@@ -16,14 +16,12 @@ public struct FailureDetector: Hashable, Sendable {
     /// The last beacon that counted of each member. It is of the run that was last shown to be
     /// alive, or, while none of that has come, of an earlier one.
     private(set) var newestBeacons: [MemberID: Beacon] = [:]
-    /// Whether nobody at all is heard.
-    public private(set) var isCutOff = false
+    /// Whether nobody is heard, although somebody may be at work.
+    public private(set) var hearsNobody = false
     /// The network has changed since anybody was last heard: whoever had gone may be back, where
     /// this node hears nothing of it.
     private(set) var isElsewhere = false
-    /// Whether too few are heard for a majority (policy `quorum`).
-    public private(set) var isInMinority = false
-    /// Signs of life are counted from here on: the start, or the end of being cut off.
+    /// Signs of life are counted from here on: the start, or the end of hearing nobody.
     private(set) var listeningSince: Moment
     /// After a suspend, until when it only listens: who was down before may be back since.
     private var listensUntil = Moment.distantPast
@@ -42,6 +40,8 @@ public struct FailureDetector: Hashable, Sendable {
     public private(set) var isVerified = false
     /// Whether this run has held all that a peer had shown to hold.
     private(set) var hasSynced = false
+    /// The same since this node last heard nobody, or was last heard by nobody.
+    private(set) var isSynced = false
     /// Whether this run knows who is here and what they hold; one that just started does not.
     public private(set) var isCaughtUp = false
 
@@ -65,7 +65,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     mutating func noteOwn(_ beacon: Beacon, at now: Moment) {
-        echoes.note(beacon.mark, isOwn: true, notBefore: now)
+        echoes.noteOwn(beacon.mark, at: now)
     }
 
     mutating func scheduleBeacon(_ roster: Roster, at now: Moment, using random: inout SplitMix64) {
@@ -89,8 +89,10 @@ public struct FailureDetector: Hashable, Sendable {
     // MARK: Hearing
 
     /// Sees whose run a beacon is of, and keeps it for echoes. A direct one was signed just now.
+    ///
+    /// - Parameter echoed: when the newest own beacon was sent that this one follows.
     mutating func sight(
-        _ beacon: Beacon, isDirect: Bool, _ roster: Roster, at now: Moment
+        _ beacon: Beacon, isDirect: Bool, echoed: Moment?, _ roster: Roster, at now: Moment
     ) -> Sighting {
         let signed = isDirect ? now : echoes.date(of: beacon.echoes, since: now - roster.goneAfter)
         let known = peers[beacon.member]?.instance
@@ -100,7 +102,7 @@ public struct FailureDetector: Hashable, Sendable {
             if isNews { echoes.note(beacon.mark, notBefore: signed) }
             return .outdated(isNews: isNews)
         }
-        echoes.note(beacon.mark, notBefore: signed)
+        echoes.note(beacon.mark, notBefore: signed, echoed: echoed)
         if beacon.instance == known { return .newestRun(isRecent: signed != nil) }
         if let signed { return .newRun(signed) }
         watch.update(beacon.member) { $0.unproven = max($0.unproven ?? .lowest, beacon.instance) }
@@ -142,7 +144,7 @@ public struct FailureDetector: Hashable, Sendable {
     mutating func proveAlive(_ other: MemberID, _ instance: Instance) -> ProofOfLife {
         var peer = peers[other] ?? Peer()
         // Of two members one stays quiet for the other: nobody is heard, so nobody is gone.
-        if isCutOff { forgetUnheardRun(of: other, &peer) }
+        if hearsNobody { forgetUnheardRun(of: other, &peer) }
         if let known = peer.instance, instance < known {
             let newest = newestBeacons[other]
             return .isOutdated(by: newest?.instance == known ? newest : nil)
@@ -162,7 +164,7 @@ public struct FailureDetector: Hashable, Sendable {
         _ other: MemberID, at heard: Moment, _ roster: Roster, isAtStake: Bool, now: Time
     ) -> Changes {
         var changes = Changes()
-        if isCutOff { endCutOff(isAtStake: isAtStake, at: now.monotonic, &changes) }
+        if hearsNobody { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
         isElsewhere = false
         let wasHere = watch.update(other) { peer in
             defer { peer.status = .here }
@@ -258,23 +260,12 @@ public struct FailureDetector: Hashable, Sendable {
         changes.lapsed.formUnion(lapsed.symmetricDifference(before))
     }
 
-    /// Notes whether a majority of the voters is heard, where one is needed.
-    mutating func judgeMajority(_ voters: Configuration?, at now: Moment) {
-        guard watch.isDue(.counting, at: now) else { return }
-        watch.rest(.counting, until: .never)
-        isInMinority =
-            voters.map { voters in
-                let heard = voters.voters.count { $0 == member || peers[$0]?.isAudible == true }
-                return heard < voters.majority
-            } ?? false
-    }
-
-    // MARK: Cut off
+    // MARK: Hearing nobody
 
     /// Nobody is heard: who was here may be.
-    mutating func cutOff(_ roster: Roster, _ changes: inout Changes) {
-        guard !isCutOff else { return }
-        isCutOff = true
+    mutating func loseContact(_ roster: Roster, _ changes: inout Changes) {
+        guard !hearsNobody else { return }
+        hearsNobody = true
         watch.lookAgain()
         for other in roster.orderedIDs where peers[other]?.status == .here {
             watch.update(other) { $0.status = .quiet }
@@ -282,8 +273,8 @@ public struct FailureDetector: Hashable, Sendable {
         changes.areOfAll = true
     }
 
-    private mutating func endCutOff(isAtStake: Bool, at now: Moment, _ changes: inout Changes) {
-        isCutOff = false
+    private mutating func regainContact(isAtStake: Bool, at now: Moment, _ changes: inout Changes) {
+        (hearsNobody, isSynced) = (false, false)
         // Everyone gets a full period of grace: this node was deaf, they were not silent. Whoever
         // was gone before may have come back meanwhile.
         listeningSince = now
@@ -303,8 +294,28 @@ public struct FailureDetector: Hashable, Sendable {
         listensUntil = now + NewsroomLimits.orphanGrace
         guard roster.members.count > 1 else { return changes }
         isVerified = isVerified && !isAtStake
-        cutOff(roster, &changes)
+        (isElsewhere, isSynced) = (true, false)
+        loseContact(roster, &changes)
         return changes
+    }
+
+    /// A run begins without knowing where it is, or who is there.
+    mutating func beginListening(_ roster: Roster) {
+        (hearsNobody, isElsewhere) = (roster.members.count > 1, roster.members.count > 1)
+    }
+
+    /// Takes up what the last run knew of a peer. It counts only until somebody is heard.
+    mutating func restore(_ seen: LastSeen, at now: Moment) {
+        watch.update(seen.member) {
+            ($0.heardWall, $0.goneSince) = (seen.at, seen.hasLeft ? now : nil)
+        }
+    }
+
+    /// A node that is alone shows nobody as quiet. That orphans no lock.
+    mutating func showSilentPeersAsGone(_ roster: Roster) -> Changes {
+        let silent = roster.orderedIDs.filter { peers[$0]?.status == .quiet }
+        for other in silent { watch.update(other) { $0.status = .gone } }
+        return Changes(members: Set(silent))
     }
 
     // MARK: Own claims
@@ -324,16 +335,19 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// All that a peer holds is held here, so own claims that still decide are good.
     mutating func noteSync() {
-        isVerified = true
-        hasSynced = true
+        (isVerified, hasSynced, isSynced) = (true, true, true)
     }
+
+    mutating func expectSync() { isSynced = false }
 
     /// Whether this run knows the newsroom as it is, for the first time: it has synced, and all the
     /// others are here, or had the time to be heard.
-    mutating func catchesUp(_ roster: Roster, since start: Moment, at now: Moment) -> Bool {
-        guard !isCaughtUp, !isCutOff else { return false }
+    mutating func catchesUp(
+        _ roster: Roster, isAlone: Bool, since start: Moment, at now: Moment
+    ) -> Bool {
+        guard !isCaughtUp, !hearsNobody || isAlone else { return false }
         let others = roster.orderedIDs.filter { $0 != member }
-        let isAlone = others.allSatisfy { peers[$0]?.isDown == true }
+        let isAlone = isAlone || others.allSatisfy { peers[$0]?.isDown == true }
         let isComplete = others.allSatisfy { peers[$0]?.status == .here }
         isCaughtUp = isAlone || hasSynced && (isComplete || now - start > roster.goneAfter)
         return isCaughtUp

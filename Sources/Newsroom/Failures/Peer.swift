@@ -20,13 +20,13 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var counter: UInt64 = 0
     /// When a fresh sign of life came last.
     public internal(set) var heard: Moment?
-    /// The same, by this machine's wall clock.
+    /// The same by this machine's wall clock, also from an earlier run.
     public internal(set) var heardWall: WallTime?
     /// How far its wall clock was ahead of this machine's at its last beacon.
     var clockLead: Span?
     /// How alive it looks.
     public internal(set) var status = PeerStatus.gone
-    /// Since when it counts as gone; nil until that has been established in this run.
+    /// Since when it is known to have left: it is down, or was silent while others were heard.
     public internal(set) var goneSince: Moment?
     /// It said goodbye, or its address refused a dial: it is known not to run.
     public internal(set) var isDown = false
@@ -38,8 +38,6 @@ public struct Peer: Hashable, Sendable {
     var feed = BeaconFeed()
     /// Its link broke and nothing has been heard since.
     public internal(set) var isSuspect = false
-
-    var isAudible: Bool { status != .gone }
 
     /// Whether walks through all members find the same in both, whatever signs of life came.
     func isAlike(_ other: Peer) -> Bool {

@@ -16,13 +16,13 @@ struct PeerWatch: Hashable, Sendable {
         case asking
         /// Who is to be dialled.
         case dialling
-        /// Whether a majority is heard.
-        case counting
     }
 
     private(set) var peers: [MemberID: Peer] = [:]
     /// How many of them are here.
     private(set) var hereCount = 0
+    /// How many of them are known to have left.
+    private(set) var leftCount = 0
     /// The first moment at which a walk can find anything, by `Walk`.
     private var dues = [Moment](repeating: .distantPast, count: Walk.allCases.count)
 
@@ -35,6 +35,7 @@ struct PeerWatch: Hashable, Sendable {
         }
         let result = changing(&peers[member, default: Peer()])
         hereCount += (after.status == .here ? 1 : 0) - (before.status == .here ? 1 : 0)
+        leftCount += (after.goneSince == nil ? 0 : 1) - (before.goneSince == nil ? 0 : 1)
         if !after.isAlike(before) {
             lookAgain()
         }
@@ -44,6 +45,7 @@ struct PeerWatch: Hashable, Sendable {
     mutating func forget(_ member: MemberID) {
         guard let peer = peers.removeValue(forKey: member) else { return }
         if peer.status == .here { hereCount -= 1 }
+        if peer.goneSince != nil { leftCount -= 1 }
         lookAgain()
     }
 

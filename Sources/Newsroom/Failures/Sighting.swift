@@ -38,7 +38,7 @@ extension FailureDetector {
         }
         // Of one who is not heard an older run may be the one that is left, where the newer was a
         // clone's.
-        return peer.status != .gone && !isCutOff && !isNewsForTwin(beacon)
+        return peer.status != .gone && !hearsNobody && !isNewsForTwin(beacon)
     }
 
     /// Whether a beacon of an older run than the newest is of a machine that runs beside that one,

@@ -135,7 +135,9 @@ struct ArticleHistory {
             return PastTenure.End(
                 .released, by: nil, at: max(next.claim.since, since), learned: next.learned)
         }
-        if let winner = winner(over: last, before: release.entry.lamport) {
+        // A release that records a save is its editor's own act, whatever rival it did not know.
+        let saved = release.claim.savedRevision
+        if saved == nil, let winner = winner(over: last, before: release.entry.lamport) {
             guard isWithdrawal(release.entry, of: last, for: winner) else {
                 return PastTenure.End(
                     .succeeded, by: winner.claim, at: max(winner.claim.since, since),
@@ -144,12 +146,10 @@ struct ArticleHistory {
             return ending(last, won: winner)
         }
         let at = min(release.learned, next?.claim.since ?? release.learned)
-        // A claim carries on what was saved before it.
-        let isSaved = release.claim.revision != last.claim.revision
         return PastTenure.End(
             last.heir == nil ? .released : .given, by: nil, at: max(at, since),
             learned: release.learned, heir: last.heir,
-            revision: isSaved ? release.claim.revision?.name : nil)
+            revision: saved?.name)
     }
 
     private func ending(_ last: JournaledClaim, won winner: JournaledClaim) -> PastTenure.End {

@@ -73,7 +73,8 @@ struct HistoryExchange: Hashable, Sendable {
         case .recalled(let cursor, let date, let keeping):
             comparison?.begin(at: cursor, date: date, keeping: keeping, now: now.wall)
         case .lacking(let places): comparison?.fetch(places)
-        case .adopted(let new, let refused): comparison?.adopted(new: new, refused: refused)
+        case .adopted(let new, let refused, _): comparison?.adopted(new: new, refused: refused)
+        case .saves: break
         case .failed: comparison?.fail()
         }
         return conclude()

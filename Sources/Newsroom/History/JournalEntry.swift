@@ -47,6 +47,11 @@ public struct JournalEntry: Hashable, Sendable {
     }
 }
 
+extension [JournalEntry] {
+    /// The entries that record saves.
+    package var saves: [NewsroomEntry] { filter { $0.claim.savedRevision != nil }.map(\.entry) }
+}
+
 extension NewsroomState {
     /// Has an entry journaled if it changes what is known of its claim. The same claim written
     /// again, by a restarted daemon or above collected tombstones, is no change.

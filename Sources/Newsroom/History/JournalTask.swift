@@ -14,6 +14,8 @@ public enum JournalTask: Hashable, Sendable {
     case adopt([HistoryChange], from: MemberID, of: Set<MemberID>, under: LockPolicy)
     /// Keep how far a member's journal was compared.
     case conclude(ComparedJournal)
+    /// List the entries that record saves, which an earlier version kept nowhere else.
+    case listSaves
 }
 
 /// What came of a `JournalTask`; `note` and `conclude` have no answer.
@@ -26,8 +28,10 @@ public enum JournalAnswer: Hashable, Sendable, Codable {
     /// The changes at these places of the other journal are not known here.
     case lacking([UInt64])
     /// So many changes are new here, and so many bear a signature that does not hold, or are
-    /// another thing that no honest journal tells.
-    case adopted(new: Int, refused: Int)
+    /// another thing that no honest journal tells. `saves` are the valid ones that record a save.
+    case adopted(new: Int, refused: Int, saves: [NewsroomEntry]? = nil)
+    /// The entries that record saves, oldest first.
+    case saves([NewsroomEntry])
     /// The disk refused, or what it holds is damaged.
     case failed
 }

@@ -67,7 +67,7 @@ extension NewsroomState {
         guard isRefused, let other = address?.member, address?.isKept == true,
             let peer = detector.peers[other], peer.isSuspect, !linkTable.isLinked(to: other)
         else { return }
-        follow(detector.takeLeave(of: other, roster, saysGoodbye: false, at: moment), &out)
+        takeLeave(of: other, saysGoodbye: false, &out)
     }
 
     /// Whoever is heard can be reached before long, as after a partition. Where multicast does not
@@ -130,6 +130,8 @@ extension NewsroomState {
         if hello.factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
         handKey(to: [id], &out)
         proveAlive(link.member, hello.instance, at: moment, &out)
+        // A handshake needs both directions.
+        noteAcknowledgement(by: link.member, sent: link.since, received: moment)
         acknowledgeAgain(to: id, &out)
         let isBehind = detector.peers[link.member]?.behindSince != nil
         if let surplus = linkTable.prune(after: id, of: member, isBehind: isBehind) {

@@ -18,6 +18,12 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var agent: Text?
     /// When a wait in line ends; nil for no time limit.
     public var waitDeadline: WallTime?
+    /// The revision that the claimant's text was made from.
+    public var revision: Text?
+    /// A token that the claim must exceed, because a store has seen it.
+    public var above: LamportStamp?
+    /// True if a person has just asked for this claim of a session.
+    public var isExplicit: Bool?
     /// The article is taken from a holder who may be at work.
     var isTakeover = false
 

@@ -56,7 +56,7 @@ extension NewsroomState {
     private var harmlessReleases: [ArticleID] {
         let excess = lockTable.releases.count - lockTable.keeping.releases / 2
         let isInformed =
-            !detector.isCutOff && moment - detector.listeningSince >= NewsroomLimits.orphanGrace
+            !detector.hearsNobody && moment - detector.listeningSince >= NewsroomLimits.orphanGrace
             || roster.members.count == 1
         let isFull = lockTable.releases.count > lockTable.keeping.releases + NewsroomLimits.releases
         guard excess > 0, isInformed || isFull else { return [] }

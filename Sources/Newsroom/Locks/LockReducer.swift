@@ -4,7 +4,7 @@ extension NewsroomState {
     mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if answerPending(article, details, isTaking: offline && detector.isCutOff, &out) {
+        if answerPending(article, details, isTaking: offline && isCutOff, &out) {
             return
         }
         switch availability(of: article, for: details, offline: offline, out.rules) {
@@ -36,7 +36,7 @@ extension NewsroomState {
         if lock.member == member {
             open(article, in: details.session, &out)
             out.answer(.held(lock))
-        } else if detector.isCutOff && !offline && !goesOn(from: lock, details) {
+        } else if isOutOfReach(lock.member) && !offline && !goesOn(from: lock, details) {
             out.answer(.refused(lock, .cutOff))
         } else if let reason = objection(to: details, taking: lock, insistence) {
             out.answer(.refused(lock, reason))
@@ -70,7 +70,7 @@ extension NewsroomState {
         let next = isLock ? line(of: mine.article).first : nil
         let heir = heir ?? next.map { Offer(to: $0.member, wish: $0.lamport) }
         var mine = mine
-        if let name { mine.revision = Revision(name: name, member: member, at: now.wall) }
+        if let name, isLock { mine.revision = makeRevision(name, under: mine) }
         let released = withdraw(mine, leavingTo: heir, &out)
         for id in workplace.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
@@ -104,18 +104,21 @@ extension NewsroomState {
         let names = out.rules.names(self, article, named)
         workplace.own(article, in: details.session)
         closeFulfilledWish(for: article, &out)
-        let claim = makeClaim(article, all, naming: names, since: now.wall, after: last?.revision)
+        let claim = makeClaim(article, all, naming: names, since: now.wall)
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
+        verification.beginTenure(of: article, at: moment)
+        workingCopies[article] = nil
+        noteWorkingCopy(details.revision, of: article)
         answerStake(claim, &out)
         keep(claim, entry, &out)
     }
 
     /// The next claim of an article: a term above all that is known or promised, a fresh stamp.
     mutating func makeClaim(
-        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime,
-        after revision: Revision?
+        _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime
     ) -> Claim {
-        let known = lockTable.contests[article]?.highestTerm ?? .zero
+        let known = max(
+            lockTable.contests[article]?.highestTerm ?? .zero, revisions.highestTerm(of: article))
         let promised = lockTable.promises[article]?.keys.max() ?? .zero
         // What earlier voters promised may be known to none who vote now.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
@@ -128,7 +131,8 @@ extension NewsroomState {
             supersedes: Array(named.prefix(NewsroomLimits.supersedes)),
             certificate: past?.certificate, past: past?.claim, desk: details.desk,
             title: details.title, note: details.note, since: since, reason: details.reason,
-            agent: details.agent, revision: revision, isTakeover: details.isTakeover)
+            agent: details.agent, revision: lastRevision(of: article),
+            isTakeover: details.isTakeover)
         lockTable.reclaim(article)
         return claim
     }
@@ -173,7 +177,8 @@ extension NewsroomState {
         case .keep:
             guard mayHaveMissedRival(of: mine) else { return }
             claimAgain(mine, naming: [mine.id], &out)
-        case .withdraw(let winner, _) where isUnaware(winner, of: mine, contest):
+        case .withdraw(let winner, _)
+        where isUnaware(winner, of: mine, contest) || isMissedTenure(winner, before: mine, contest):
             claimAgain(mine, naming: [mine.id, winner.id], &out)
         case .withdraw(let winner, let reason): lose(mine, to: winner, reason, &out)
         case .claimAgain(let names):
@@ -186,8 +191,7 @@ extension NewsroomState {
     mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         let article = mine.article
         let again = makeClaim(
-            article, ClaimDetails(of: mine), naming: named, since: mine.since,
-            after: mine.revision)
+            article, ClaimDetails(of: mine), naming: named, since: mine.since)
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
         keep(again, entry, &out)
     }
@@ -213,13 +217,20 @@ extension NewsroomState {
         // it took the article over from would again.
         released.isEstablished = false
         lockTable.release(mine.article, at: moment)
+        endTenure(of: mine.article)
         return (released, write(.claim(released), .claim(mine.article), &out))
+    }
+
+    mutating func endTenure(of article: ArticleID) {
+        verification.endTenure(of: article)
+        workingCopies[article] = nil
     }
 
     /// Brings the tenures and the actions to deliver up to date with a member's changed keys.
     mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox) {
         let log = replica.namespaces[member]?.current
         if actionWindow.note(changed, of: member, in: log) { out.authors.insert(member) }
+        if member != self.member { peerCache.note(changed, of: member) }
         var claimed: [ArticleID] = []
         // order-free: wishes are each on their own, claims are sorted
         for key in changed {
@@ -244,6 +255,7 @@ extension NewsroomState {
                 let after = judged(claim, out.rules)
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
+                learnSave(from: entry, &out)
                 contender = after
             }
             let lock = lockTable.lock(of: article)
@@ -286,6 +298,6 @@ extension NewsroomState {
 
     /// Whether a lock's holder is gone for the grace time.
     func isOrphaned(_ lock: Claim) -> Bool {
-        !detector.isCutOff && detector.lapsed.contains(lock.member)
+        detector.lapsed.contains(lock.member) && !isCutOff
     }
 }

@@ -43,6 +43,10 @@ public struct LockRules: Sendable {
     package var boundsFacts = true
     /// Whether a change of the roster takes effect only once it is on disk.
     package var writesFactsFirst = true
+    /// Whether a node is connected only if a peer shows that it hears the node.
+    package var needsToBeHeard = true
+    /// Whether a node is alone on a known network whose gateway answers.
+    package var usesKnownNetworks = true
     /// Whether a vacant article is kept for whom it was left to.
     package var keepsOffers = true
     /// Whether a member takes an article once it is its turn.

@@ -49,6 +49,9 @@ extension NewsroomState {
             } else if let fact = unseenFacts.first(where: { $0.notice == id }) {
                 inbox.see(fact.id)
                 out.write([.factSeen(fact.id)])
+            } else if let fork = unseenForks.first(where: { $0.own.id == id }) {
+                revisions.markSeen(fork)
+                out.write([.memory(.forkSeen(fork.own.article, id))])
             } else {
                 continue
             }
@@ -66,8 +69,8 @@ extension NewsroomState {
             .sorted { ($0.at, $0.claim) < ($1.at, $1.claim) }
     }
 
-    /// The losses, answers and clones that the editor was told of and has not seen, by age, after
-    /// what others did to this member.
+    /// The losses, answers, clones and forks that the editor has not seen, by age, after what
+    /// others did to this member.
     public var unseen: [Announcement] {
         let untold = gate.untold
         let lost = unseenNotices.map { ($0.at, $0.claim, Announcement.lost($0)) }
@@ -75,7 +78,9 @@ extension NewsroomState {
         let heard = inbox.answers.values.filter { !untold.contains($0.id) }
             .map { ($0.at, $0.id, Announcement.answered($0)) }
         let cloned = cloneWatch.unseen.map { ($0.at, $0.id, Announcement.cloned($0)) }
+        let forked = unseenForks.filter { !untold.contains($0.own.id) }
+            .map { ($0.at, $0.own.id, Announcement.revisionForked($0)) }
         return unseenFacts.map { .membership(member, $0) }
-            + (lost + heard + cloned).sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
+            + (lost + heard + cloned + forked).sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
     }
 }

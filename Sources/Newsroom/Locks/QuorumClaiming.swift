@@ -13,7 +13,7 @@ extension NewsroomState {
             return true
         }
         guard !isTaking, let first = pendingRival(of: article) else { return false }
-        out.answer(.refused(first, detector.isCutOff ? .cutOff : .pendingOther))
+        out.answer(.refused(first, isCutOff ? .cutOff : .pendingOther))
         return true
     }
 
@@ -21,7 +21,7 @@ extension NewsroomState {
     func pendingRival(of article: ArticleID) -> Claim? {
         guard lockTable.contests[article]?.lock == nil,
             let first = lockTable.contests[article]?.pending.first, first.member != member,
-            detector.isCutOff || !detector.lapsed.contains(first.member)
+            isCutOff || !detector.lapsed.contains(first.member)
         else { return nil }
         return first
     }
@@ -119,7 +119,7 @@ extension NewsroomState {
             // their own.
             // order-free: sorted
             let abandoned = attempt.obstacles.filter {
-                !detector.isCutOff && detector.lapsed.contains($0.member)
+                !isCutOff && detector.lapsed.contains($0.member)
                     && !mine.supersedes.contains($0)
             }
             let names = mine.supersedes + abandoned.sorted(by: >)
@@ -128,7 +128,7 @@ extension NewsroomState {
                 && mine.supersedes.count < NewsroomLimits.supersedes
             if attempt.isOutranked || canName {
                 claimAgain(mine, naming: names, &out)
-            } else if !detector.isCutOff {
+            } else if !isCutOff {
                 // Its new version makes every node judge it again, this one as well: what stood in
                 // the way may have been ended by a beacon or by a lapse of time.
                 publish([write(.claim(mine), .claim(article), &out)], &out)

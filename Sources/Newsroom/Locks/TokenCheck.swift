@@ -29,14 +29,16 @@ public enum Doubt: Hashable, Sendable {
     case unheardClaim
     /// Two machines run with this holder's key.
     case cloned(MemberID)
-    /// It hears nobody, or no majority (policy `quorum`).
-    case cutOff
+    /// It is neither connected nor alone.
+    case cutOff(CutOffReason)
+    /// It is alone, and does not know whether the holder has left.
+    case lastKnown
+    /// It is alone, and colleagues may have taken its lock while it was away.
+    case unconfirmed
     /// Its full disk keeps it from saying anything: the others may take it for gone.
     case mute
     /// Its clock is so far ahead that the others take in nothing that it says.
     case farAhead
-    /// It was away, and has not heard yet what happened meanwhile.
-    case away
     /// Its disk refuses its own claim, which a restart would forget.
     case unwritten
 }
@@ -45,14 +47,6 @@ public enum Doubt: Hashable, Sendable {
 public struct AmbiguousToken: Error, Hashable, Sendable {
     /// The claims that have the token, in order.
     public let claims: [StampID]
-}
-
-extension Claim {
-    /// The revision that was saved last, if a copy was made from another one that is known.
-    public func revision(missedBy copy: Text?) -> Revision? {
-        guard let copy, let revision, revision.name != copy else { return nil }
-        return revision
-    }
 }
 
 extension NewsroomState {
@@ -75,7 +69,7 @@ extension NewsroomState {
         if let lock, isMeant(lock.claim) {
             if let doubt = doubt(about: lock.claim) { return .unverified(lock, doubt) }
             if lock.condition == .orphaned { return .orphaned(lock) }
-            let last = lock.claim.revision(missedBy: copy)
+            let last = status(ofCopy: copy, of: article).missedRevision
             return last.map { .staleCopy(lock, last: $0) } ?? .current(lock)
         }
         if let waiting = pending(of: article).first(where: { isMeant($0.claim) }) {
@@ -123,28 +117,24 @@ extension NewsroomState {
     }
 
     /// Why this node cannot tell whether a lock is still good; nil where it can.
-    func doubt(about lock: Claim) -> Doubt? {
+    public func doubt(about lock: Claim) -> Doubt? {
         if isCloned(lock.member) { return .cloned(lock.member) }
-        if !canVouch { return .cutOff }
-        guard lock.member == member else { return nil }
+        if let reason = connectivity.cutOffReason { return .cutOff(reason) }
+        guard lock.member == member else { return isUnaccountedFor(lock.member) ? .lastKnown : nil }
         if isMute { return .mute }
         if isFarAhead { return .farAhead }
-        if !detector.isVerified { return .away }
+        if unconfirmedArticles.contains(lock.article) { return .unconfirmed }
         return gate.unsaved.contains(lock.id) ? .unwritten : nil
     }
 
-    /// Whether what this node shows as held is the newsroom's word: it hears somebody, under the
-    /// policy `quorum` a majority, so that no other majority can have decided without it.
+    /// Whether this node is connected or alone.
     ///
-    /// Who hears too little says so after `goneAfter`, at most as long again as `quietAfter` takes
-    /// where the others fell silent one by one; for the others a holder is orphaned only
-    /// `orphanGrace` after it was gone.
-    var canVouch: Bool { !detector.isCutOff && !detector.isInMinority }
+    /// A node that nobody hears knows so within 7.4 s. The others orphan its locks only after
+    /// `goneAfter` and `orphanGrace`.
+    var canVouch: Bool { connectivity.cutOffReason == nil }
 
-    /// Whether it can tell that its own locks are still its own.
-    var isTrusted: Bool {
-        canVouch && detector.isVerified && !isMute && !isFarAhead && !isCloned(member)
-    }
+    /// Whether it can tell that its own locks are still its own, `unconfirmedArticles` aside.
+    var isTrusted: Bool { canVouch && !isMute && !isFarAhead && !isCloned(member) }
 
     /// Whether a full disk keeps this node from saying anything: others went on to stamps above its
     /// ceiling, hear no beacon of it, and take it for gone.
@@ -152,13 +142,17 @@ extension NewsroomState {
 
     /// Tells when this member's own locks can be trusted no more, and when they can again.
     mutating func announceTrust(_ out: inout Outbox) {
-        let isTrusted = isTrusted
-        guard lastAnnounced.note(isTrusted: isTrusted) else { return }
+        let trust = LastAnnounced.Trust(isTrusted: isTrusted, exceptions: unconfirmedArticles)
+        guard let before = lastAnnounced.note(trust) else { return }
         for article in lockTable.contests.keys.sorted() {
             guard let claim = lockTable.lock(of: article), claim.member == member,
                 !gate.unsaved.contains(claim.id)
             else { continue }
-            out.add(.notify(isTrusted ? .verified(claim) : .unverified(claim)))
+            // Waiting will not verify this one, so its editor needs other advice than before.
+            let needsClaim =
+                trust.exceptions.contains(article) && !before.exceptions.contains(article)
+            guard needsClaim || trust.covers(article) != before.covers(article) else { continue }
+            out.add(.notify(trust.covers(article) ? .verified(claim) : .unverified(claim)))
         }
     }
 }

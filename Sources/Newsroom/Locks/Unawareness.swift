@@ -28,6 +28,6 @@ extension NewsroomState {
     }
 
     func isHere(_ other: MemberID) -> Bool {
-        other == member || !detector.isCutOff && detector.peers[other]?.status == .here
+        other == member || !detector.hearsNobody && detector.peers[other]?.status == .here
     }
 }

@@ -112,7 +112,7 @@ public struct Acquisition: Hashable, Sendable {
             return .ask(.unwait(article))
         }
         let detector = state.detector
-        let isInformed = detector.isVerified && (detector.isCaughtUp || detector.isCutOff)
+        let isInformed = detector.isVerified && detector.isCaughtUp
         guard isInformed || state.moment - timedOutAt >= NewsroomLimits.goneAfter else {
             return nil
         }
@@ -130,7 +130,7 @@ extension NewsroomState {
     /// Why a member that neither claims an article nor is in line for it does not have it.
     fileprivate func obstacle(to article: ArticleID) -> Reply {
         if let lock = lockTable.lock(of: article) {
-            return .refused(lock, detector.isCutOff ? .cutOff : .heldByOther)
+            return .refused(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if let rival = pendingRival(of: article) { return .refused(rival, .pendingOther) }
         return heir(of: article).flatMap { $0 == member ? nil : .kept(for: $0) } ?? .free

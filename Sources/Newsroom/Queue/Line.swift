@@ -49,7 +49,13 @@ extension NewsroomState {
         return entry.lamport <= stamp
     }
 
-    func isAbsent(_ other: MemberID) -> Bool { other != member && detector.lapsed.contains(other) }
+    /// Whether a member's wishes and offers count for nothing now. Those that were loaded from the
+    /// disk may have been withdrawn long ago.
+    func isAbsent(_ other: MemberID) -> Bool {
+        guard other != member else { return false }
+        return detector.lapsed.contains(other) || peerCache.lastKnown.contains(other)
+            || detector.hearsNobody && isUnaccountedFor(other)
+    }
 
     private func rivalHeir(of article: ArticleID, _ rules: LockRules) -> MemberID? {
         guard rules.keepsOffers, let heir = heir(of: article), heir != member else { return nil }
@@ -67,10 +73,10 @@ extension NewsroomState {
             return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
         }
         if lock.member == member { return .mine(lock) }
-        if offline && detector.isCutOff { return .free(naming: [lock.id]) }
+        if offline && isOutOfReach(lock.member) { return .free(naming: [lock.id]) }
         if let details, goesOn(from: lock, details) { return .free(naming: [lock.id]) }
         guard isOrphaned(lock) else {
-            return .held(lock, detector.isCutOff ? .cutOff : .heldByOther)
+            return .held(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
         return .free(naming: [lock.id])

@@ -94,7 +94,8 @@ extension NewsroomState {
         guard let lock = ownLock(of: article, &out) else { return }
         guard heir != member else { return out.answer(.mine(lock)) }
         guard roster.includes(heir) else { return out.answer(.noMember) }
-        guard !detector.isCutOff, detector.peers[heir].map({ $0.status != .gone }) ?? false else {
+        guard !detector.hearsNobody, detector.peers[heir].map({ $0.status != .gone }) ?? false
+        else {
             return out.answer(.absent(heir))
         }
         let offer = Offer(to: heir, wish: waitQueue.lines[article]?[heir]?.lamport)
@@ -133,6 +134,7 @@ extension NewsroomState {
 
     private func isGiven(_ vacancy: Vacancy, under rules: LockRules) -> Bool {
         guard let offer = vacancy.offer, offer.wish == nil else { return false }
+        if let giver = vacancy.claim?.member, peerCache.lastKnown.contains(giver) { return false }
         // Who has just started does not know yet which of its articles were gifts.
         return vacancy.claim?.member == member
             || offer.member == member && detector.isVerified && hasRoom(for: vacancy, under: rules)
@@ -190,7 +192,7 @@ extension NewsroomState {
             takeBack(vacancy, of: article, &out)
         }
         // Who just started or woke up does not know yet who has the article.
-        guard out.rules.takesTurns, detector.isVerified, !detector.isCutOff,
+        guard out.rules.takesTurns, detector.isVerified, !isCutOff,
             ownPending(article) == nil, pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false, out.rules),
             wait != nil || heir(of: article) == member

@@ -74,6 +74,7 @@ extension NewsroomState {
             clockPushes.forget(other)
             quotas.forget(other)
             forks.forget(other)
+            monitor.acknowledgements.forget(other)
             if lastAnnounced.note(departureOf: other) { out.add(.notify(.memberGone(other))) }
         }
     }

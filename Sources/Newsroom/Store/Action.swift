@@ -35,6 +35,14 @@ public indirect enum Event: Hashable, Sendable, Codable {
     /// The machine's network is another one, or may be: a carrier was lost, an address or the
     /// default route changed.
     case networkChanged
+    /// The result of `Effect.surveyNetwork`.
+    case networkSurveyed(NetworkSurvey)
+    /// The peer of an `Effect.identifyNetwork` is on this network.
+    case networkIdentified(NetworkID)
+    /// The machine is about to sleep.
+    case sleeping
+    /// The machine has woken, or the sleep was cancelled.
+    case woke
     /// mDNS has spoken of these addresses since the last tick.
     case discovered([Hint])
     /// All writes up to this one are on disk; the records are those that came to it now.
@@ -44,8 +52,8 @@ public indirect enum Event: Hashable, Sendable, Codable {
     case refused(UInt64, [Record])
     /// What was gathered since `Effect.gather` is to leave now.
     case gathered
-    /// A program on this machine asked whether it may save the article.
-    case checked(ArticleID)
+    /// A program on this machine asked whether it may save the article, perhaps from a revision.
+    case checked(ArticleID, revision: Text? = nil)
     /// A connection of a session closed; it may have others.
     case sessionClosed(SessionID)
     /// The local journal did what an effect asked it for.

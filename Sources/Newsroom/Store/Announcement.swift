@@ -32,6 +32,8 @@ public enum Announcement: Hashable, Sendable {
     case seen([StampID])
     /// Two machines run with one key: told to admins and to the two.
     case cloned(CloneNotice)
+    /// This member and a colleague saved different texts from one revision.
+    case revisionForked(RevisionFork)
     /// A member signed two writes of one version.
     case forked(MemberID)
     /// More machines redeemed an invite than may: told to admins and to those machines.

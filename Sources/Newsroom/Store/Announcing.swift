@@ -50,11 +50,11 @@ extension NewsroomState {
     /// Whether watchers know a lock as orphaned. While cut off nobody is judged absent, and after
     /// it whoever was gone has its grace again, so what was said stands until the holder is here.
     private func isToldOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
-        if !detector.isCutOff && isOrphaned(lock) { return true }
+        if isOrphaned(lock) { return true }
         guard let before, before.isOrphaned, before.claim.member == lock.member else {
             return false
         }
-        return detector.isCutOff || detector.peers[lock.member]?.status != .here
+        return isCutOff || detector.peers[lock.member]?.status != .here
     }
 
     /// Tells of an article that this member was given, or has in its turn.
@@ -63,6 +63,8 @@ extension NewsroomState {
         let giver = lockTable.contests[mine.article]?.contenders.values.first {
             mine.supersedes.contains($0.claim.id) && $0.claim.offer?.member == member
         }?.claim.member
+        // The last run announced that.
+        if let giver, peerCache.lastKnown.contains(giver) { return }
         // A wish is spent by the claim that fulfils it.
         let isTurn = waitQueue.spent[.wish(mine.article)] == moment
         if giver != nil || isTurn { out.add(.notify(.given(mine, by: giver))) }

@@ -104,6 +104,15 @@ extension Command {
         }
     }
 
+    /// What a command that may claim an article says besides the article.
+    var claimDetails: ClaimDetails? {
+        switch self {
+        case .claim(_, let details, _), .take(_, let details, _, _), .wait(_, let details, _):
+            details
+        default: nil
+        }
+    }
+
     /// Whether it changes the roster, and so takes effect only once it is on disk.
     package var signsFacts: Bool {
         switch self {
@@ -124,6 +133,9 @@ extension NewsroomState {
         if let refusal = refusal(for: required) { return out.answer(refusal) }
         if required.isWork, required.session.flatMap({ workplace.sessions[$0]?.agent }) == nil {
             workplace.noteWork(at: moment)
+        }
+        if let article = required.article, let details = command.claimDetails {
+            renewOwnClaim(of: article, attributed(details), &out)
         }
         switch command {
         case .claim(let article, let details, let offline):
@@ -220,6 +232,8 @@ public enum Reply: Hashable, Sendable {
     case noInvite
     /// The action is on disk, and being said.
     case emitted(StampID)
+    /// The token to exceed is further ahead than peers accept; nothing changed.
+    case tokenTooHigh(limit: LamportStamp)
     /// A cap was reached; nothing changed.
     case full(limit: Int)
     /// This member may not: it is none any more, no admin, or not senior to whom it means.
@@ -245,7 +259,7 @@ public enum Reply: Hashable, Sendable {
 public enum RefusalReason: String, Hashable, Sendable, CaseIterable {
     /// Somebody else holds the article.
     case heldByOther
-    /// This node hears nobody: whoever holds the article cannot be asked.
+    /// This node is cut off, or alone without knowing that the holder has left.
     case cutOff
     /// Somebody else's claim waits for the acks of a majority.
     case pendingOther

@@ -15,6 +15,11 @@ public indirect enum Effect: Hashable, Sendable {
     case dial(Endpoint)
     /// Close a link, once what was sent on it is out.
     case close(LinkID)
+    /// Probe the gateways and query mDNS; `Event.networkSurveyed` follows.
+    case surveyNetwork
+    /// Look up this peer's network without sending anything; `Event.networkIdentified` follows if
+    /// the peer is on-link and the gateway is known.
+    case identifyNetwork(Endpoint)
     /// Make a new newsroom key, and hand the fact back with `Command.adopt`.
     case rotateKey(KeyOrder)
     /// Let `NewsroomLimits.gathering` pass; `Event.gathered` follows.

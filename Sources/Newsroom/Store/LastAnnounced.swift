@@ -8,10 +8,18 @@ public struct LastAnnounced: Hashable, Sendable {
         let asks: Bool
     }
 
+    /// Which of this member's locks permit a save.
+    struct Trust: Hashable, Sendable {
+        let isTrusted: Bool
+        let exceptions: Set<ArticleID>
+
+        func covers(_ article: ArticleID) -> Bool { isTrusted && !exceptions.contains(article) }
+    }
+
     private(set) var locks: [ArticleID: AnnouncedLock] = [:]
     private var pending: [ArticleID: [MemberID: Claim]] = [:]
     private var lines: [ArticleID: [Place]] = [:]
-    private var isDistrustful = false
+    private var trust = Trust(isTrusted: true, exceptions: [])
     private var here: Set<MemberID> = []
 
     mutating func note(_ lock: AnnouncedLock?, of article: ArticleID) { locks[article] = lock }
@@ -29,9 +37,10 @@ public struct LastAnnounced: Hashable, Sendable {
         return lines[article] ?? [] != line
     }
 
-    mutating func note(isTrusted: Bool) -> Bool {
-        defer { isDistrustful = !isTrusted }
-        return isTrusted == isDistrustful
+    /// Notes which own locks are trusted; gives what was known before, if that differs.
+    mutating func note(_ trust: Trust) -> Trust? {
+        defer { self.trust = trust }
+        return self.trust == trust ? nil : self.trust
     }
 
     mutating func note(arrivalOf member: MemberID) -> Bool { here.insert(member).inserted }

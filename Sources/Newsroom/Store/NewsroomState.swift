@@ -55,6 +55,16 @@ public struct NewsroomState: Hashable, Sendable {
     public internal(set) var actionWindow = ActionWindow()
     /// Who is here, as far as this node hears.
     public internal(set) var detector: FailureDetector
+    /// Whether this node is connected, alone or cut off.
+    var monitor: ConnectivityMonitor
+    /// What this node may have missed while it was away.
+    var verification = ClaimVerification()
+    /// What the disk has of the peers' entries.
+    var peerCache = PeerCache()
+    /// The latest saves of every article.
+    var revisions = RevisionLedger()
+    /// The revisions that this member's editor works from.
+    var workingCopies: [ArticleID: WorkingCopy] = [:]
     /// The runs of this member's key, and the keys that two machines run with.
     public internal(set) var cloneWatch = CloneWatch()
     /// The members that signed two writes of one version.
@@ -86,6 +96,7 @@ public struct NewsroomState: Hashable, Sendable {
         started = time.monotonic
         workplace = Workplace(at: time.monotonic)
         detector = FailureDetector(of: member, at: time.monotonic)
+        monitor = ConnectivityMonitor(at: time.monotonic)
     }
 
     /// Keeps less of what is over, for tests that have no week's time.
@@ -99,6 +110,9 @@ public struct NewsroomState: Hashable, Sendable {
 
     /// The rule that decides locks here.
     public var policy: LockPolicy { roster.genesis?.policy ?? .advisory }
+
+    /// How long this run has lasted.
+    public var uptime: Span { moment - started }
 
     var needsMajority: Bool { policy.rules.needsMajority }
 

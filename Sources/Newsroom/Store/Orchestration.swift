@@ -19,6 +19,7 @@ extension NewsroomState {
             }
         }
         if standing.takesIn(action.event) { handle(action.event, &out) }
+        updateConnectivity(&out)
         admitNewcomers(&out)
         vote(&out)
         // Before the announcements: what this member takes in its turn is never told as free.
@@ -43,16 +44,25 @@ extension NewsroomState {
         case .dialFailed(let endpoint, let isRefused):
             dialFailed(endpoint, isRefused: isRefused, &out)
         case .networkChanged: changeNetwork(&out)
+        case .networkSurveyed(let survey):
+            monitor.networks.endSurvey(with: survey, at: moment)
+        case .networkIdentified(let network): learnNetwork(network, &out)
+        case .sleeping: announceSleep(&out)
+        // After a longer sleep the gap in time has shown that already.
+        case .woke: if monitor.sleepAnnounced != nil { resume(after: .zero, &out) }
         case .discovered(let hints): discovered(hints, &out)
         case .written(let write, let records): written(write, records, &out)
         case .refused(let write, let records): refused(write, records, &out)
         case .gathered: giveAcks(&out)
-        case .checked(let article): noteSaving(of: article)
+        case .checked(let article, let revision):
+            noteSaving(of: article)
+            noteWorkingCopy(revision, of: article)
         case .sessionClosed(let id):
             workplace.close(id, isWaiting: !waitQueue.awaited(in: id).isEmpty, at: moment)
         case .journalAnswered(let answer):
             let now = now
             history?.take(answer, at: now).forEach { out.add($0) }
+            learnSaves(from: answer, &out)
         case .stopping: stop(&out)
         }
     }
@@ -64,11 +74,17 @@ extension NewsroomState {
             closeUngreeted(&out)
             return keepDurable(&out)
         }
+        if let announced = monitor.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
+            resume(after: .zero, &out)
+        }
         if detector.isBeaconDue(at: moment) { sendBeacon(&out) }
         // Who is here is judged first: what follows asks it.
         follow(detector.judge(roster, at: moment), &out)
-        detector.judgeMajority(facts.voters.current?.configuration, at: moment)
-        if detector.catchesUp(roster, since: started, at: moment) { out.add(.notify(.caughtUp)) }
+        monitorConnectivity(&out)
+        if detector.catchesUp(roster, isAlone: monitor.state == .alone, since: started, at: moment)
+        {
+            out.add(.notify(.caughtUp))
+        }
         let effects = detector.requests(over: linkTable, roster, at: moment, using: &random)
         for effect in effects { out.add(effect) }
         if !linkTable.digestsOwed.isEmpty {
@@ -87,6 +103,10 @@ extension NewsroomState {
         pursue(&out)
         remind(&out)
         keepDurable(&out)
+        if peerCache.isDue(every: roster.beaconPeriod, at: moment) {
+            savePeerCache(refreshing: false, &out)
+        }
+        expireSaves(&out)
         judgeTwin(&out)
         // What has not come back in time is free.
         let span = roster.beaconPeriod * NewsroomLimits.vanishedBeacons
@@ -104,7 +124,12 @@ extension NewsroomState {
             out.add(.close(link))
         }
         follow(detector.wake(roster, isAtStake: isAtStake, at: moment), &out)
+        monitor.wake(at: moment)
+        noteAbsence()
+        verification.forgetClaimTimes()
+        updateConnectivity(&out)
         guard slept > NewsroomLimits.horizon else { return }
+        for article in heldArticles { endTenure(of: article) }
         drop(ownClaims, &out)
         out.write(waitQueue.forgetOwn())
         lockTable.forgetReleases()
@@ -128,10 +153,15 @@ extension NewsroomState {
         // Whoever waits for an article does not know yet who has it.
         let isAtStake = !waitQueue.waits.isEmpty || kept.contains(where: \.isHeld)
         if !isAtStake || roster.members.count <= 1 { detector.verify() }
+        detector.beginListening(roster)
+        restorePeerCache(boot.memory, &out)
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
-        if needsMajority {
-            settle(kept.map(\.article), &out)
-        } else {
+        markLastKnownLocksAnnounced()
+        noteAbsence()
+        // No sync will bring the last known claims again, so they are acknowledged now.
+        let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
+        settle(others.union(needsMajority ? kept.map(\.article) : []), &out)
+        if !needsMajority {
             for claim in kept where lockTable.promises[claim.article]?[claim.term] == claim.id {
                 countOwnAck(of: claim.id, claim.article, &out)
             }
@@ -140,6 +170,8 @@ extension NewsroomState {
         keepDurable(&out)
         sendBeacon(&out)
         dialDue(&out)
+        surveyNetworkIfDue(&out)
+        if boot.hasJournal && !boot.memory.hasImportedSaves { out.add(.journal(.listSaves)) }
     }
 
     /// Takes up what the last run left on disk and binds this one: all of it before the first stamp
@@ -158,6 +190,10 @@ extension NewsroomState {
             notedLosses: boot.seenLosses + boot.notices.map(\.claim))
         adminHeard = boot.adminHeard
         lockTable.restore(boot)
+        let memory = boot.memory
+        monitor.networks.restore(memory.knownNetworks, isEnabled: boot.trustsKnownNetworks)
+        verification = ClaimVerification(memory.departure)
+        revisions = RevisionLedger(memory.saves)
         inbox = Inbox(
             notices: boot.notices, answers: boot.answers, seenFacts: boot.seenFacts)
         _ = facts.merge(boot.facts, hash: out.signing.hash)
@@ -203,76 +239,10 @@ extension NewsroomState {
     private mutating func stop(_ out: inout Outbox) {
         isStopping = true
         out.write(signsOfLife())
+        savePeerCache(&out)
         // Says goodbye, now that the state says that it stops.
         sendBeacon(&out)
         for link in linkTable.links.keys.sorted() { out.add(.close(link)) }
-    }
-
-    // MARK: Entries
-
-    /// Takes in entries that came by themselves. Each is merged before any lock is settled: what is
-    /// said of a lock rests on all that is known.
-    mutating func receive(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
-        var fresh: [NewsroomEntry] = []
-        for entry in entries {
-            if entry.member == member {
-                // Colleagues remind over links. A datagram may be anybody's recording, of any age.
-                if source != nil { recall(entry, &out) }
-                meetTwin(entry.instance, &out)
-                continue
-            }
-            guard roster.includes(entry.member) else {
-                drop(.notAMember)
-                continue
-            }
-            noteFork(by: entry, &out)
-            guard !replica.knows(entry), admits(entry, under: out.rules) else { continue }
-            let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
-            index(changed, of: entry.member, &out)
-            // What found no room here is not passed on: it would come back as news for ever.
-            guard replica.knows(entry) else {
-                refuse(.claims, of: entry.member)
-                continue
-            }
-            fresh.append(entry)
-        }
-        countUnknown(fresh)
-        settle(out.touched, &out)
-        push(fresh, except: source, &out)
-        askAfter(fresh, on: source, &out)
-    }
-
-    mutating func receive(_ deltas: [NewsroomDelta], on source: LinkID, _ out: inout Outbox) {
-        var fresh: [NewsroomEntry] = []
-        for delta in deltas {
-            guard delta.member != member else {
-                // Only what this member's own key signed tells of another instance of it.
-                if let entry = delta.entries.first { meetTwin(entry.instance, &out) }
-                continue
-            }
-            guard roster.includes(delta.member) else {
-                drop(.notAMember)
-                continue
-            }
-            let delta = admitted(delta, under: out.rules)
-            for entry in delta.entries {
-                noteFork(by: entry, &out)
-                if !replica.knows(entry) { fresh.append(entry) }
-            }
-            let changed = merge(from: delta.member, at: delta.instance) { $0.merge(delta) }
-            index(changed, of: delta.member, &out)
-            if let log = replica.namespaces[delta.member]?.newest {
-                linkTable.note(delta, of: log, on: source)
-            }
-        }
-        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.goesOn(on: source) }
-        countUnknown(fresh)
-        noteSynced(with: source, &out)
-        settle(out.touched, &out)
-        // Whole windows of actions that came late are not pushed from link to link.
-        let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
-        push(pushed, except: source, &out)
-        askAfter(fresh, on: source, &out)
     }
 
     // MARK: Facts

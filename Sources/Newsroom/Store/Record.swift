@@ -105,6 +105,8 @@ public enum Record: Hashable, Sendable, Codable {
     case adminHeard(WallTime)
     /// This member has taken up what it was left.
     case inherited
+    /// A change of what is remembered of the newsroom.
+    case memory(MemoryRecord)
 }
 
 /// What a daemon starts from: what the disk holds, and what the machine gives.
@@ -163,6 +165,21 @@ public struct Boot: Hashable, Sendable, Codable {
     public var entropy: UInt64 = 0
     /// Whether this daemon keeps a journal.
     public var hasJournal = false
+    // Optional, because recordings of earlier versions lack them.
+    private var storedMemory: Memory?
+    private var ignoresNetworks: Bool?
+
+    /// What the disk remembers of the newsroom.
+    public var memory: Memory {
+        get { storedMemory ?? Memory() }
+        set { storedMemory = newValue }
+    }
+
+    /// The setting `alone`: whether a known network's gateway can show that nobody else is there.
+    public var trustsKnownNetworks: Bool {
+        get { ignoresNetworks != true }
+        set { ignoresNetworks = !newValue }
+    }
 
     /// What a new home holds: a member and its newsroom's facts.
     public init(member: MemberID, newsroom: NewsroomID, facts: [Fact]) {

@@ -45,7 +45,7 @@ public struct PresenceView: Hashable, Sendable {
     public let status: PeerStatus
     /// The articles that it holds, in order.
     public let editing: [ArticleID]
-    /// When it was last heard, by this machine's wall clock; nil if never in this run.
+    /// When it was last heard, by this machine's wall clock; nil if never.
     public let heard: WallTime?
     /// What its people do; nil where nothing is known of it now.
     public let activity: Activity?

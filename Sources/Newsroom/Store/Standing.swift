@@ -5,7 +5,7 @@ public enum Standing: Hashable, Sendable {
     case joining
     /// It is a member among others, or alone.
     case member
-    /// It is a member that hears nobody.
+    /// It is a member that is neither connected nor alone.
     case cutOff
     /// It was a member: its key was removed, or the key that invited it.
     case outsider
@@ -20,9 +20,10 @@ public enum Standing: Hashable, Sendable {
     func takesIn(_ event: Event) -> Bool {
         switch event {
         case .tick, .stopping: self != .stopping
-        case .networkChanged: isActive
+        case .networkChanged, .networkIdentified, .sleeping: isActive
         case .started, .command, .datagram, .linkUp, .message, .linkDown, .dialFailed, .discovered,
-            .written, .refused, .gathered, .checked, .sessionClosed, .journalAnswered:
+            .written, .refused, .gathered, .checked, .sessionClosed, .journalAnswered,
+            .networkSurveyed, .woke:
             true
         }
     }
@@ -35,7 +36,7 @@ extension NewsroomState {
         if isStopping { return .stopping }
         if isOutsider { return .outsider }
         if keyring.newsroomKey == nil { return .joining }
-        return detector.isCutOff ? .cutOff : .member
+        return isCutOff ? .cutOff : .member
     }
 
     /// Whether this machine is out: its key was removed, or the key that invited it and with that

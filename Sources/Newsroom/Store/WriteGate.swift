@@ -46,6 +46,7 @@ struct WriteGate: Hashable, Sendable {
                 switch waiting.effect {
                 case .notify(.lost(let notice)): notice.claim
                 case .notify(.answered(let heard)): heard.id
+                case .notify(.revisionForked(let fork)): fork.own.id
                 default: nil
                 }
             })
@@ -101,7 +102,7 @@ struct WriteGate: Hashable, Sendable {
         return due.effects.compactMap { effect in
             switch effect {
             case .answer(let request, _): .answer(request, .diskRefused(isDone: true))
-            case .notify, .dial, .close, .gather, .journal: effect
+            case .notify, .dial, .close, .gather, .journal, .surveyNetwork, .identifyNetwork: effect
             case .multicast, .send, .rotateKey, .write: nil
             }
         } + due.commands.map { .answer($0.request, .diskRefused(isDone: false)) }
@@ -132,6 +133,10 @@ extension NewsroomState {
     /// What this node says waits for those. Begun before, a command would be answered as failed by
     /// a disk that refuses them, and yet be done.
     mutating func begin(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
+        if let token = command.claimDetails?.above, !raiseClock(to: token) {
+            let limit = clock.now.advanced(by: NewsroomLimits.clockAdvance)
+            return out.add(.answer(request, .tokenTooHigh(limit: limit)))
+        }
         // Whoever asks for two things gets them in that order.
         let isNext = !gate.defersCommands && out.deferred.isEmpty
         let awaitsFacts = staged != nil && command.signsFacts
@@ -170,6 +175,8 @@ extension NewsroomState {
     private func rest(of effect: Effect, _ rests: Outbox.Rests, isHeldBack: Bool) -> Outbox.Rests {
         // It is on its author's disk before anybody hears of it.
         if case .notify(.action) = effect { return .onNothing }
+        // It carries no stamp, and its result is awaited only briefly.
+        if case .surveyNetwork = effect { return .onNothing }
         guard clock.isDurable else { return .onAllWrites }
         guard isHeldBack, rests == .onNothing else { return rests }
         // What its owner has ended, others may promise over. Were that said first, a crash could
@@ -229,6 +236,7 @@ extension NewsroomState {
         guard isRetry || pastRuns.isAliveDue(at: moment) else { return }
         pastRuns.noteAlive(at: moment)
         out.write(signsOfLife())
+        savePeerCache(&out)
     }
 }
 

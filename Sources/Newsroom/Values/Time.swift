@@ -83,6 +83,11 @@ public struct WallTime: Hashable, Comparable, Sendable, Codable {
     public static func < (left: WallTime, right: WallTime) -> Bool {
         left.millisecondsSinceEpoch < right.millisecondsSinceEpoch
     }
+
+    /// Whether no more than `span` has passed since `earlier`.
+    func isWithin(_ span: Span, after earlier: WallTime) -> Bool {
+        millisecondsSinceEpoch &- earlier.millisecondsSinceEpoch <= span.milliseconds
+    }
 }
 
 /// Both clocks, read when an action was made.

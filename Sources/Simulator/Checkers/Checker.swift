@@ -24,6 +24,11 @@ enum Observation {
     case wakes(Host)
     /// An old disk was put back, or the disk was cloned.
     case tainted(Host)
+    /// An editor in a healthy office tries to save an article that she claimed today. The refusal
+    /// is nil if she may.
+    case triesToSave(Host, refusal: String?)
+    /// An editor stops trying to save, or has no right to expect that she can.
+    case pauses(Host)
     /// The faults are over, and machines that share a key have had time to find out.
     case clonesMet
     /// Ten seconds after the last fault.
@@ -41,11 +46,12 @@ extension Observation {
         case .datagram(.beacons, _), .message(_, .beacons), .message(_, .heardBeacons),
             .message(_, .beaconRequest),
             .message(_, .digest), .message(_, .history), .dialFailed, .discovered, .linkDown,
-            .journalAnswered:
+            .networkSurveyed, .networkIdentified:
             return nil
         case .tick where effects.isEmpty, .written where effects.isEmpty: return nil
         case .tick, .started, .command, .datagram, .linkUp, .message, .written, .refused,
-            .gathered, .checked, .networkChanged, .sessionClosed, .stopping:
+            .gathered, .checked, .networkChanged, .sessionClosed, .stopping, .sleeping, .woke,
+            .journalAnswered:
             return host
         }
     }

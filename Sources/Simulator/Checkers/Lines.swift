@@ -162,7 +162,7 @@ final class Lines: Checker {
     private func isWaiting(
         _ offer: Offer, for article: ArticleID, as state: NewsroomState, _ simulation: Simulation
     ) -> Bool {
-        guard state.detector.peers[offer.member]?.status == .here, !state.detector.isCutOff,
+        guard state.detector.peers[offer.member]?.status == .here, !state.isCutOff,
             let other = simulation.hosts.first(where: { $0.member == offer.member }),
             other.isHonest, !other.isTainted, other.isRunning, let theirs = other.process?.state,
             !state.isOutsider, !simulation.isRemoved(other)
@@ -214,7 +214,7 @@ final class Lines: Checker {
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
         guard state.lock(of: article) == nil, state.pending(of: article).isEmpty,
-            !state.detector.isCutOff,
+            !state.isCutOff,
             state.line(of: article).first?.member == host.member
         else { return }
         simulation.fail(

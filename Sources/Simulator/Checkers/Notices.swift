@@ -57,6 +57,7 @@ final class Notices: Checker {
             doubts[host.index, default: []].formUnion(host.unwritten)
         case .reduced(let host, let event, let effects) where isWatched(host):
             if case .refused(_, let records) = event { refused(records, host) }
+            if case .started = event { watchLastKnownLocks(of: host) }
             noteWinners(effects, host)
             // A removal ends all, and says so itself; another may take the removal back.
             if simulation.changedHost != nil, host.process?.ask({ $0.isOutsider }) == true {
@@ -68,6 +69,13 @@ final class Notices: Checker {
                 judge(host, simulation)
             }
         default: return
+        }
+    }
+
+    /// Colleagues' locks from the disk are not announced; watchers have them from their snapshot.
+    private func watchLastKnownLocks(of host: Host) {
+        for lock in host.process?.state.locks ?? [] where lock.claim.member != host.member {
+            watched[host.index, default: [:]][lock.claim.article] = lock.claim.member
         }
     }
 
@@ -210,7 +218,7 @@ final class Notices: Checker {
             if hasLines && claim.member == host.member { began(claim, host) }
         case .unverified, .verified, .moved, .orphaned, .restored, .cloned,
             .memberHere, .memberGone, .caughtUp, .action, .line, .asked, .answered,
-            .given, .membership, .renamed, .inviteOverused, .forked, .seen:
+            .given, .membership, .renamed, .inviteOverused, .forked, .revisionForked, .seen:
             return
         }
     }

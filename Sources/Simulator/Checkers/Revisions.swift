@@ -51,7 +51,8 @@ final class Revisions: Checker {
             known.successors[article] = mine.since
         }
         guard host.isHonest, known.successors[article] == mine.since,
-            let older = try? Text("older", limit: 8),
+            // A node that is alone permits a revision that it has never seen.
+            process.state.connectivity == .connected, let older = try? Text("older", limit: 8),
             process.ask({ simulation.permits(article, mine.id, revision: older, on: $0) })
         else { return }
         simulation.fail(

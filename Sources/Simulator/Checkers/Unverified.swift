@@ -1,18 +1,17 @@
 internal import Newsroom
 internal import Replication
 
-/// I8: no node shows "held by me" while it hears nobody, or after a suspend or a restart before it
-/// heard what happened meanwhile, without saying unverified.
+/// I8: after a suspend or a restart no node shows an earlier claim as "held by me" before it has
+/// heard what happened meanwhile. If it is alone it may, provided that it left no colleague behind
+/// or that its editor has claimed the article again.
 final class Unverified: Checker {
     private struct Run {
-        /// The last word from anybody.
-        var heard: Instant
         /// When the machine fell asleep or the daemon started, until a link has brought news.
         var blindSince: Instant?
-        /// When it began to look.
-        var awake: Instant
-        /// The network changed since anybody was heard: nobody is known to be gone any more.
-        var isElsewhere = false
+        /// Whether colleagues were present then.
+        var hasLeftColleagues: Bool
+        /// What a person has claimed since.
+        var confirmed: Set<ArticleID> = []
         /// The highest stamp of what the run began with: what it claims itself is above.
         var known = LamportStamp.max
         /// The hash of all that it held after its last event. What it hears is compared with that:
@@ -22,12 +21,16 @@ final class Unverified: Checker {
 
     private var runs = PerHost<Run>()
     private var lastEvent = PerHost<Instant>()
+    /// Since when a node has been connected.
+    private var accompanied = PerHost<Instant>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _):
+            // The disk may not have had the time, or the room, to note that colleagues came.
+            let isOnDisk = !simulation.options.faults.contains(.disk) && !host.isTainted
             runs[host.index] = Run(
-                heard: simulation.now, blindSince: simulation.now, awake: simulation.now)
+                blindSince: simulation.now, hasLeftColleagues: leavesColleagues(host) && isOnDisk)
             lastEvent[host.index] = simulation.now
         case .reduced(let host, .started, _):
             runs[host.index]?.known = host.process?.state.instance.start ?? .max
@@ -36,11 +39,9 @@ final class Unverified: Checker {
             // A nap that nobody's timeouts notice is no suspend. Between two of them the daemon may
             // have had no tick, and yet noticed the first one.
             let since = lastEvent[host.index] ?? simulation.now
-            if simulation.now - since > Unverified.nap {
-                runs[host.index]?.blindSince = since
-                runs[host.index]?.awake = simulation.now
-                runs[host.index]?.known = host.process?.state.clock.now ?? .max
-            }
+            guard simulation.now - since > Unverified.nap, runs[host.index] != nil else { return }
+            runs[host.index] = Run(blindSince: since, hasLeftColleagues: leavesColleagues(host))
+            runs[host.index]?.known = host.process?.state.clock.now ?? .max
         case .reduced(let host, let event, _):
             hear(event, host, simulation)
             look(at: host, simulation)
@@ -51,14 +52,27 @@ final class Unverified: Checker {
         }
     }
 
+    private func leavesColleagues(_ host: Host) -> Bool {
+        guard let since = accompanied[host.index].take(), let left = lastEvent[host.index] else {
+            return false
+        }
+        return left - since > .seconds(1)
+    }
+
     private func hear(_ event: Event, _ host: Host, _ simulation: Simulation) {
         lastEvent[host.index] = simulation.now
+        if host.process?.state.connectivity != .connected {
+            accompanied[host.index] = nil
+        } else if accompanied[host.index] == nil {
+            accompanied[host.index] = simulation.now
+        }
         switch event {
-        case .networkChanged: runs[host.index]?.isElsewhere = true
+        case .command(_, .claim(let article, let details, _)),
+            .command(_, .take(let article, let details, _, _)),
+            .command(_, .wait(let article, let details, _)):
+            if details.session == nil { runs[host.index]?.confirmed.insert(article) }
         case .datagram(let message, _), .message(_, let message):
-            guard var run = runs[host.index] else { return }
-            run.heard = simulation.now
-            run.isElsewhere = false
+            guard var run = runs[host.index], run.blindSince != nil else { return }
             switch event {
             // An answer to a digest, or a greeting that shows that nothing is missing.
             case .message(_, .deltas), .message(_, .hello), .message(_, .digest),
@@ -73,7 +87,6 @@ final class Unverified: Checker {
 
     /// A fresh beacon of somebody who holds what this node holds.
     private func seeEqual(_ message: Message, _ run: inout Run, _ host: Host) {
-        guard run.blindSince != nil else { return }
         let beacons: [Beacon]
         switch message {
         case .beacons(let fresh), .heardBeacons(let fresh, _): beacons = fresh
@@ -85,34 +98,23 @@ final class Unverified: Checker {
 
     private func look(at host: Host, _ simulation: Simulation) {
         guard let process = host.process, let run = runs[host.index], host.isHonest,
-            run.blindSince != nil || simulation.now - run.heard > Unverified.patience
+            run.blindSince != nil
         else { return }
         let state = process.state
+        let isAlone = state.connectivity == .alone
+        let decidesAlone =
+            state.roster.members.count == 1
+            || state.facts.voters.current?.configuration.voters == [host.member]
+        if decidesAlone { runs[host.index]?.blindSince = nil }
+        guard !decidesAlone, !isAlone || run.hasLeftColleagues else { return }
         // order-free: any of them
         let own = state.lockTable.contests.values.compactMap { $0.lock?.claim }.first {
             $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
-                && !isNew($0, since: run, host)
+                && !isNew($0, since: run, host) && !(isAlone && run.confirmed.contains($0.article))
         }
         guard let own else { return }
-        // Whoever is known not to run, as one who said goodbye, is not waited for.
-        let others = state.roster.orderedIDs.filter {
-            $0 != host.member && (run.isElsewhere || state.detector.peers[$0]?.isDown != true)
-        }
-        guard !others.isEmpty else {
-            // Alone for so long, it has nobody to ask.
-            if simulation.now - run.awake > Unverified.alone { runs[host.index]?.blindSince = nil }
-            return
-        }
-        if simulation.now - run.heard > Unverified.patience {
-            simulation.fail(
-                .unverified,
-                "node \(host.index) hears nobody and shows \(TraceText.name(own)) as held")
-        }
-        if run.blindSince != nil {
-            simulation.fail(
-                .unverified,
-                "node \(host.index) was away and shows \(TraceText.name(own)) as held")
-        }
+        simulation.fail(
+            .unverified, "node \(host.index) was away and shows \(TraceText.name(own)) as held")
     }
 
     /// A claim that was made after the machine woke up or the daemon started is not of the past.
@@ -123,9 +125,6 @@ final class Unverified: Checker {
         return claim.since.millisecondsSinceEpoch >= began
     }
 
-    /// The five seconds after which a member is gone, a tick, and drift.
-    private static let patience = Delay.milliseconds(5_800)
-    private static let alone = Delay.milliseconds(14_900)
     /// Longer than this a machine does not sleep unnoticed.
     private static let nap = Delay.milliseconds(5_500)
 }

@@ -27,6 +27,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     // Who is alive.
     case beaconReplayAccepted, unprovenInstanceHeard, orphanJudgedFromOwnHearingOnly
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
+    // Who may save, and what.
+    case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
     // Whose turn it is.
     case offerIgnored, turnForgotten, turnTakenTooSoon
     // What belongs to a session.
@@ -44,6 +46,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     }
     /// Whether it shows only where programs come and go.
     var needsSessions: Bool { self == .newestSessionAlone }
+    /// Whether it is sought in a working week.
+    public var needsWorkingWeek: Bool {
+        [.hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored].contains(self)
+    }
     /// The faults under which it is sought.
     public var faults: FaultKinds { row.faults }
 }
@@ -106,7 +112,25 @@ extension PlantedBug {
             Row(
                 summary: "an article is free once its newest session has ended",
                 invariant: .sessions, faults: .none)
+        case .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored: weekRow
         default: otherRow
+        }
+    }
+
+    private var weekRow: Row {
+        switch self {
+        case .hearingTakenForBeingHeard:
+            Row(
+                summary: "a node that hears its peers counts as connected",
+                invariant: .savePermission, faults: .none)
+        case .knownNetworksIgnored:
+            Row(
+                summary: "the first editor in the office is cut off", invariant: .usefulness,
+                faults: .none)
+        default:
+            Row(
+                summary: "colleagues' claims and revisions are kept in memory alone",
+                invariant: .lastRevision, faults: .none)
         }
     }
 
@@ -249,7 +273,7 @@ extension PlantedBug {
                 invariant: .unverified, faults: .process)
         default:
             Row(
-                summary: "who hears nobody shows locks as held", invariant: .unverified,
+                summary: "who hears nobody shows locks as held", invariant: .savePermission,
                 faults: .network)
         }
     }

@@ -39,6 +39,8 @@ extension PlantedBug {
         case .clockUnbounded: rules.boundsClocks = false
         case .factsUnbounded: rules.boundsFacts = false
         case .giftsUnbounded: rules.boundsGifts = false
+        case .hearingTakenForBeingHeard: rules.needsToBeHeard = false
+        case .knownNetworksIgnored: rules.usesKnownNetworks = false
         case .offerIgnored: rules.keepsOffers = false
         case .turnForgotten: rules.takesTurns = false
         case .turnTakenTooSoon: rules.hearsBeforeItsTurn = false
@@ -98,10 +100,8 @@ extension Simulation {
         let isTokenAlone = bug == .tokenAloneCompared && lock?.lamport == claim.lamport
         switch state.check(article, isTokenAlone ? lock : claim, revision: copy) {
         case .current: return true
-        case .unverified(let lock?, .cutOff) where bug == .cutOffShownAsHeld:
-            let isTrusted = claim.member != state.member || state.detector.isVerified
-            return isTrusted && lock.claim.id == claim
-                && lock.claim.revision(missedBy: copy) == nil
+        case .unverified(let lock?, .cutOff(.hearsNobody)) where bug == .cutOffShownAsHeld:
+            return lock.claim.id == claim && copy == nil && state.detector.isVerified
         default: return false
         }
     }

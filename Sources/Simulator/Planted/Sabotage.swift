@@ -14,6 +14,7 @@ extension Simulation {
         case .suspendUnnoticed: [Simulation.sleepingClock()]
         case .noticeSentTwice: [Simulation.giving { $0.isLoss ? [$0, $0] : [$0] }]
         case .doneAnsweredAsRefused: [Simulation.giving { [$0.deniedIfRefused] }]
+        case .revisionsNotStored: [Simulation.giving { [$0.withoutRevisions] }]
         case .noticeNotSent: [Simulation.giving { $0.isLoss ? [] : [$0] }]
         case .actionTwice: [Simulation.giving { $0.isAction ? [$0, $0] : [$0] }]
         case .actionOutOfOrder: [Simulation.givingActionsBackwards]
@@ -143,6 +144,18 @@ extension Effect {
 
     fileprivate var isAction: Bool {
         if case .notify(.action) = self { true } else { false }
+    }
+
+    /// A write without the records from which a restart learns of colleagues' saves.
+    fileprivate var withoutRevisions: Effect {
+        guard case .write(let write, let records) = self else { return self }
+        let kept = records.filter {
+            switch $0 {
+            case .memory(.save), .memory(.peerEntries): false
+            default: true
+            }
+        }
+        return .write(write, kept.isEmpty ? [.memory(.savesImported)] : kept)
     }
 
     /// The disk's refusal, told as if nothing had been done.

@@ -5,6 +5,8 @@ struct Connectivity {
     private var datagramsCut: [Bool] = []
     private var streamsCut: [Bool] = []
     private(set) var isAnyCut = false
+    /// The machines behind another router than the office's.
+    private var atHome: Set<Int> = []
     /// When a way was last cut or mended, or a machine fell asleep or woke up.
     var lastChange = Instant(microseconds: 0)
 
@@ -15,6 +17,7 @@ struct Connectivity {
 
     mutating func heal() {
         isAnyCut = false
+        atHome = []
         datagramsCut = Array(repeating: false, count: count * count)
         streamsCut = datagramsCut
     }
@@ -25,6 +28,10 @@ struct Connectivity {
         if datagrams { datagramsCut[from * count + to] = true }
         if streams { streamsCut[from * count + to] = true }
     }
+
+    mutating func moveHome(_ host: Int) { atHome.insert(host) }
+
+    func isAtHome(_ host: Int) -> Bool { atHome.contains(host) }
 
     mutating func mend(from: Int, to: Int) {
         datagramsCut[from * count + to] = false

@@ -28,6 +28,7 @@ package struct Disk: Equatable {
     private var notices: [StampID: StoredNotice] = [:]
     private var peers: [Endpoint: Contact] = [:]
     private var ownActions: [LamportStamp: ApplicationAction] = [:]
+    private var memory = StoredMemory()
     private var lastPlace: UInt64 = 0
 
     /// How long it is remembered that a notice was seen.
@@ -54,6 +55,7 @@ package struct Disk: Equatable {
         case .alive(let time): stored.lastAlive = time
         case .adminHeard(let time): stored.adminHeard = time
         case .inherited: stored.hasInherited = true
+        case .memory(let change): memory.apply(change)
         case .fact(let fact):
             if factIDs.insert(fact.id).inserted { stored.facts.append(fact) }
         case .forgetFact(let id):
@@ -181,6 +183,7 @@ package struct Disk: Equatable {
         boot.ownActions = ownActions.keys.sorted().compactMap { ownActions[$0] }
         boot.notices = notices.values.filter { !$0.isSeen }.sorted(by: isOlder).map(\.notice)
         boot.seenLosses = notices.values.filter(\.isSeen).map(\.notice.claim).sorted()
+        boot.memory = memory.read()
         boot.peers = peers.mapValues(\.member)
         return boot
     }

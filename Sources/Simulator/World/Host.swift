@@ -25,6 +25,8 @@ final class Host {
     var isOn = true
     /// The lid is closed.
     var isAsleep = false
+    /// The daemon was told of this sleep, and is told of its end.
+    var isSleepAnnounced = false
     /// What was written to this disk was undone by putting an older copy back, or its key runs on
     /// another machine, too: what it promised is not in its hands any more.
     var isTainted = false

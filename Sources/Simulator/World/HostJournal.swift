@@ -60,7 +60,8 @@ package struct HostJournal {
             }
             var new = 0
             for entry in fresh where adopt(entry) { new += 1 }
-            return .adopted(new: new, refused: changes.count - fresh.count)
+            return .adopted(new: new, refused: changes.count - fresh.count, saves: fresh.saves)
+        case .listSaves: return .saves(entries.saves)
         case .conclude(let outcome):
             if let cursor = outcome.cursor { cursors[outcome.member] = cursor }
             return nil

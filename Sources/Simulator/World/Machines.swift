@@ -80,6 +80,13 @@ extension Simulation {
         }
     }
 
+    /// Tells the daemon that its machine is about to sleep, as logind does.
+    func announceSleep(_ host: Host) {
+        guard host.isRunning else { return }
+        host.isSleepAnnounced = true
+        dispatch(.sleeping, to: host)
+    }
+
     func sleep(_ host: Host) {
         guard host.isRunning else { return }
         trace.note(now, host.index, "falls asleep")
@@ -95,6 +102,8 @@ extension Simulation {
         host.clock.leap += leap
         host.clock.wallOffset += leap
         observe(.wakes(host))
+        if host.isSleepAnnounced { dispatch(.woke, to: host) }
+        host.isSleepAnnounced = false
         if let process = host.process {
             plan(.tick(host, run: process.run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
             for (packet, endpoint) in process.takeUnread() {

@@ -126,13 +126,12 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// Every other time the machine's own cable is pulled, and it notices.
+    /// Every other time the machine is carried to another network, and notices.
     private func isolate() {
         let host = someHost
         let isCarried = simulation.now.microseconds % 2 == 0
         note("\(isCarried ? "carry away" : "isolate") node \(host.index)")
-        simulation.isolate(host)
-        if isCarried { simulation.changeNetwork(of: host) }
+        if isCarried { simulation.carryHome(host) } else { simulation.isolate(host) }
     }
 
     private func dropMulticast() {
@@ -227,6 +226,7 @@ final class Nemesis {
     private func sleep() {
         let host = someHost
         guard host.isRunning else { return }
+        if Bool.random(using: &random) { simulation.announceSleep(host) }
         simulation.sleep(host)
         let seconds = [1, 4, 7, 30, 60].randomElement(using: &random) ?? 1
         // By its own clocks it may have slept for much longer.

@@ -24,6 +24,8 @@ public struct Options: Sendable {
     public var hasHistory = false
     /// Whether the first members joined under format 1. A seed is another run then.
     public var isUpgraded = false
+    /// Whether to play an ordinary working week instead of a bad day.
+    public var isWorkingWeek = false
     /// Whether daemons begin with everybody's address.
     var knowsAddresses = false
     /// How often mDNS says again who is there.
@@ -86,6 +88,12 @@ public enum Invariant: String, Sendable, CaseIterable {
     case orphans = "I9"
     /// All stays within its caps.
     case caps = "I10"
+    /// A node permits a save only while it is connected or alone.
+    case savePermission = "I12"
+    /// The last revision that a node knows never goes back to an earlier one.
+    case lastRevision = "I13"
+    /// On a healthy network an editor is not kept from saving her article.
+    case usefulness = "usefulness"
     /// Once faults stop, all comes to rest in time.
     case liveness = "liveness"
     /// The production rule agrees with the oracle.

@@ -19,6 +19,8 @@ public final class Simulation {
     private(set) var hostsByEndpoint: [Endpoint: Host] = [:]
     /// The connectivity between machines that carry nothing.
     var connectivity = Connectivity()
+    /// Whether networks have gateways that answer.
+    var hasRouters = false
     private(set) var now = Instant(microseconds: 0)
     private var queue = EventQueue()
     var trace = Trace()
@@ -210,6 +212,8 @@ public final class Simulation {
                     self?.endGathering(host, process)
                 }
             case .dial(let endpoint): dial(endpoint, from: host)
+            case .surveyNetwork: surveyNetwork(of: host, process)
+            case .identifyNetwork: identifyNetwork(of: host, process)
             case .close(let link): close(link, of: host)
             case .journal(let task): carryOut(task, of: host, process)
             case .rotateKey(let order):

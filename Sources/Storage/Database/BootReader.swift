@@ -36,6 +36,7 @@ struct BootReader {
             FactID(try $0.bytes32("id"))
         }
         boot.peers = try peers()
+        boot.memory = try memory(meta)
         boot.newsroomKey = try newsroomKey()
         let ceiling: Int64 = try meta.number("ceiling")
         let isWhole = try ceiling == ~meta.number("ceiling_inverse", as: Int64.self)
@@ -217,7 +218,7 @@ struct BootReader {
         }
     }
 
-    private func rows(_ table: String, _ which: String = "") throws -> [Cells] {
+    func rows(_ table: String, _ which: String = "") throws -> [Cells] {
         try Row.fetchAll(db, sql: "SELECT * FROM \(table) \(which)").map {
             Cells(row: $0, table: table, path: path)
         }

@@ -78,6 +78,7 @@ struct RecordWriter {
         case .peer(let member, let endpoint):
             try reached(member, at: endpoint)
         case .newsroomKey(let key): try keep(key)
+        case .memory(let change): try write(change)
         }
     }
 
@@ -239,7 +240,7 @@ struct RecordWriter {
         try db.keepNewest(NewsroomLimits.addresses, of: "peers", by: "contact")
     }
 
-    private func run(_ sql: String, _ arguments: StatementArguments) throws {
+    func run(_ sql: String, _ arguments: StatementArguments) throws {
         try db.cachedStatement(sql: sql).execute(arguments: arguments)
     }
 }

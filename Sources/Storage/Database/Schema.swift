@@ -19,6 +19,7 @@ enum Schema {
         Migration(name: "admins heard", sql: adminsHeard),
         Migration(name: "inherited", sql: inherited),
         Migration(name: "wait deadlines", sql: waitDeadlines),
+        Migration(name: "memory", sql: memory),
     ]
 
     // Articles are blobs of UTF-8, as they are compared byte by byte. In `peers` the key rises
@@ -159,6 +160,47 @@ enum Schema {
     private static let waitDeadlines = """
         ALTER TABLE own_wishes ADD COLUMN deadline INTEGER;
         ALTER TABLE own_wishes ADD COLUMN ask_deadline INTEGER;
+        """
+
+    // Peers' entries are relayed after a restart, and one bad signature costs a whole message. The
+    // checksum finds damage much faster than verifying every signature again would.
+    private static let memory = """
+        CREATE TABLE peer_entries (
+            member BLOB NOT NULL CHECK (length(member) = 32),
+            key BLOB NOT NULL,
+            content BLOB NOT NULL,
+            signature BLOB NOT NULL,
+            certified_claim BLOB NOT NULL,
+            checksum BLOB NOT NULL,
+            PRIMARY KEY (member, key)
+        ) STRICT;
+        CREATE TABLE last_seen (
+            member BLOB PRIMARY KEY CHECK (length(member) = 32),
+            at INTEGER NOT NULL,
+            has_left INTEGER NOT NULL CHECK (has_left IN (0, 1))
+        ) STRICT, WITHOUT ROWID;
+        CREATE TABLE known_networks (
+            position INTEGER PRIMARY KEY,
+            subnet TEXT NOT NULL,
+            gateway TEXT NOT NULL
+        ) STRICT;
+        CREATE TABLE unverified_claims (article BLOB PRIMARY KEY) STRICT, WITHOUT ROWID;
+        CREATE TABLE saves (
+            article BLOB NOT NULL,
+            lamport INTEGER NOT NULL,
+            member BLOB NOT NULL CHECK (length(member) = 32),
+            revision BLOB NOT NULL,
+            reporter BLOB NOT NULL CHECK (length(reporter) = 32),
+            learned INTEGER NOT NULL,
+            fork_seen INTEGER NOT NULL CHECK (fork_seen IN (0, 1)),
+            evidence BLOB NOT NULL,
+            signature BLOB NOT NULL,
+            PRIMARY KEY (article, lamport, member)
+        ) STRICT;
+        ALTER TABLE meta ADD COLUMN colleagues_present INTEGER NOT NULL DEFAULT 1
+            CHECK (colleagues_present IN (0, 1));
+        ALTER TABLE meta ADD COLUMN saves_imported INTEGER NOT NULL DEFAULT 0
+            CHECK (saves_imported IN (0, 1));
         """
 
     private static let devices = """

@@ -33,6 +33,7 @@ extension Journal {
             case .compare(let marks): return .lacking(try lacking(marks))
             case .adopt(let changes, let witness, let members, let policy):
                 return try adopt(changes, from: witness, of: members, under: policy)
+            case .listSaves: return .saves(try saves())
             case .conclude(let outcome):
                 try conclude(outcome)
                 return nil
@@ -98,6 +99,20 @@ extension Journal {
         UInt64(bitPattern: try Int64.fetchOne(db, sql: "SELECT number FROM journal") ?? 0)
     }
 
+    /// The entries of the newest releases that record saves, oldest first.
+    private func saves() throws -> [NewsroomEntry] {
+        try queue.read { db in
+            try Row.fetchAll(
+                db,
+                sql: """
+                    SELECT certified, learned, content, signature FROM changes
+                    WHERE held = 0 ORDER BY id DESC LIMIT ?
+                    """,
+                arguments: [StorageLimits.journalRead]
+            ).reversed().compactMap { try? entry(of: $0) }.saves
+        }
+    }
+
     // MARK: Comparing
 
     private func recall(_ member: MemberID) throws -> JournalAnswer {
@@ -155,7 +170,7 @@ extension Journal {
                 return try isNew || replace(entry, from: witness, in: db)
             }
         }
-        return .adopted(new: new, refused: changes.count - entries.count)
+        return .adopted(new: new, refused: changes.count - entries.count, saves: entries.saves)
     }
 
     /// Takes an entry for the one that tells the same change, if it tells it better.

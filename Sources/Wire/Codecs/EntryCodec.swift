@@ -76,7 +76,7 @@ enum EntryCodec {
         return claim.certificate
     }
 
-    private static func bytes(of key: EntryKey) -> [UInt8] {
+    static func bytes(of key: EntryKey) -> [UInt8] {
         switch key {
         case .presence: [Kind.presence]
         case .claim(let article): [Kind.claim] + article.text.utf8

@@ -151,23 +151,6 @@ extension Names {
     }
 }
 
-extension Revision {
-    var field: Byline_V1_Revision {
-        .filled {
-            $0.name = name.description
-            $0.member = member.key.field
-            $0.at = at.millisecondsSinceEpoch
-        }
-    }
-
-    init(field: Byline_V1_Revision) throws(WireError) {
-        self.init(
-            name: try Text(field: field.name, limit: NewsroomLimits.revisionBytes),
-            member: try MemberID(field: field.member),
-            at: WallTime(millisecondsSinceEpoch: field.at))
-    }
-}
-
 extension TwinReport {
     var field: Byline_V1_Twin {
         .filled {

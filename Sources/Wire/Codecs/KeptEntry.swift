@@ -13,6 +13,33 @@ public enum KeptEntry {
     ) throws(WireError) -> NewsroomEntry {
         try EntryCodec.value(of: ParsedStatement(kept: statement, in: newsroom))
     }
+
+    /// The bytes of an entry's key.
+    public static func key(of entry: NewsroomEntry) -> [UInt8] { EntryCodec.bytes(of: entry.key) }
+
+    /// An entry's claim with the acks that were found valid; empty unless it has a certificate.
+    public static func certifiedClaim(of entry: NewsroomEntry) -> [UInt8] {
+        guard case .claim(let claim) = entry.payload.body, claim.certificate != nil else {
+            return []
+        }
+        return ClaimCodec.encode(claim)
+    }
+
+    /// The entry with the certificate of `certifiedClaim(of:)`, which is not verified again.
+    ///
+    /// - Throws: `malformed`, `otherNewsroom` and the like.
+    public static func read(
+        _ statement: SignedStatement, certifiedClaim bytes: [UInt8], in newsroom: NewsroomID
+    ) throws(WireError) -> NewsroomEntry {
+        let entry = try read(statement, in: newsroom)
+        guard !bytes.isEmpty else { return entry }
+        let claim = try ClaimCodec.decode(bytes, member: entry.member, in: newsroom)
+        return NewsroomEntry(
+            member: entry.member, instance: entry.instance, version: entry.version,
+            lamport: entry.lamport, key: entry.key,
+            payload: NewsroomPayload(body: .claim(claim), statement: statement),
+            census: entry.census)
+    }
 }
 
 extension JournalEntry {

@@ -560,6 +560,17 @@ nonisolated struct Byline_V1_Revision: Sendable {
   /// milliseconds since 1970, for people
   var at: Int64 = 0
 
+  /// Saves are ordered by term, then stamp. Both are 0 from daemons before 0.3.0.
+  var term: UInt64 = 0
+
+  var lamport: UInt64 = 0
+
+  /// the revision that the text was made from; empty: none is known
+  var base: String = String()
+
+  /// the stamp of that save; 0 if the saver had no record of it
+  var baseLamport: UInt64 = 0
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2637,7 +2648,7 @@ nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Revision"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}member\0\u{1}at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}member\0\u{1}at\0\u{1}term\0\u{1}lamport\0\u{1}base\0\u{3}base_lamport\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2648,6 +2659,10 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
       case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
       case 2: try { try decoder.decodeSingularBytesField(value: &self.member) }()
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.at) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.term) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.lamport) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.base) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.baseLamport) }()
       default: break
       }
     }
@@ -2663,6 +2678,18 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
     if self.at != 0 {
       try visitor.visitSingularInt64Field(value: self.at, fieldNumber: 3)
     }
+    if self.term != 0 {
+      try visitor.visitSingularUInt64Field(value: self.term, fieldNumber: 4)
+    }
+    if self.lamport != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lamport, fieldNumber: 5)
+    }
+    if !self.base.isEmpty {
+      try visitor.visitSingularStringField(value: self.base, fieldNumber: 6)
+    }
+    if self.baseLamport != 0 {
+      try visitor.visitSingularUInt64Field(value: self.baseLamport, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2670,6 +2697,10 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.name != rhs.name {return false}
     if lhs.member != rhs.member {return false}
     if lhs.at != rhs.at {return false}
+    if lhs.term != rhs.term {return false}
+    if lhs.lamport != rhs.lamport {return false}
+    if lhs.base != rhs.base {return false}
+    if lhs.baseLamport != rhs.baseLamport {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

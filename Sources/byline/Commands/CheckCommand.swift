@@ -16,6 +16,9 @@ struct CheckCommand: AsyncParsableCommand {
             saw, with its claim. If it refuses a lower token, and an equal token of another claim, \
             no editor who lost the lock can overwrite an article.
 
+            When you are alone in the office, the answer says so. Your daemon may then have missed \
+            a save, so it permits a --revision that it has never seen, with a warning.
+
             EXAMPLES
               byline check budget-2025 --claim "$BYLINE_CLAIM" && cp budget.md /srv/cms/
               token=$(byline check budget-2025 --json | jq .lock.token)
@@ -27,7 +30,7 @@ struct CheckCommand: AsyncParsableCommand {
               4   its claim waits for the acks of a majority (policy quorum)
               5   no daemon answers
               6   unverified: your daemon is cut off, just woken or just started, or has not heard \
-            of the claim
+            of the claim; or you are alone and must claim the article again
               64  wrong usage, or the token belongs to two claims and --claim is missing
             """)
 
@@ -64,6 +67,7 @@ struct CheckCommand: AsyncParsableCommand {
         guard answer.outcome == .current else {
             throw Failure(Self.status(answer.outcome), answer.text)
         }
+        if let warning = answer.warning { Output.error("byline: warning: \(warning)") }
         // No final period: scripts read the token from the last word.
         if !daemon.json { try Output.lines([String(answer.text.asSentence.dropLast())]) }
     }

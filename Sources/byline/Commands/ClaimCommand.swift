@@ -6,9 +6,9 @@ struct ClaimCommand: AsyncParsableCommand {
         commandName: "claim",
         abstract: "Hold an article, so that the others see that you edit it.",
         discussion: """
-            You can claim a free article, and one whose holder is gone. Claiming your own article \
-            again changes nothing. If someone else holds it, you are told who, and the exit status \
-            is 3; see `byline take`.
+            You can claim a free article, and one whose holder is gone. If someone else holds it, \
+            you are told who, and the exit status is 3; see `byline take`. Claiming your own \
+            article again keeps its token, and verifies it when you are alone in the office.
 
             With --wait you get in line instead, and are told your place: whoever has waited \
             longest gets the article when it is released, or when its holder is gone. You leave \
@@ -43,11 +43,19 @@ struct ClaimCommand: AsyncParsableCommand {
             valueName: "duration"))
     var wait: Length?
 
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Get a token above this one, if your CMS has seen it and your daemon has not.",
+            valueName: "token"))
+    var above: UInt64?
+
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
         let article = try argument.normalized
-        let request = claim.request
+        var request = claim.request
+        request.above = above
         let answer = try await daemon.home.ask { client in
             if let wait {
                 return try await Waiting(

@@ -17,13 +17,11 @@ struct StatusCommand: AsyncParsableCommand {
     func run() async throws {
         let status = try await daemon.home.ask { try await $0.status() }
         if daemon.json { return try Output.json(status) }
-        let others = status.peers == 1 ? "1 other member" : "\(status.peers) other members"
-        let reach = status.cutOff ? "cut off: hears nobody" : "\(others) here"
         let rows = [
             [Cell("newsroom"), Cell("\(status.name) (\(status.policy))", .strong)],
             [Cell("you"), Cell("\(status.identity.editor) on \(status.identity.device)")],
             [Cell("member"), Cell(status.identity.member, .faint)],
-            [Cell("peers"), Cell(reach, status.cutOff ? .warning : .good)],
+            [Cell("peers"), Cell(peers(status), status.cutOff ? .warning : .good)],
             [Cell("roster"), Cell("\(status.members) in all")],
             [Cell("discovery"), Cell(status.discovery)],
             [Cell("pending"), Cell(Wording.articles(status.pending, orElse: "nothing"))],
@@ -36,6 +34,16 @@ struct StatusCommand: AsyncParsableCommand {
             [Cell("warning", .warning), Cell($0, .warning)]
         }
         try Output.table(nil, rows + versions(status) + warnings)
+    }
+
+    private func peers(_ status: Status) -> String {
+        if status.cutOffReason == .listening { return "listening for colleagues" }
+        if status.cutOff && status.peers == 0 { return "cut off: hears nobody" }
+        if status.connectivity == .alone && status.peers == 0, let contact = status.lastContact {
+            return "alone in the office; last contact \(Clock.ago(contact, now: Clock.now()))"
+        }
+        let others = status.peers == 1 ? "1 other member" : "\(status.peers) other members"
+        return (status.cutOff ? "cut off: " : "") + "\(others) here"
     }
 
     /// A row for each version that other members run.

@@ -43,7 +43,10 @@ extension EditCommand {
     ) async throws -> LockAnswer {
         var request = claim.request
         request.session = session
+        request.confirmed = true
         let answer = try await client.perform(.claim, article, request)
+        // A wait is repeated after every restart of the daemon, without the editor.
+        request.confirmed = nil
         guard answer.outcome == .pending || answer.outcome == .refused && !noWait else {
             return answer
         }

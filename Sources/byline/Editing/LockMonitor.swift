@@ -49,7 +49,7 @@ struct LockMonitor: Sendable {
                 }
             case .told(let event) where event.article == article:
                 switch event.name {
-                case .unverified where isHeld: doubt(Self.cutOff)
+                case .unverified where isHeld: doubt(event.why ?? Self.cutOff)
                 case .verified where isHeld: trust()
                 case .moved where isHeld && event.goesOn != .nowhere: say(event.text)
                 case .moved where isHeld: return await lose(event.text)
@@ -64,7 +64,7 @@ struct LockMonitor: Sendable {
         }
     }
 
-    private static let cutOff = "this machine hears too few others"
+    private static let cutOff = "this machine cannot tell who holds it; `byline check` says why"
 
     private func lostMeanwhile() async -> String {
         let lock = try? await client.lock(of: article)

@@ -6,6 +6,7 @@ enum Hints {
     private static let events: [EventName: String] = [
         .asked: "`byline answer`", .cloned: "`byline invite`",
         .forked: "`byline rekey`", .inviteOverused: "`byline members`",
+        .revisionForked: "`byline history`",
     ]
 
     private static let refusals: [RefusalWord: String] = [

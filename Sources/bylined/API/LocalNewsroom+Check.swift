@@ -9,7 +9,8 @@ extension LocalNewsroom {
         let claim = try claim(in: request)
         let token = try token(in: request) ?? claim?.lamport
         let revision = try revision(request.revision)
-        let result = await node.check(article) { state -> Result<CheckAnswer, APIError> in
+        let result = await node.check(article, revision: revision) {
+            state -> Result<CheckAnswer, APIError> in
             let views = Views(state: state)
             let verdict: Result<Verdict, APIError> =
                 if claim == nil, let token {
@@ -17,7 +18,15 @@ extension LocalNewsroom {
                 } else {
                     .success(state.check(article, claim, revision: revision))
                 }
-            return verdict.map { answer($0, token, revision, views) }
+            return verdict.map { verdict in
+                var answer = answer(verdict, token, revision, views)
+                answer.connectivity = views.connectivity
+                answer.lastContact = state.connectivity == .connected ? nil : views.lastContact
+                if answer.outcome == .current {
+                    answer.warning = views.warning(aboutCopy: revision, of: article)
+                }
+                return answer
+            }
         }
         return try result.get()
     }
@@ -57,10 +66,14 @@ extension LocalNewsroom {
             return CheckAnswer(outcome, text(lock), lock: lock)
         }
         switch verdict {
-        case .current(let view): return answer(.current, view, holding)
-        case .staleCopy(let view, let last):
+        case .current(let view):
+            // Scripts read the token from the last word.
+            return answer(.current, view) {
+                (views.aloneNote.map { $0 + "; " } ?? "") + holding($0)
+            }
+        case .staleCopy(let view, _):
             return answer(.staleCopy, view) { _ in
-                views.warning(of: last, missedBy: revision, in: view.claim.article)
+                views.warning(aboutCopy: revision, of: view.claim.article) ?? ""
             }
         case .stale(let view): return answer(.stale, view) { stale(shown, $0) }
         case .otherClaim(let view):
@@ -84,7 +97,7 @@ extension LocalNewsroom {
                 lock: lock)
         case .unverified(let view, let doubt):
             return CheckAnswer(
-                .unverified, words(for: doubt, shown, views.state),
+                .unverified, views.explanation(of: doubt, about: view?.claim, token: shown),
                 lock: view.map { views.lock($0) })
         }
     }
@@ -100,34 +113,6 @@ extension LocalNewsroom {
             lock.holder.isSelf
             ? "save with that one" : "keep your text apart, and ask them before you save it"
         return "\(shown)\(holding(lock)); \(advice)"
-    }
-
-    private func words(
-        for doubt: Doubt, _ shown: LamportStamp?, _ state: NewsroomState
-    ) -> String {
-        switch doubt {
-        case .unheardClaim:
-            let token = shown.map { " \($0.value)" } ?? ""
-            return "this machine has not heard of token\(token) yet; ask again in a moment"
-        case .cloned(let holder): return Warnings.clone(of: holder, in: state)
-        case .cutOff:
-            return "this machine hears too few others to know who holds the article now; save once "
-                + "the network is back"
-        case .mute:
-            return "this machine's disk takes no writes, and the others may take it for gone; make "
-                + "room on it, and save then"
-        case .farAhead:
-            return
-                "the others take in nothing that this machine says, for its logical clock is far "
-                + "ahead of theirs; see `byline status`"
-        case .unwritten:
-            return
-                "this machine's disk takes no writes, and a restart would forget the claim; make "
-                + "room on it, and save then"
-        case .away:
-            return "this machine was away and has not heard yet who holds the article now; ask "
-                + "again in a moment"
-        }
     }
 }
 

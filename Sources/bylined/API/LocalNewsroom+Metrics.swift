@@ -13,7 +13,7 @@ extension LocalNewsroom {
             figures.add("locks", .gauge, "Articles that somebody holds.", state.locks.count)
             figures.add(
                 "cut_off", .gauge, "1 while this machine hears nobody.",
-                state.detector.isCutOff ? 1 : 0)
+                state.isCutOff ? 1 : 0)
             figures.add(
                 "event_streams", .gauge, "Programs and pages that follow events.", hub.count)
             figures.add(

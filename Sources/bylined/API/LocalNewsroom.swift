@@ -95,6 +95,9 @@ struct LocalNewsroom: Sendable {
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
         status.peerVersions = views.peerVersions
+        status.connectivity = views.connectivity
+        status.cutOffReason = state.connectivity.cutOffReason.map { .init($0) }
+        status.lastContact = views.lastContact
         return status
     }
 
@@ -104,13 +107,15 @@ struct LocalNewsroom: Sendable {
             Warnings.leftOut(await node.interfacesLeftOut),
             Warnings.missing(await node.interfacesMissing),
         ]
-        return DaemonSummary(
+        var summary = DaemonSummary(
             name: state.roster.genesis?.name.description ?? "",
             policy: state.roster.genesis?.policy.rawValue ?? "",
-            cutOff: state.detector.isCutOff, version: Version.current,
+            cutOff: state.isCutOff, version: Version.current,
             instance: "\(state.instance.start.value)-\(String(state.instance.nonce, radix: 16))",
             warnings: Warnings.sentences(about: state) + journalWarnings
                 + interfaces.compactMap { $0 } + sinks.hooks.problems + board.warnings)
+        summary.connectivity = Views(state: state).connectivity
+        return summary
     }
 
     var journal: Journal? { try? history.get() }
@@ -173,12 +178,16 @@ struct LocalNewsroom: Sendable {
 
     /// What a claim is to say, now or later.
     func details(_ request: LockRequest) throws(APIError) -> ClaimDetails {
-        ClaimDetails(
+        var details = ClaimDetails(
             desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
             title: try text("title", request.title, NewsroomLimits.titleBytes),
             note: try text("note", request.note, NewsroomLimits.noteBytes),
             session: try sessionID(request.session),
             agent: try text("agent", request.agent, NewsroomLimits.agentBytes))
+        details.revision = try revision(request.revision)
+        details.above = request.above.map { LamportStamp(clamping: $0) }
+        details.isExplicit = request.confirmed
+        return details
     }
 
     func revision(_ name: String?) throws(APIError) -> Text? {

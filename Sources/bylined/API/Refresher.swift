@@ -38,6 +38,7 @@ struct Refresher: Service {
     private struct LockLook: Equatable {
         private let claim: StampID?
         private let isEstablished: Bool?
+        private let isUnverified: Bool
         private let seenBy: SeenBy?
         private let pending: [PendingView]
 
@@ -45,6 +46,7 @@ struct Refresher: Service {
             let lock = contest.lock
             guard lock != nil || !contest.pending.isEmpty else { return nil }
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
+            isUnverified = lock.flatMap { state.doubt(about: $0.claim) } != nil
             let own = claim?.member == state.member ? state.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
             }

@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import LocalAPI
 internal import Newsroom
+internal import Replication
 
 /// What became of a command, as the local API answers it: each answer has its sentence from here.
 extension Views {
@@ -48,6 +49,11 @@ extension Views {
                         + "leave some lines")
             default: throw .limit("this machine holds \(limit) articles; release some")
             }
+        case .tokenTooHigh(let limit):
+            throw .badRequest(
+                "the token to exceed is too far ahead of this machine's clock, which can move to "
+                    + "\(limit.value) at most and that far once a minute; check the number",
+                field: "above")
         case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices,
             .diskRefused:
             throw .internal("the answer is of another command; look at the log")
@@ -63,13 +69,16 @@ extension Views {
 
     private func held(_ claim: Claim, having revision: Text?) -> LockAnswer {
         let lock = lock(claim)
-        let doubt = lock.state == .unverified ? ", unverified until a peer is heard" : ""
+        let doubt = lock.state == .unverified ? ", unverified" : ""
+        let why = state.doubt(about: claim).map { explanation(of: $0, about: claim) } ?? aloneNote
         let last = lock.lastRevision.map {
             let at = $0.at.minute(now: timestamp(state.now.wall))
             return "; revision \($0.revision) was saved last, by \($0.by) at \(at)"
         }
         return LockAnswer(
-            .held, "you hold \(claim.article) (token \(lock.token)\(doubt))\(last ?? "")",
+            .held,
+            "you hold \(claim.article) (token \(lock.token)\(doubt))\(last ?? "")"
+                + (why.map { "; " + $0 } ?? ""),
             lock: lock, warning: warning(claim, having: revision))
     }
 
@@ -83,18 +92,9 @@ extension Views {
     }
 
     private func warning(_ claim: Claim, having copy: Text?) -> String? {
-        let stale = claim.revision(missedBy: copy).map {
-            warning(of: $0, missedBy: copy, in: claim.article)
-        }
+        let stale = warning(aboutCopy: copy, of: claim.article)
         let warnings = [stale, similarLocksWarning(for: claim.article)].compactMap { $0 }
         return warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
-    }
-
-    /// What the asker is warned of: somebody saved another revision than the one that it has.
-    func warning(of last: Newsroom.Revision, missedBy copy: Text?, in article: ArticleID) -> String
-    {
-        "\(holder(last.member)) saved revision \(last.name) of \(article) last, and you have "
-            + "\(copy.map { "\($0)" } ?? "another"); fetch that one before you edit"
     }
 
     private func released(_ claim: Claim, by command: Command) -> LockAnswer {
@@ -161,10 +161,7 @@ extension Views {
         var word = RefusalWord(reason)
         let text: String
         switch (reason, command) {
-        case (.cutOff, _):
-            text =
-                "this machine hears nobody, and \(holder) held \(article) last; wait until the "
-                + "network is back, or take it over all the same"
+        case (.cutOff, _): text = offlineRefusal(of: claim)
         case (.pendingOther, _):
             text = "\(holder) claimed \(article), and waits for acks; wait, or take it over"
         case (.needsConfirmation, _):

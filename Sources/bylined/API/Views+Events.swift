@@ -17,7 +17,8 @@ extension Views {
             return event(.released, text + "; nobody holds it meanwhile", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
-        case .unverified(let claim): return change(.unverified, claim)
+        case .unverified(let claim): return unverified(claim)
+        case .revisionForked(let fork): return notice(of: fork)
         case .verified(let claim): return change(.verified, claim)
         case .withdrawn(let claim): return change(.withdrawn, claim, by: holder(of: claim))
         case .pending(let claim):
@@ -133,6 +134,14 @@ extension Views {
             $0.desk = claim.desk?.description
             $0.lock = lock(of: claim.article)
             fill(&$0)
+        }
+    }
+
+    private func unverified(_ claim: Claim) -> Event {
+        guard let doubt = state.doubt(about: claim) else { return change(.unverified, claim) }
+        let why = explanation(of: doubt, about: claim)
+        return event(.unverified, "\(claim.article) is unverified: \(why)", of: claim) {
+            $0.why = why
         }
     }
 

@@ -14,7 +14,7 @@ extension Views {
             text += isInLine ? ", but you are still in line" : ", and you are no longer in line"
         }
         let detector = state.detector
-        if detector.isVerified, detector.isCaughtUp, !detector.isCutOff {
+        if detector.isVerified, detector.isCaughtUp, state.connectivity.cutOffReason == nil {
             text += "; " + (lock.map(Self.holding) ?? "it is free now")
         }
         return Event(.answered, text, of: "\(article)") {

@@ -95,7 +95,7 @@ struct Views {
             seenBy: seenBy ?? leastSeenBy(claim, of: state.membersHere.count), missing: missing,
             reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
             lastActive: state.lastActive(claim.member).map(timestamp),
-            lastRevision: claim.revision.map(revision), line: line)
+            lastRevision: state.lastRevision(of: claim.article).map(revision), line: line)
     }
 
     /// Acks go only to the holder. Any node knows that it has the claim itself, and that the
@@ -110,12 +110,6 @@ struct Views {
 
     private func activity(_ activity: Activity?) -> ActivityState? {
         activity.map { $0.isIdle ? .idle : .active }
-    }
-
-    func revision(_ revision: Newsroom.Revision) -> BylineClient.Revision {
-        BylineClient.Revision(
-            revision: revision.name.description, by: holder(revision.member),
-            at: timestamp(state.localTime(revision.at, of: revision.member)))
     }
 
     func lock(of article: ArticleID) -> Lock? {

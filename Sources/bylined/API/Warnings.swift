@@ -12,21 +12,8 @@ enum Warnings {
                 "the machine at \(newcomer.host) could not join, because its Byline is too old for "
                     + "this newsroom. Install Byline 0.2.0 or later there, and use the code again")
         }
-        if state.detector.isCutOff {
-            sentences.append(
-                "this machine hears no other member; locks are shown as last known. Look at its "
-                    + "network, or at whether UDP and TCP port 7947 pass")
-        }
-        if state.detector.isInMinority && !state.detector.isCutOff {
-            sentences.append(
-                "this machine hears no majority of the newsroom; claims wait, and locks are shown "
-                    + "as last known. Look at the network, or at whether enough daemons run"
-                    + (state.votersToRecover == nil
-                        ? ""
-                        : ". If the missing machines are lost for good, run `byline recover`, with "
-                            + "the newsroom's recovery code: then the others are the majority"))
-        }
-        if state.votersToRecover != nil && !state.detector.isInMinority {
+        if let warning = Views(state: state).connectivityWarning { sentences.append(warning) }
+        if state.votersToRecover != nil && state.connectivity == .connected {
             sentences.append(
                 "members who were chosen to vote next were removed meanwhile, so claims wait. Run "
                     + "`byline recover`, with the newsroom's recovery code")

@@ -21,14 +21,16 @@ final class Cluster {
     ///     code of an invite, and is off until the script starts it. Nil means all.
     ///   - isStarted: whether the known machines are on from the beginning.
     ///   - keeping: how much of what is over the machines keep.
+    ///   - hasHistory: whether the machines keep journals.
     init(
         _ count: Int, founded: TestNewsroom = .advisory, seed: UInt64 = 1,
         knowing known: Int? = nil, signatures: Signatures = .keyedHash, isStarted: Bool = true,
-        keeping: Keeping = Keeping()
+        keeping: Keeping = Keeping(), hasHistory: Bool = false
     ) {
         var options = Options(seed: seed, policy: founded.policy, faults: .none)
         options.signatures = signatures
         options.knowsAddresses = true
+        options.hasHistory = hasHistory
         simulation = Simulation(options, founded: founded)
         simulation.keeping = keeping
         let known = known ?? count
@@ -116,7 +118,14 @@ final class Cluster {
     /// Takes a machine's power away: nobody tells its peers.
     func cutPower(_ index: Int) { act(on: index, simulation.cutPower) }
 
-    /// Closes a machine's lid.
+    /// Closes a machine's lid after telling its daemon, as logind does.
+    func closeLid(_ index: Int) {
+        act(on: index, simulation.announceSleep)
+        run(.milliseconds(100))
+        suspend(index)
+    }
+
+    /// Suspends a machine without telling its daemon.
     func suspend(_ index: Int) { act(on: index, simulation.sleep) }
 
     /// Opens it, `leap` later than the world's clock says.
@@ -191,10 +200,7 @@ final class Cluster {
 
     /// Carries a machine away from the others' network, which it notices.
     func carryAway(_ index: Int) {
-        act(on: index) { host in
-            simulation.isolate(host)
-            simulation.changeNetwork(of: host)
-        }
+        act(on: index, simulation.carryHome)
     }
 
     func heal() { cut([]) }

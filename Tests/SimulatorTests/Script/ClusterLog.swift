@@ -17,6 +17,7 @@ final class ClusterLog: Checker {
     private var records: [Int: RunRecord] = [:]
     private(set) var messages: [String: Int] = [:]
     private(set) var dials = 0
+    private(set) var surveys = 0
 
     func answers(of index: Int) -> [Answer] { answers[index] ?? [] }
 
@@ -50,7 +51,8 @@ final class ClusterLog: Checker {
         case .multicast(let message), .send(let message, _):
             messages[ClusterLog.kind(of: message), default: 0] += 1
         case .dial: dials += 1
-        case .write, .gather, .close, .rotateKey, .journal: return
+        case .surveyNetwork: surveys += 1
+        case .write, .gather, .close, .rotateKey, .journal, .identifyNetwork: return
         }
     }
 

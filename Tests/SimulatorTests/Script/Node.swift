@@ -34,6 +34,8 @@ struct Node {
 
     var links: [LinkID] { host.process?.ends.keys.sorted() ?? [] }
 
+    func dispatch(_ event: Event) { cluster.dispatch(event, to: index) }
+
     // MARK: Asking
 
     /// Asks its daemon; gives what it answers at once, if it does. A change of the roster is given

@@ -1,0 +1,57 @@
+internal import Replication
+
+/// The evidence that peers hear this node: a beacon that echoes one of its own, or a completed
+/// handshake. Hearing others proves nothing, because a network can fail in one direction.
+struct Acknowledgements: Hashable, Sendable {
+    /// When each peer last showed it.
+    private var times: [MemberID: Moment] = [:]
+    private var newest = Moment.distantPast
+    /// Whether any peer has shown it recently.
+    private(set) var isHeard = false
+    /// Whether a majority of the voters has (policy `quorum`).
+    private(set) var isHeardByMajority = false
+    /// Until then a recount of these voters gives the same result.
+    private var countValid = Moment.distantPast
+    private var counted: FactID?
+    private var lastChallenge = Moment.distantPast
+
+    /// Records evidence; true if it ends a time in which nobody heard this node.
+    mutating func note(_ peer: MemberID, at time: Moment) -> Bool {
+        times[peer] = max(times[peer] ?? time, time)
+        newest = max(newest, time)
+        if !isHeardByMajority { countValid = .distantPast }
+        defer { isHeard = true }
+        return !isHeard
+    }
+
+    /// A peer that said goodbye, or was removed, no longer counts towards a majority.
+    mutating func forget(_ peer: MemberID) {
+        times[peer] = nil
+        countValid = .distantPast
+    }
+
+    mutating func expire(before oldest: Moment) { isHeard = isHeard && newest >= oldest }
+
+    mutating func countMajority(
+        of voters: Configuration, id: FactID, as member: MemberID, within span: Span, at now: Moment
+    ) {
+        guard now > countValid || id != counted else { return }
+        counted = id
+        let ends = voters.voters.compactMap { $0 == member ? .never : times[$0].map { $0 + span } }
+        let valid = ends.filter { $0 >= now }.sorted(by: >)
+        isHeardByMajority = valid.count >= voters.majority
+        countValid = isHeardByMajority ? valid[voters.majority - 1] : .never
+    }
+
+    /// Whether it is time to ask for evidence over links, because multicast has brought none.
+    mutating func beginChallenge(every period: Span, at now: Moment) -> Bool {
+        guard now >= lastChallenge + period else { return false }
+        lastChallenge = now
+        return true
+    }
+
+    /// Whether a peer's evidence, or without one everybody's, is older than `oldest`.
+    func isOverdue(_ peer: MemberID?, before oldest: Moment) -> Bool {
+        (peer.map { times[$0] ?? .distantPast } ?? newest) < oldest
+    }
+}

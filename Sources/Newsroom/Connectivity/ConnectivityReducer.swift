@@ -1,0 +1,171 @@
+internal import Replication
+
+/// Decides whether this node is connected, alone or cut off, and gathers the evidence for it.
+extension NewsroomState {
+    /// Whether this node can know who holds an article.
+    public var connectivity: ConnectivityState { monitor.state }
+
+    /// Whether colleagues' articles can be claimed only with `offline`. Under the policy `quorum` a
+    /// claim in a minority is harmless and stays pending, so only silence refuses it there.
+    public var isCutOff: Bool {
+        monitor.state.cutOffReason != nil && (detector.hearsNobody || policy == .advisory)
+    }
+
+    /// When a colleague was last heard, in this run or an earlier one.
+    public var lastContact: WallTime? {
+        detector.peers.values.compactMap(\.heardWall).max()  // order-free: a maximum
+    }
+
+    /// Whether this node is alone and does not know that a member has left: it may be at work.
+    func isUnaccountedFor(_ other: MemberID) -> Bool {
+        monitor.state == .alone && other != member && detector.peers[other]?.goneSince == nil
+    }
+
+    /// Whether this node cannot tell if a member still works on what it held.
+    func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
+
+    // MARK: The state
+
+    mutating func updateConnectivity(_ out: inout Outbox) {
+        if detector.hearsNobody && monitor.suspectsPartition == nil {
+            monitor.assessSilence(of: detector.peers)
+        }
+        let next = out.rules.needsMajority ? quorumConnectivity() : advisoryConnectivity(out.rules)
+        if monitor.enter(next, at: moment) {
+            out.touched.formUnion(lockTable.contests.keys)
+            if monitor.state == .alone { follow(detector.showSilentPeersAsGone(roster), &out) }
+        }
+        if monitor.state == .connected { peerCache.noteRefreshed() }
+        updateVerification(&out)
+    }
+
+    private mutating func quorumConnectivity() -> ConnectivityState {
+        guard let voters = facts.voters.current else { return silentOr(.noMajority) }
+        // Nobody else can certify a claim.
+        if voters.configuration.voters == [member] { return .connected }
+        monitor.acknowledgements.countMajority(
+            of: voters.configuration, id: voters.id, as: member, within: roster.goneAfter,
+            at: moment)
+        if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
+        guard monitor.acknowledgements.isHeardByMajority else {
+            return silentOr(monitor.acknowledgements.isHeard ? .noMajority : .unheard)
+        }
+        return detector.isSynced ? .connected : .cutOff(.syncing)
+    }
+
+    private func silentOr(_ reason: CutOffReason) -> ConnectivityState {
+        if isListening { return .cutOff(.listening) }
+        return .cutOff(detector.watch.hereCount == 0 ? .hearsNobody : reason)
+    }
+
+    private func advisoryConnectivity(_ rules: LockRules) -> ConnectivityState {
+        guard roster.members.count > 1 else { return .alone }
+        if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
+        let isHeard = monitor.acknowledgements.isHeard || !rules.needsToBeHeard
+        guard detector.hearsNobody || detector.accountsForAll(roster) else {
+            guard isHeard else { return silentOr(.unheard) }
+            return detector.isSynced ? .connected : .cutOff(.syncing)
+        }
+        guard let obstacle = obstacleToAlone(rules) else { return .alone }
+        let isRecent = monitor.acknowledgements.isHeard && detector.isSynced
+        return isRecent ? .connected : .cutOff(obstacle)
+    }
+
+    /// Why a node that hears nobody may not conclude that nobody is there.
+    private func obstacleToAlone(_ rules: LockRules) -> CutOffReason? {
+        if isListening { return .listening }
+        if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
+        if detector.accountsForAll(roster) { return nil }
+        let obstacle = monitor.networks.obstacle(lastHeard: monitor.lastHeard, at: moment)
+        if obstacle == .hearsNobody || !rules.usesKnownNetworks { return .hearsNobody }
+        return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
+    }
+
+    private var isListening: Bool { moment - monitor.awakeSince < roster.goneAfter }
+
+    // MARK: Being heard
+
+    /// A peer has shown that it heard what this node sent at `sent`, and did so by `received`.
+    mutating func noteAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
+        // A peer echoes an own beacon with its next one. After that it only repeats itself.
+        let time = min(received, sent + roster.beaconPeriod * 6 / 5)
+        guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter else { return }
+        // While nobody heard this node, nobody repaired what it missed.
+        if monitor.acknowledgements.note(peer, at: time) { detector.expectSync() }
+    }
+
+    /// Where multicast brings no evidence, sends a beacon over links and asks for one in return.
+    /// The answer echoes it, whatever version the peer runs.
+    private mutating func challengePeers(_ out: inout Outbox) {
+        let period = roster.beaconPeriod
+        let oldest = moment - period * 2
+        guard detector.watch.hereCount > 0, monitor.sleepAnnounced == nil,
+            out.rules.needsMajority || monitor.acknowledgements.isOverdue(nil, before: oldest),
+            monitor.acknowledgements.beginChallenge(every: period, at: moment)
+        else { return }
+        let overdue = linkTable.greeted().compactMap { link -> (LinkID, MemberID)? in
+            guard let peer = linkTable.links[link]?.member, detector.peers[peer]?.status == .here,
+                monitor.acknowledgements.isOverdue(peer, before: oldest)
+            else { return nil }
+            return (link, peer)
+        }
+        guard !overdue.isEmpty else { return }
+        out.send(.beacons([makeBeacon(out.signing)]), to: overdue.map(\.0))
+        for (link, peer) in overdue { out.send(.beaconRequest([peer], follows: false), to: [link]) }
+    }
+
+    // MARK: Time and the network
+
+    /// The periodic part: expires evidence, and asks for new evidence.
+    mutating func monitorConnectivity(_ out: inout Outbox) {
+        // The last evidence may be a beacon older than the last beacon. It lasts until the silence
+        // is judged, so that a node that turns out to be alone is not cut off in between.
+        let isFallingSilent =
+            !detector.hearsNobody && monitor.lastHeard ?? moment < moment - roster.quietAfter
+        let oldest = moment - roster.goneAfter
+        monitor.acknowledgements.expire(
+            before: isFallingSilent ? oldest - roster.beaconPeriod : oldest)
+        updateConnectivity(&out)
+        challengePeers(&out)
+        surveyNetworkIfDue(&out)
+        guard monitor.state == .connected, !out.rules.needsMajority,
+            monitor.networks.beginIdentification(at: moment)
+        else { return }
+        // An editor's own devices also meet at home.
+        let colleagues = linkTable.greeted().compactMap { linkTable.links[$0] }
+            .filter { !isSameEditor(member, $0.member) }
+        for link in colleagues.prefix(NewsroomLimits.activeLinks) {
+            out.add(.identifyNetwork(link.endpoint))
+        }
+    }
+
+    mutating func surveyNetworkIfDue(_ out: inout Outbox) {
+        guard roster.members.count > 1, standing.isActive, !out.rules.needsMajority else { return }
+        // It begins while the peers are only quiet, so the result is there when they count as gone.
+        let isNeeded =
+            monitor.isSilent(since: moment - roster.quietAfter) && !detector.accountsForAll(roster)
+        if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
+    }
+
+    mutating func learnNetwork(_ network: NetworkID, _ out: inout Outbox) {
+        guard monitor.state == .connected, !detector.isElsewhere, monitor.networks.learn(network)
+        else { return }
+        out.write([.memory(.knownNetworks(monitor.networks.networks))])
+    }
+
+    mutating func changeNetwork(_ out: inout Outbox) {
+        monitor.changeNetwork(at: moment)
+        guard roster.members.count > 1 else { return }
+        noteAbsence()
+        follow(detector.changeNetwork(roster, at: moment), &out)
+        surveyNetworkIfDue(&out)
+    }
+
+    /// Says goodbye before a suspend, so that peers need not take the silence for a partition. The
+    /// locks stay. Beacons repeat the goodbye until the machine has slept.
+    mutating func announceSleep(_ out: inout Outbox) {
+        monitor.announceSleep(at: moment)
+        sendBeacon(&out)
+        savePeerCache(&out)
+    }
+}

@@ -1,0 +1,37 @@
+/// Whether this node can know who holds an article. DESIGN section 10.
+public enum ConnectivityState: Hashable, Sendable {
+    /// A peer, or a majority under the policy `quorum`, has recently shown that it hears this node,
+    /// and the node has synced since.
+    case connected
+    /// The node hears nobody and has good reason to believe that nobody else is at work.
+    case alone
+    /// Colleagues may be at work where this node cannot reach them. It permits no save.
+    case cutOff(CutOffReason)
+
+    /// Why the node is cut off; nil if it is not.
+    public var cutOffReason: CutOffReason? {
+        if case .cutOff(let reason) = self { reason } else { nil }
+    }
+}
+
+/// Why a node is neither connected nor alone.
+public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
+    /// It started or woke less than five seconds ago.
+    case listening
+    /// It has announced that the machine goes to sleep.
+    case sleeping
+    /// It receives beacons, but no peer shows that it receives this node's.
+    case unheard
+    /// A peer hears it, but they have not compared their entries yet.
+    case syncing
+    /// No majority of the voters hears it (policy `quorum`).
+    case noMajority
+    /// Several peers fell silent together without a goodbye.
+    case suspectedPartition
+    /// A member's daemon answers mDNS queries, but nothing else arrives from it.
+    case unreachable
+    /// The network is a known one, but its gateway has not answered since the last peer did.
+    case awaitingGateway
+    /// It hears nobody, and no gateway of a known network answers.
+    case hearsNobody
+}

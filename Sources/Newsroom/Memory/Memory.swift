@@ -1,0 +1,59 @@
+public import Replication
+
+/// What a node remembers of its newsroom between runs, beside its own claims. DESIGN section 11.
+public struct Memory: Hashable, Sendable, Codable {
+    /// The peers' newest entries, by member and then by version.
+    public var peerEntries: [NewsroomEntry] = []
+    /// When peers were last heard, by member.
+    public var lastSeen: [LastSeen] = []
+    /// The networks on which colleagues were met, oldest first.
+    public var knownNetworks: [NetworkID] = []
+    /// Who was present when the node went away.
+    public var departure = Departure()
+    /// The known saves, by article and then by id.
+    public var saves: [Save] = []
+    /// Whether the saves in the journal of an earlier version have been read.
+    public var hasImportedSaves = false
+
+    /// Creates the memory of a new home.
+    public init() {}
+}
+
+/// When a peer was last heard.
+public struct LastSeen: Hashable, Sendable, Codable {
+    /// The peer.
+    public let member: MemberID
+    /// The time, by this machine's wall clock.
+    public let at: WallTime
+    /// Whether it was known to have left.
+    public let hasLeft: Bool
+
+    /// Creates a record.
+    public init(member: MemberID, at: WallTime, hasLeft: Bool) {
+        self.member = member
+        self.at = at
+        self.hasLeft = hasLeft
+    }
+}
+
+/// A change of the stored `Memory`.
+public enum MemoryRecord: Hashable, Sendable, Codable {
+    /// Stores entries; each replaces the one of its member and key.
+    case peerEntries([NewsroomEntry])
+    /// Deletes a member's entries.
+    case forgetPeerEntries(MemberID)
+    /// Replaces what is stored of this peer.
+    case lastSeen(LastSeen)
+    /// Replaces the known networks.
+    case knownNetworks([NetworkID])
+    /// Replaces the departure.
+    case departure(Departure)
+    /// Stores a save with the signed entry that reported it, unless it is stored.
+    case save(Save, evidence: SignedStatement)
+    /// Deletes a save.
+    case forgetSave(ArticleID, StampID)
+    /// The editor has seen that this save is part of a fork.
+    case forkSeen(ArticleID, StampID)
+    /// The saves in the journal have been read.
+    case savesImported
+}

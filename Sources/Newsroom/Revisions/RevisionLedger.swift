@@ -1,0 +1,137 @@
+internal import Replication
+
+/// The latest saves of every article. They belong to the newsroom, so they stay when the claim that
+/// reported them is replaced or forgotten, or its member is removed. DESIGN section 11.
+struct RevisionLedger: Hashable, Sendable {
+    /// By article, in the order of their positions.
+    private(set) var saves: [ArticleID: [Save]] = [:]
+    private var countByReporter: [MemberID: Int] = [:]
+    private var lastExpiry: Moment?
+
+    init(_ stored: [Save] = []) {
+        for save in stored { insert(save) }
+    }
+
+    /// The last save: the one with the highest position, or one that was made from it.
+    ///
+    /// An editor who is alone may open a text that a colleague saved while this machine was off.
+    /// Her claim then has a lower term than that save, although her text is newer. Her save names
+    /// its base, so it is found by following the bases.
+    func last(of article: ArticleID) -> Save? {
+        guard var rest = saves[article], var last = rest.popLast() else { return nil }
+        while let next = rest.lastIndex(where: { follows($0, last) }) {
+            last = rest.remove(at: next)
+        }
+        return last
+    }
+
+    private func follows(_ save: Save, _ earlier: Save) -> Bool {
+        guard let base = save.revision.base else { return false }
+        guard base.lamport == nil else {
+            return base.name == earlier.revision.name && earlier.precedes(save)
+        }
+        if let parent = parent(of: save) { return parent.id == earlier.id }
+        // The base is missing here too, so nothing links the two saves, and the term of a saver who
+        // was away says nothing. Only the wall clocks are left until the base arrives.
+        guard save.revision.at > earlier.revision.at else { return false }
+        let ancestors = sequence(first: earlier, next: parent(of:))
+        return !ancestors.prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
+    }
+
+    /// The save that another was made from. Without a stamp it is the first of that name, because a
+    /// later one is a revert.
+    private func parent(of save: Save) -> Save? {
+        guard let base = save.revision.base else { return nil }
+        return saves[save.article]?.first {
+            $0.revision.name == base.name && $0.id != save.id
+                && base.lamport ?? $0.id.lamport == $0.id.lamport
+        }
+    }
+
+    /// Whether a revision was saved, or was the base of a save.
+    func knows(_ name: Text, of article: ArticleID) -> Bool {
+        saves[article]?.contains { $0.revision.name == name || $0.revision.base?.name == name }
+            ?? false
+    }
+
+    func contains(_ revision: Revision, of article: ArticleID) -> Bool {
+        saves[article]?.contains { $0.revision.isSameSave(as: revision) } ?? false
+    }
+
+    func highestTerm(of article: ArticleID) -> Term { saves[article]?.last?.position.term ?? .zero }
+
+    /// Adds a save; gives the saves that made room for it, or nil if nothing changed.
+    mutating func add(_ save: Save) -> [Save]? {
+        let known = saves[save.article] ?? []
+        guard
+            !known.contains(where: { $0.id == save.id || $0.revision.isSameSave(as: save.revision) }
+            )
+        else { return nil }
+        insert(save)
+        var dropped: [Save] = []
+        if known.count >= NewsroomLimits.savesPerArticle {
+            let last = last(of: save.article)?.id
+            dropped = Array((saves[save.article] ?? []).filter { $0.id != last }.prefix(1))
+        } else if countByReporter[save.reporter] ?? 0 > NewsroomLimits.savesPerMember {
+            dropped = oldest(reportedBy: save.reporter).filter { $0 != save }
+        }
+        for old in dropped { remove(old) }
+        return dropped == [save] ? nil : dropped
+    }
+
+    /// An eighth of the quota at once, so that a flood does not pay for a search with every save.
+    private func oldest(reportedBy member: MemberID) -> [Save] {
+        // order-free: sorted
+        let all = saves.values.joined().filter { $0.reporter == member }
+            .sorted { ($0.learned, $0.id, $0.article) < ($1.learned, $1.id, $1.article) }
+        return Array(all.prefix(NewsroomLimits.savesPerMember / 8))
+    }
+
+    func isExpiryDue(at now: Moment) -> Bool {
+        !saves.isEmpty && lastExpiry.map { now - $0 >= NewsroomLimits.collectPause } ?? true
+    }
+
+    /// Forgets the articles that were not saved for as long as history is kept; gives their saves.
+    mutating func expire(at now: Time) -> [Save] {
+        lastExpiry = now.monotonic
+        let expired = saves.keys.sorted().flatMap { article -> [Save] in
+            let all = saves[article] ?? []
+            let isRecent = all.contains {
+                now.wall.isWithin(NewsroomLimits.revisionsKept, after: $0.learned)
+            }
+            return isRecent ? [] : all
+        }
+        for save in expired { remove(save) }
+        return expired
+    }
+
+    // MARK: Forks
+
+    /// The forks of an article in which `member` has a save, and which its editor has not seen.
+    func unseenForks(of article: ArticleID, for member: MemberID) -> [RevisionFork] {
+        let all = saves[article] ?? []
+        return all.filter { $0.revision.member == member && !$0.isForkSeen }.compactMap { own in
+            all.last(where: own.forks).map { RevisionFork(own: own, other: $0) }
+        }
+    }
+
+    mutating func markSeen(_ fork: RevisionFork) {
+        let article = fork.own.article
+        guard let index = saves[article]?.firstIndex(where: { $0.id == fork.own.id }) else {
+            return
+        }
+        saves[article]?[index].isForkSeen = true
+    }
+
+    private mutating func insert(_ save: Save) {
+        let index = saves[save.article]?.lastIndex { $0.precedes(save) }.map { $0 + 1 } ?? 0
+        saves[save.article, default: []].insert(save, at: index)
+        countByReporter[save.reporter, default: 0] += 1
+    }
+
+    private mutating func remove(_ save: Save) {
+        saves[save.article]?.removeAll { $0.id == save.id }
+        if saves[save.article]?.isEmpty == true { saves[save.article] = nil }
+        countByReporter[save.reporter, default: 0] -= 1
+    }
+}

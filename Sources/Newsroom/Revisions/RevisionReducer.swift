@@ -1,0 +1,132 @@
+internal import Replication
+
+/// How an editor's copy relates to the last known revision of its article.
+public enum CopyStatus: Hashable, Sendable {
+    /// It is the last revision, or nothing is known that it could be compared with.
+    case current
+    /// This node has never seen it, but may have missed its save. It may be saved over.
+    case possiblyNewer(last: Revision)
+    /// This node has never seen it, and knows of no time in which it could have missed its save.
+    case unknown(last: Revision)
+    /// A later revision was saved.
+    case superseded(by: Revision)
+
+    /// The revision that forbids a save from this copy; nil if nothing does.
+    public var missedRevision: Revision? {
+        switch self {
+        case .current, .possiblyNewer: nil
+        case .unknown(let last), .superseded(let last): last
+        }
+    }
+}
+
+/// The revision from which this member's editor works during a tenure.
+struct WorkingCopy: Hashable, Sendable {
+    let name: Text
+    /// The last known revision at the time when the copy was accepted.
+    let acceptedAgainst: Revision?
+}
+
+extension NewsroomState {
+    // MARK: Reading
+
+    /// The last revision of an article that this node knows of.
+    public func lastRevision(of article: ArticleID) -> Revision? {
+        let last = revisions.last(of: article)?.revision
+        // An earlier version may carry forward a save whose own entry this node never received.
+        guard let carried = lockTable.contests[article]?.deciding?.claim.revision,
+            carried.position == nil, !revisions.contains(carried, of: article),
+            last.map({ carried.at > $0.at }) ?? true
+        else { return last }
+        return carried
+    }
+
+    /// Compares a copy with what was saved.
+    ///
+    /// - Parameter copy: the revision that the text was made from; nil where that is not known.
+    public func status(ofCopy copy: Text?, of article: ArticleID) -> CopyStatus {
+        guard let copy, let last = lastRevision(of: article), last.name != copy else {
+            return .current
+        }
+        if revisions.knows(copy, of: article) { return .superseded(by: last) }
+        // A colleague who arrives and knows no more does not make an accepted copy stale.
+        let isAccepted = workingCopies[article] == WorkingCopy(name: copy, acceptedAgainst: last)
+        let isBehind = verification.mayHaveMissedSaves && connectivity != .connected
+        return isBehind || isAccepted
+            ? .possiblyNewer(last: last) : .unknown(last: last)
+    }
+
+    /// The forks that this member's editor has not seen, by article.
+    var unseenForks: [RevisionFork] {
+        revisions.saves.keys.sorted().flatMap { revisions.unseenForks(of: $0, for: member) }
+    }
+
+    // MARK: Own saves
+
+    /// Remembers the revision that the holder says it works from, unless that is outdated.
+    mutating func noteWorkingCopy(_ copy: Text?, of article: ArticleID) {
+        guard let copy, lockTable.claim(of: article, by: member)?.isHeld == true,
+            status(ofCopy: copy, of: article).missedRevision == nil
+        else { return }
+        workingCopies[article] = WorkingCopy(name: copy, acceptedAgainst: lastRevision(of: article))
+    }
+
+    /// The revision for a release that is written next.
+    func makeRevision(_ name: Text, under claim: Claim) -> Revision {
+        let last = lastRevision(of: claim.article)
+        let copy = workingCopies[claim.article]
+        let base = (copy?.name ?? last?.name).map { name in
+            let known = [copy?.acceptedAgainst, last].compactMap(\.self).first { $0.name == name }
+            return Revision.Base(name: name, lamport: known?.position?.lamport)
+        }
+        return Revision(
+            name: name, member: member, at: now.wall,
+            position: Revision.Position(term: claim.term, lamport: clock.now.advanced()), base: base
+        )
+    }
+
+    // MARK: Learning
+
+    /// Keeps the save that an entry reports, and notifies the editor if it forks one of their own.
+    mutating func learnSave(from entry: NewsroomEntry, _ out: inout Outbox) {
+        guard let save = Save(in: entry, learned: now.wall),
+            // Entries from a peer's journal have not passed the clock's budget.
+            save.position.term.number <= clock.now.value, save.position.lamport <= clock.now,
+            !revisions.contains(save.revision, of: save.article)
+        else { return }
+        let known = revisions.unseenForks(of: save.article, for: member).map(\.own.id)
+        guard let dropped = revisions.add(save) else { return }
+        out.write([.memory(.save(save, evidence: entry.payload.statement))])
+        forget(dropped, &out)
+        for fork in revisions.unseenForks(of: save.article, for: member)
+        where !known.contains(fork.own.id) {
+            out.add(.notify(.revisionForked(fork)), resting: .onAllWrites)
+        }
+    }
+
+    /// Takes the saves that the journal found: in a peer's journal, or in its own after an upgrade.
+    mutating func learnSaves(from answer: JournalAnswer, _ out: inout Outbox) {
+        switch answer {
+        case .adopted(_, _, let entries):
+            for entry in entries ?? [] { learnSave(from: entry, &out) }
+        case .saves(let entries):
+            for entry in entries { learnSave(from: entry, &out) }
+            out.write([.memory(.savesImported)])
+        case .told, .recalled, .lacking, .failed: break
+        }
+    }
+
+    /// Forgets old saves, but only while peers confirm this machine's date: a clock that was set
+    /// years ahead must not wipe the ledger.
+    mutating func expireSaves(_ out: inout Outbox) {
+        guard revisions.isExpiryDue(at: moment) else { return }
+        let isDateConfirmed =
+            monitor.state == .connected && detector.hasListened(at: moment)
+            && membersWithOtherTime.isEmpty
+        if isDateConfirmed || roster.members.count == 1 { forget(revisions.expire(at: now), &out) }
+    }
+
+    private func forget(_ saves: [Save], _ out: inout Outbox) {
+        out.write(saves.map { .memory(.forgetSave($0.article, $0.id)) })
+    }
+}

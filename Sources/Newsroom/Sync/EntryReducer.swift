@@ -1,0 +1,69 @@
+internal import Replication
+
+/// Merges the entries that peers send, and settles the locks that they change.
+extension NewsroomState {
+    /// Takes in entries that came by themselves. Each is merged before any lock is settled: what is
+    /// said of a lock rests on all that is known.
+    mutating func receive(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
+        var fresh: [NewsroomEntry] = []
+        for entry in entries {
+            if entry.member == member {
+                // Colleagues remind over links. A datagram may be anybody's recording, of any age.
+                if source != nil { recall(entry, &out) }
+                meetTwin(entry.instance, &out)
+                continue
+            }
+            guard roster.includes(entry.member) else {
+                drop(.notAMember)
+                continue
+            }
+            noteFork(by: entry, &out)
+            guard !replica.knows(entry), admits(entry, under: out.rules) else { continue }
+            let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
+            index(changed, of: entry.member, &out)
+            // What found no room here is not passed on: it would come back as news for ever.
+            guard replica.knows(entry) else {
+                refuse(.claims, of: entry.member)
+                continue
+            }
+            fresh.append(entry)
+        }
+        countUnknown(fresh)
+        settle(out.touched, &out)
+        push(fresh, except: source, &out)
+        askAfter(fresh, on: source, &out)
+    }
+
+    mutating func receive(_ deltas: [NewsroomDelta], on source: LinkID, _ out: inout Outbox) {
+        var fresh: [NewsroomEntry] = []
+        for delta in deltas {
+            guard delta.member != member else {
+                // Only what this member's own key signed tells of another instance of it.
+                if let entry = delta.entries.first { meetTwin(entry.instance, &out) }
+                continue
+            }
+            guard roster.includes(delta.member) else {
+                drop(.notAMember)
+                continue
+            }
+            let delta = admitted(delta, under: out.rules)
+            for entry in delta.entries {
+                noteFork(by: entry, &out)
+                if !replica.knows(entry) { fresh.append(entry) }
+            }
+            let changed = merge(from: delta.member, at: delta.instance) { $0.merge(delta) }
+            index(changed, of: delta.member, &out)
+            if let log = replica.namespaces[delta.member]?.newest {
+                linkTable.note(delta, of: log, on: source)
+            }
+        }
+        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.goesOn(on: source) }
+        countUnknown(fresh)
+        noteSynced(with: source, &out)
+        settle(out.touched, &out)
+        // Whole windows of actions that came late are not pushed from link to link.
+        let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
+        push(pushed, except: source, &out)
+        askAfter(fresh, on: source, &out)
+    }
+}

@@ -1,0 +1,75 @@
+internal import Newsroom
+internal import Replication
+
+/// I13: the last revision that a node knows of an article never goes back to an earlier one, not
+/// even across a restart.
+final class LastRevisions: Checker {
+    private struct Known {
+        /// The last revision of each article after the node's last action.
+        var last: [ArticleID: Revision] = [:]
+        /// The same when the disk last had everything.
+        var durable: [ArticleID: Revision] = [:]
+    }
+
+    private var known = PerHost<Known>()
+    /// When each revision was saved, by the world's clock.
+    private var saved: [Revision: Instant] = [:]
+
+    func observe(_ observation: Observation, in simulation: Simulation) {
+        switch observation {
+        case .tainted(let host): known[host.index] = nil
+        case .starts(let host, _):
+            let durable = known[host.index]?.durable ?? [:]
+            known[host.index]?.last = durable
+        case .reduced(let host, let event, let effects):
+            guard simulation.changedHost != nil || event.isWritten, let process = host.process
+            else { return }
+            var mine = known[host.index].take() ?? Known()
+            note(effects, in: &mine)
+            process.ask { compare(&mine, with: $0, of: host, simulation) }
+            if case .written(let write, _) = event, !process.state.isAwaiting(write: write + 1) {
+                mine.durable = mine.last
+            }
+            known[host.index] = mine
+        default: return
+        }
+    }
+
+    /// Revisions may expire.
+    private func note(_ effects: [Effect], in known: inout Known) {
+        for case .write(_, let records) in effects {
+            for case .memory(.forgetSave(let article, _)) in records {
+                (known.last[article], known.durable[article]) = (nil, nil)
+            }
+        }
+    }
+
+    private func compare(
+        _ known: inout Known, with state: NewsroomState, of host: Host, _ simulation: Simulation
+    ) {
+        for article in Set(known.last.keys).union(state.lockTable.contests.keys).sorted() {
+            let (before, now) = (known.last[article], state.lastRevision(of: article))
+            guard now != before else { continue }
+            known.last[article] = now
+            if let now, saved[now] == nil { saved[now] = simulation.now }
+            guard let before, now.map({ isEarlier($0, than: before) }) ?? true else { continue }
+            simulation.fail(
+                .lastRevision,
+                "node \(host.index) went back from revision \(before.name) of \(article) to "
+                    + (now.map { "\($0.name)" } ?? "none"))
+        }
+    }
+
+    /// Saves are ordered by position, but one from a node that was away may have a lower position
+    /// and yet be the later one.
+    private func isEarlier(_ one: Revision, than other: Revision) -> Bool {
+        guard let position = one.position, let otherPosition = other.position,
+            let time = saved[one], let otherTime = saved[other]
+        else { return false }
+        return position < otherPosition && time <= otherTime
+    }
+}
+
+extension Event {
+    fileprivate var isWritten: Bool { if case .written = self { true } else { false } }
+}

@@ -1,0 +1,131 @@
+internal import Newsroom
+internal import Replication
+
+/// I12: a node permits a save under its own claim only while it is connected or alone. Whether it
+/// is heard is read from what the other nodes really received, not from what the node concludes.
+final class SavePermission: Checker {
+    private struct Run {
+        /// The start or wake.
+        let awake: Instant
+        var lastEvent: Instant
+        /// When each peer's beacon or greeting last arrived.
+        var heard: [MemberID: Instant] = [:]
+        /// The network may be another one than that on which a peer was last heard.
+        var isElsewhere = true
+        /// When the gateway of a known network last answered.
+        var gatewayAnswered: Instant?
+        /// When the conditions for being alone last held.
+        var wasAlone: Instant?
+    }
+
+    private var runs = PerHost<Run>()
+    private var knownNetworks = PerHost<Set<NetworkID>>()
+    /// When another node last received a beacon or a handshake of a member.
+    private var received: [MemberID: Instant] = [:]
+
+    func observe(_ observation: Observation, in simulation: Simulation) {
+        let now = simulation.now
+        switch observation {
+        case .starts(let host, let boot):
+            runs[host.index] = Run(awake: now, lastEvent: now)
+            // A cloned disk brings them along.
+            if host.isTainted { knownNetworks[host.index] = Set(boot.memory.knownNetworks) }
+        case .wakes(let host):
+            guard let run = runs[host.index], now - run.lastEvent > Self.nap else { return }
+            runs[host.index] = Run(awake: now, lastEvent: now)
+        case .reduced(let host, let event, _):
+            guard let process = host.process else { return }
+            runs[host.index]?.lastEvent = now
+            note(event, on: host, process, at: now)
+            if host.isHonest { judge(host, process, simulation) }
+        default: return
+        }
+    }
+
+    private func note(_ event: Event, on host: Host, _ process: Process, at now: Instant) {
+        func hear(_ member: MemberID) {
+            guard member != host.member else { return }
+            received[member] = now
+            runs[host.index]?.heard[member] = now
+            runs[host.index]?.isElsewhere = false
+        }
+        switch event {
+        case .datagram(.beacons(let beacons), _), .message(_, .beacons(let beacons)),
+            .message(_, .heardBeacons(let beacons, _)):
+            for beacon in beacons { hear(beacon.member) }
+        case .linkUp(_, let member, _, _): hear(member)
+        case .message(let link, .hello), .message(let link, .facts):
+            if let member = process.state.linkTable.links[link]?.member { hear(member) }
+        case .networkChanged:
+            runs[host.index]?.isElsewhere = true
+            runs[host.index]?.gatewayAnswered = nil
+        case .networkIdentified(let network): knownNetworks[host.index, default: []].insert(network)
+        case .networkSurveyed(let survey):
+            let known = knownNetworks[host.index] ?? []
+            let isKnown = survey.gateways.contains { known.contains($0.network) }
+            runs[host.index]?.gatewayAnswered = isKnown ? now : nil
+        default: break
+        }
+    }
+
+    private func judge(_ host: Host, _ process: Process, _ simulation: Simulation) {
+        let now = simulation.now
+        let isHeard = received[host.member].map { now - $0 <= Self.margin } ?? false
+        let isQuorum = simulation.options.policy == .quorum
+        guard isQuorum ? simulation.changedHost != nil : !isHeard || isStarting(host, now),
+            let run = runs[host.index]
+        else { return }
+        let state = process.state
+        if isQuorum {
+            if hasMajority(state, run, isHeard: isHeard, at: now) { return }
+        } else {
+            if isAlone(state, run, at: now) { runs[host.index]?.wasAlone = now }
+            if isHeard && !run.heard.isEmpty { return }
+            if let alone = runs[host.index]?.wasAlone, now - alone <= Self.arrival { return }
+        }
+        // order-free: any of them
+        let permitted = state.lockTable.contests.values.compactMap(\.lock?.claim).first {
+            $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
+        }
+        guard let permitted else { return }
+        simulation.fail(
+            .savePermission,
+            "node \(host.index) is neither connected nor alone, and permits a save under "
+                + TraceText.name(permitted))
+    }
+
+    /// What peers received before the start or wake does not connect this run.
+    private func isStarting(_ host: Host, _ now: Instant) -> Bool {
+        runs[host.index].map { now - $0.awake <= Self.margin } ?? false
+    }
+
+    private func hasMajority(
+        _ state: NewsroomState, _ run: Run, isHeard: Bool, at now: Instant
+    ) -> Bool {
+        guard let voters = state.facts.voters.current?.configuration else { return false }
+        if voters.voters == [state.member] { return true }
+        let heard = voters.voters.filter { voter in
+            voter == state.member || run.heard[voter].map { now - $0 <= Self.margin } ?? false
+        }
+        return isHeard && voters.hasMajority(in: Set(heard))
+    }
+
+    private func isAlone(_ state: NewsroomState, _ run: Run, at now: Instant) -> Bool {
+        let others = state.roster.orderedIDs.filter { $0 != state.member }
+        if others.isEmpty { return true }
+        let peers = others.map { state.detector.peers[$0] }
+        guard now - run.awake >= Self.listening, !peers.contains(where: { $0?.status == .here })
+        else { return false }
+        if !run.isElsewhere && peers.allSatisfy({ $0?.goneSince != nil }) { return true }
+        return run.gatewayAnswered.map { now - $0 <= Self.margin } ?? false
+    }
+
+    /// The documented 7.4 s, and drift.
+    private static let margin = Delay.milliseconds(7_450)
+    private static let listening = Delay.milliseconds(4_990)
+    /// How long a node stays alone while it connects to an arriving colleague, and a tick or two.
+    private static let arrival = Delay.milliseconds(
+        NewsroomLimits.arrivalGrace.milliseconds + 1_300)
+    /// A machine does not sleep longer than this unnoticed.
+    private static let nap = Delay.milliseconds(5_500)
+}

@@ -1,0 +1,170 @@
+internal import Newsroom
+internal import Replication
+
+/// Five ordinary days in a small office. People arrive one by one, close their lids for lunch, log
+/// out or shut down, open the laptop at home, and take days off. At night everything is off.
+///
+/// A day lasts 100 simulated seconds, and the night is a leap of all clocks.
+final class WorkingWeek {
+    private let simulation: Simulation
+    private var random: SplitMix64
+    private var editors: [OfficeEditor] = []
+    private var atHome: Set<Int> = []
+    /// A machine that hears the others, and that nobody hears.
+    private var unheard: Int?
+    /// The days off that each editor has left.
+    private var daysOff: [Int] = []
+
+    private static let day = 100.0
+
+    init(_ simulation: Simulation) {
+        self.simulation = simulation
+        random = SplitMix64(seed: simulation.options.seed ^ 0x7765_656b)
+    }
+
+    func play() {
+        let count = simulation.options.nodes ?? Int.random(in: 2...5, using: &random)
+        simulation.hasRouters = true
+        simulation.rates.loss = [0, 20].randomElement(using: &random) ?? 0
+        // Everybody joined in the office, so every machine knows its network.
+        simulation.found(members: count, inviting: count)
+        simulation.run(.seconds(12))
+        let store = ArticleStore(articles: Int.random(in: 2...4, using: &random))
+        editors = simulation.hosts.map {
+            OfficeEditor(simulation, host: $0, store: store, seed: random.next())
+        }
+        daysOff = editors.map { _ in 0 }
+        for editor in editors { leave(editor) }
+        simulation.run(.seconds(1))
+        for _ in 0..<5 {
+            passNight()
+            planDay()
+            simulation.run(.seconds(Self.day))
+        }
+        passNight()
+        for editor in editors { switchOn(editor.host) }
+        simulation.run(.seconds(10))
+        simulation.observe(.converged)
+        simulation.run(.seconds(20))
+        simulation.observe(.finished)
+        if simulation.options.hasHistory { HistoryCheck(simulation: simulation).run() }
+    }
+
+    private func passNight() {
+        let night = Int64((86_400 - Self.day) * 1_000)
+        for host in simulation.hosts {
+            host.clock.leap += night
+            host.clock.wallOffset += night
+        }
+        atHome = []
+        rewire()
+    }
+
+    private func planDay() {
+        let lunch = time(in: 42...50)
+        for (index, editor) in editors.enumerated() {
+            if daysOff[index] == 0 && happens(0.15) {
+                daysOff[index] = Int.random(in: 1...3, using: &random)
+            }
+            guard daysOff[index] == 0 else {
+                daysOff[index] -= 1
+                continue
+            }
+            at(time(in: 0...35)) { $0.arrive(editor) }
+            if happens(0.6) {
+                // Colleagues often go together.
+                let start = happens(0.6) ? lunch : time(in: 40...50)
+                at(start) { $0.closeLid(editor) }
+                at(start + time(in: 2...22)) { $0.arrive(editor) }
+            } else if happens(0.2) {
+                at(time(in: 40...60)) { $0.restart(editor) }
+            }
+            let evening = time(in: 73...98)
+            at(evening) { $0.leave(editor) }
+            if evening < 85 && happens(0.5) {
+                at(evening + 2) { $0.workAtHome(editor) }
+                at(98) { $0.leave(editor) }
+            }
+        }
+        guard happens(0.15) else { return }
+        let (host, start) = (Int.random(in: editors.indices, using: &random), time(in: 10...50))
+        at(start) { $0.silence(host) }
+        at(start + 30) { $0.silence(nil) }
+    }
+
+    // MARK: People
+
+    private func arrive(_ editor: OfficeEditor) {
+        switchOn(editor.host)
+        editor.sitDown(inOffice: true)
+    }
+
+    private func workAtHome(_ editor: OfficeEditor) {
+        atHome.insert(editor.host.index)
+        rewire()
+        switchOn(editor.host)
+        editor.sitDown(inOffice: false)
+    }
+
+    private func switchOn(_ host: Host) {
+        if host.isAsleep { simulation.wake(host) } else { simulation.start(host) }
+        simulation.roadsChanged()
+    }
+
+    private func closeLid(_ editor: OfficeEditor) {
+        editor.standUp()
+        simulation.announceSleep(editor.host)
+        at(0.1) { $0.simulation.sleep(editor.host) }
+    }
+
+    private func restart(_ editor: OfficeEditor) {
+        editor.standUp()
+        simulation.stop(editor.host)
+        at(time(in: 1...4)) { $0.arrive(editor) }
+    }
+
+    /// Closes the lid, logs out, or shuts down.
+    private func leave(_ editor: OfficeEditor) {
+        guard happens(0.6) else { return closeLid(editor) }
+        editor.standUp()
+        simulation.stop(editor.host)
+        if happens(0.5) { at(0.2) { _ in editor.host.isOn = false } }
+    }
+
+    // MARK: The network
+
+    private func silence(_ host: Int?) {
+        unheard = host
+        simulation.trace.note(simulation.now, host, host == nil ? "all are heard" : "is unheard")
+        // Failed dials are repeated after a pause, so the office needs a moment to recover.
+        let healthy = host == nil ? simulation.now + .seconds(5) : nil
+        for editor in editors { editor.healthyFrom = healthy }
+        rewire()
+    }
+
+    private func rewire() {
+        simulation.connectivity.heal()
+        for from in editors.indices {
+            if atHome.contains(from) { simulation.connectivity.moveHome(from) }
+            for to in editors.indices
+            where from != to && (from == unheard || atHome.contains(from) || atHome.contains(to)) {
+                simulation.connectivity.cut(from: from, to: to)
+            }
+        }
+        simulation.roadsChanged()
+    }
+
+    // MARK: Drawing
+
+    private func at(_ seconds: Double, _ act: @escaping (WorkingWeek) -> Void) {
+        simulation.later(.milliseconds(Int64(seconds * 1_000))) { [weak self] in
+            if let self { act(self) }
+        }
+    }
+
+    private func time(in range: ClosedRange<Double>) -> Double {
+        Double.random(in: range, using: &random)
+    }
+
+    private func happens(_ chance: Double) -> Bool { time(in: 0...1) < chance }
+}

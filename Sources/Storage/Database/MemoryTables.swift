@@ -1,0 +1,121 @@
+internal import Crypto
+internal import Foundation
+internal import GRDB
+internal import Newsroom
+internal import Replication
+internal import Wire
+
+// The tables of what a node remembers of its newsroom: `Newsroom.Memory`.
+
+extension RecordWriter {
+    func write(_ record: MemoryRecord) throws {
+        switch record {
+        case .peerEntries(let entries): for entry in entries { try store(entry) }
+        case .forgetPeerEntries(let member):
+            try run("DELETE FROM peer_entries WHERE member = ?", [member.key.data])
+        case .lastSeen(let seen):
+            try run(
+                "INSERT OR REPLACE INTO last_seen VALUES (?, ?, ?)",
+                [seen.member.key.data, seen.at.millisecondsSinceEpoch, seen.hasLeft])
+        case .knownNetworks(let networks):
+            try run("DELETE FROM known_networks", [])
+            for (position, network) in networks.enumerated() {
+                try run(
+                    "INSERT INTO known_networks VALUES (?, ?, ?)",
+                    [position, network.subnet.description, network.gateway.description])
+            }
+        case .departure(let departure):
+            try run("UPDATE meta SET colleagues_present = ?", [departure.colleaguesPresent])
+            try run("DELETE FROM unverified_claims", [])
+            for article in departure.unverified.sorted() {
+                try run("INSERT INTO unverified_claims VALUES (?)", [article.data])
+            }
+        case .save(let save, let evidence): try store(save, evidence)
+        case .forgetSave(let article, let id): try run("DELETE FROM saves", onSave: id, of: article)
+        case .forkSeen(let article, let id):
+            try run("UPDATE saves SET fork_seen = 1", onSave: id, of: article)
+        case .savesImported: try run("UPDATE meta SET saves_imported = 1", [])
+        }
+    }
+
+    private func store(_ entry: NewsroomEntry) throws {
+        let (statement, claim) = (entry.payload.statement, KeptEntry.certifiedClaim(of: entry))
+        try run(
+            "INSERT OR REPLACE INTO peer_entries VALUES (?, ?, ?, ?, ?, ?)",
+            [
+                entry.member.key.data, Data(KeptEntry.key(of: entry)), Data(statement.content),
+                Data(statement.signature), Data(claim), Data(checksum(statement, claim)),
+            ])
+    }
+
+    private func store(_ save: Save, _ evidence: SignedStatement) throws {
+        try run(
+            "INSERT INTO saves VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+            [
+                save.article.data, Int64(save.id.lamport.value), save.id.member.key.data,
+                Data(RevisionCodec.encode(save.revision)), save.reporter.key.data,
+                save.learned.millisecondsSinceEpoch, save.isForkSeen, Data(evidence.content),
+                Data(evidence.signature),
+            ])
+    }
+
+    private func run(_ sql: String, onSave id: StampID, of article: ArticleID) throws {
+        try run(
+            sql + " WHERE article = ? AND lamport = ? AND member = ?",
+            [article.data, Int64(id.lamport.value), id.member.key.data])
+    }
+}
+
+extension BootReader {
+    /// A damaged row of what peers can supply again is left out, and does not stop the daemon.
+    func memory(_ meta: Cells) throws -> Memory {
+        var memory = Memory()
+        memory.peerEntries = try rows("peer_entries").compactMap { try? peerEntry($0) }
+            .sorted { ($0.member, $0.version) < ($1.member, $1.version) }
+        memory.lastSeen = try rows("last_seen", "ORDER BY member").compactMap { cells in
+            try? LastSeen(
+                member: MemberID(cells.bytes32("member")),
+                at: WallTime(millisecondsSinceEpoch: cells.number("at")),
+                hasLeft: cells.number("has_left", as: Int.self) == 1)
+        }
+        memory.knownNetworks = try rows("known_networks", "ORDER BY position").compactMap { cells in
+            try? NetworkID(
+                subnet: Text(cells.string("subnet"), limit: NewsroomLimits.networkBytes),
+                gateway: Text(cells.string("gateway"), limit: NewsroomLimits.networkBytes))
+        }
+        memory.departure = Departure(
+            colleaguesPresent: try meta.number("colleagues_present", as: Int.self) == 1,
+            unverified: Set(try rows("unverified_claims").map { try $0.article("article") }))
+        let saves = try rows("saves", "ORDER BY article, lamport, member")
+        memory.saves = saves.compactMap { try? save($0) }
+        // The journal has the same entries.
+        memory.hasImportedSaves =
+            try meta.number("saves_imported", as: Int.self) == 1
+            && memory.saves.count == saves.count
+        return memory
+    }
+
+    private func peerEntry(_ cells: Cells) throws -> NewsroomEntry {
+        let statement = SignedStatement(
+            content: try cells.bytes("content"), signature: try cells.bytes("signature"))
+        let claim = try cells.bytes("certified_claim")
+        guard try cells.bytes("checksum") == checksum(statement, claim) else {
+            throw cells.damage("checksum")
+        }
+        return try KeptEntry.read(statement, certifiedClaim: claim, in: newsroom)
+    }
+
+    private func save(_ cells: Cells) throws -> Save {
+        var save = Save(
+            article: try cells.article("article"),
+            revision: try RevisionCodec.decode(cells.bytes("revision")),
+            reporter: MemberID(try cells.bytes32("reporter")),
+            learned: WallTime(millisecondsSinceEpoch: try cells.number("learned")))
+        save.isForkSeen = try cells.number("fork_seen", as: Int.self) == 1
+        return save
+    }
+}
+
+private func checksum(_ statement: SignedStatement, _ claim: [UInt8]) -> [UInt8] {
+    Array(SHA256.hash(data: statement.content + statement.signature + claim).prefix(8))
+}

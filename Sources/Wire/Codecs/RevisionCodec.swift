@@ -1,0 +1,46 @@
+internal import FoundationEssentials
+public import Newsroom
+internal import Replication
+
+/// Revisions as bytes, for the disk.
+public enum RevisionCodec {
+    /// A revision's bytes.
+    public static func encode(_ revision: Revision) -> [UInt8] { revision.field.wireBytes }
+
+    /// The revision in `bytes`.
+    ///
+    /// - Throws: `malformed`, `badText`.
+    public static func decode(_ bytes: [UInt8]) throws(WireError) -> Revision {
+        try Revision(field: Byline_V1_Revision(wireBytes: bytes))
+    }
+}
+
+extension Revision {
+    var field: Byline_V1_Revision {
+        .filled {
+            $0.name = name.description
+            $0.member = member.key.field
+            $0.at = at.millisecondsSinceEpoch
+            $0.term = position?.term.number ?? 0
+            $0.lamport = position?.lamport.value ?? 0
+            $0.base = base?.name.description ?? ""
+            $0.baseLamport = base?.lamport?.value ?? 0
+        }
+    }
+
+    /// Earlier versions relay position and base unchecked, so a bad one must not cost the message.
+    init(field: Byline_V1_Revision) throws(WireError) {
+        let limit = NewsroomLimits.revisionBytes
+        let position = Position(
+            term: Term(clamping: field.term), lamport: LamportStamp(clamping: field.lamport))
+        let baseStamp = field.baseLamport == 0 ? nil : LamportStamp(clamping: field.baseLamport)
+        self.init(
+            name: try Text(field: field.name, limit: limit),
+            member: try MemberID(field: field.member),
+            at: WallTime(millisecondsSinceEpoch: field.at),
+            position: field.term == 0 ? nil : position,
+            base: (try? Text(field: field.base, limit: limit)).map {
+                Base(name: $0, lamport: baseStamp)
+            })
+    }
+}

@@ -1,0 +1,47 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+
+/// Revisions as the local API shows them.
+extension Views {
+    func revision(_ revision: Newsroom.Revision) -> BylineClient.Revision {
+        BylineClient.Revision(
+            revision: revision.name.description, by: holder(revision.member),
+            at: timestamp(state.localTime(revision.at, of: revision.member)))
+    }
+
+    /// What an editor should know of the revision that her text was made from; nil if it is the
+    /// last one.
+    func warning(aboutCopy copy: Text?, of article: ArticleID) -> String? {
+        guard let copy else { return nil }
+        func saved(_ last: Newsroom.Revision) -> String {
+            "\(holder(last.member)) saved revision \(last.name) of \(article) last, and you have "
+                + "\(copy); fetch that one before you edit"
+        }
+        switch state.status(ofCopy: copy, of: article) {
+        case .current: return nil
+        case .superseded(let last): return saved(last)
+        case .unknown(let last):
+            return saved(last) + ", or if yours is newer, release the article with your revision"
+        case .possiblyNewer(let last):
+            return
+                "this machine has never seen revision \(copy) of \(article), which may have been "
+                + "saved while it was away; the last one that it knows is \(last.name)"
+        }
+    }
+
+    func notice(of fork: RevisionFork) -> Event {
+        let (article, own, other) = (fork.own.article, fork.own.revision, fork.other.revision)
+        let colleague = holder(other.member)
+        let base = own.base.map { "revision \($0.name)" } ?? "one revision"
+        let text =
+            "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
+            + "both from \(base); compare the two, because one may lack the other's changes"
+        return Event(.revisionForked, text, of: "\(article)") {
+            $0.by = colleague
+            $0.lock = lock(of: article)
+            $0.notice = "\(fork.own.id)"
+            $0.at = timestamp(fork.at)
+        }
+    }
+}

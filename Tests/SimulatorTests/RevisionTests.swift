@@ -1,0 +1,172 @@
+import Newsroom
+import Replication
+import Testing
+
+@testable import Simulator
+
+/// The last revision belongs to the newsroom, whatever happens to its saver or to the machines.
+@Suite struct RevisionTests {
+    private let article: ArticleID
+
+    init() throws { article = try ArticleID("front-page") }
+
+    private func forks(of node: Node) -> [String] {
+        node.state.unseen.compactMap { announcement in
+            guard case .revisionForked(let fork) = announcement else { return nil }
+            return "\(fork.own.revision.name) \(fork.other.revision.name)"
+        }
+    }
+
+    /// The first member saves 41, and the second 42.
+    private func twoSaves(_ cluster: Cluster) throws {
+        try cluster[0].save("41", of: article)
+        cluster.run(.seconds(1))
+        try cluster[1].save("42", of: article)
+        cluster.run(.seconds(1))
+    }
+
+    @Test(arguments: [1, 30] as [Int64])
+    func itSurvivesItsSaversAbsenceAndEverybodysRestart(days: Int64) throws {
+        let cluster = Cluster.office(3)
+        try twoSaves(cluster)
+        cluster.goHome(1, 0, 2)
+        cluster.leap(.days(days))
+        cluster.arrive(0)
+        cluster[0].claim(article)
+        for arriving in [2, 1, nil] {
+            #expect(!cluster[0].maySave(article, from: "41"))
+            #expect(cluster[0].maySave(article, from: "42"))
+            if let arriving { cluster.arrive(arriving) }
+        }
+        #expect(cluster.nodes.map { $0.lastRevision(article) } == ["42", "42", "42"])
+    }
+
+    @Test func aNewcomerLearnsTheSaveOfARemovedMember() throws {
+        let cluster = Cluster.office(4, knowing: 3, hasHistory: true)
+        try twoSaves(cluster)
+        #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
+        cluster.run(.seconds(2))
+        try #require(cluster[2].lastRevision(article) == "42")
+        cluster.start(3)
+        cluster.run(.seconds(10))
+        #expect(cluster[3].lastRevision(article) == "42")
+        try cluster[3].save("43", of: article)
+        cluster.run(.seconds(1))
+        #expect(cluster[0].lastRevision(article) == "43")
+    }
+
+    @Test func aClaimThatCarriesAnOlderRevisionReplacesNothing() throws {
+        let cluster = Cluster.office(3)
+        try cluster[0].save("41", of: article)
+        cluster.run(.seconds(1))
+        cluster.partition([0], [1, 2])
+        try cluster[1].save("42", of: article)
+        for _ in 0..<3 {
+            cluster[0].claim(article)
+            cluster[0].release(article)
+        }
+        cluster.settle()
+        #expect(cluster.nodes.map { $0.lastRevision(article) } == ["42", "42", "42"])
+    }
+
+    @Test func aSaveAfterSheLeftIsNotCalledStale() throws {
+        let cluster = Cluster.office(3)
+        try twoSaves(cluster)
+        cluster.goHome(0, 2)
+        try cluster[1].save("43", of: article)
+        cluster.goHome(1)
+        cluster.arrive(0)
+        cluster[0].claim(article)
+        #expect(!cluster[0].maySave(article, from: "41"))
+        #expect(cluster[0].maySave(article, from: "43"))
+        cluster.arrive(2)
+        #expect(cluster[0].maySave(article, from: "43"), "this colleague knows no more than she")
+        #expect(!cluster[0].maySave(article, from: "7"))
+        cluster.arrive(1)
+        #expect(cluster[0].maySave(article, from: "43"))
+        #expect(!cluster[0].maySave(article, from: "42"))
+    }
+
+    @Test func aSaveFromARevisionThatHerNodeNeverSawIsTheLaterOne() throws {
+        let cluster = Cluster.office(2)
+        cluster.closeLid(0)
+        for revision in ["42", "43", "44"] { try cluster[1].save(revision, of: article) }
+        cluster.goHome(1)
+        cluster.wake(0, leap: .days(1))
+        cluster.run(.seconds(6))
+        try cluster[0].save("45", of: article, from: "44")
+        try cluster[0].save("46", of: article)
+        cluster.arrive(1)
+        #expect(cluster.nodes.map { $0.lastRevision(article) } == ["46", "46"])
+        #expect(cluster.nodes.flatMap(forks).isEmpty)
+    }
+
+    @Test func itStaysTheLaterOneWhileItsBaseIsMissing() throws {
+        let cluster = Cluster.office(3)
+        cluster.closeLid(0)
+        for revision in ["42", "43", "44"] { try cluster[1].save(revision, of: article) }
+        cluster.goHome(1)
+        try cluster[2].save("45", of: article)
+        cluster.goHome(2)
+        cluster.wake(0)
+        cluster.run(.seconds(6))
+        try cluster[0].save("46", of: article, from: "45")
+        for arriving in [1, 2] {
+            cluster.arrive(arriving)
+            #expect([0, 1].map { cluster[$0].lastRevision(article) } == ["46", "46"])
+        }
+    }
+
+    @Test func aRevertIsTheLastRevisionAndNoFork() throws {
+        let cluster = Cluster.office(2)
+        for (index, revision) in [(0, "a"), (1, "b"), (0, "a"), (0, "c"), (1, "a")] {
+            try cluster[index].save(revision, of: article)
+            cluster.run(.seconds(1))
+            #expect(cluster.nodes.map { $0.lastRevision(article) } == [revision, revision])
+        }
+        #expect(cluster.nodes.flatMap(forks).isEmpty)
+    }
+
+    @Test func bothEditorsOfAForkAreNotifiedUntilTheyHaveSeenIt() throws {
+        let cluster = Cluster.office(3, hasHistory: true)
+        try cluster[2].save("41", of: article)
+        cluster.run(.seconds(1))
+        cluster.partition([0], [1, 2])
+        try cluster[0].save("left", of: article)
+        try cluster[1].save("right", of: article)
+        cluster.settle()
+        #expect(cluster.nodes.map(forks) == [["left right"], ["right left"], []])
+        #expect(Set(cluster.nodes.map { $0.lastRevision(article) }).count == 1)
+        let tenures = History.tenures(
+            of: cluster[2].host.journal?.entries ?? [], under: LockPolicy.advisory.rules)
+        #expect(
+            Set(tenures.compactMap { $0.end?.revision?.description }) == ["41", "left", "right"])
+        guard case .revisionForked(let fork)? = cluster[0].state.unseen.first else { return }
+        cluster[0].ask(.see([fork.own.id]))
+        cluster.goHome(0, 1)
+        cluster.arrive(0, 1)
+        #expect(cluster.nodes.map(forks) == [[], ["right left"], []])
+    }
+
+    @Test func revisionsExpireOnlyByADateThatColleaguesConfirm() throws {
+        let cluster = Cluster.office(2)
+        try twoSaves(cluster)
+        cluster.setWallClock(of: 0, by: .days(3_650))
+        cluster.leap(.days(1))
+        cluster.run(.seconds(20))
+        #expect(cluster[0].lastRevision(article) == "42")
+        cluster.setWallClock(of: 0, by: .days(1))
+        cluster.leap(.days(90))
+        cluster.run(.seconds(20))
+        #expect(cluster.nodes.map { $0.lastRevision(article) } == [nil, nil])
+    }
+
+    @Test func anArticleKeepsItsNewestSaves() throws {
+        let cluster = Cluster.office(2)
+        for number in 1...40 { try cluster[0].save("\(number)", of: article) }
+        cluster.goHome(1)
+        let saves = cluster[1].disk.boot(member: cluster[1].member, newsroom: cluster[1].newsroom)
+            .memory.saves
+        #expect(saves.map(\.revision.name.description) == (9...40).map { "\($0)" })
+    }
+}

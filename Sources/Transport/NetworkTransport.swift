@@ -85,6 +85,13 @@ public final class NetworkTransport: Sendable {
         sink.duringCall { core.value.multicast.send(bytes) }
     }
 
+    /// Checks now whether the machine is on another network, and reports `networkChanged` if so.
+    /// Otherwise a new gateway behind the same address is noticed within 10 s. Call it on the event
+    /// loop, after `start`.
+    public func checkNetwork() {
+        sink.duringCall { core.value.multicast.follow() }
+    }
+
     /// Sends a frame of 1 to `NewsroomLimits.frameBytes` bytes; others, and those for links that
     /// are not up, are dropped and counted. A link with more than
     /// `TransportLimits.unsentBytesPerLink` unsent is closed. Call it on the event loop.

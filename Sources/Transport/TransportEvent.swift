@@ -28,8 +28,8 @@ public enum TransportEvent: Equatable, Sendable {
     /// The interfaces in use, or their addresses, are others now; the names are sorted.
     case interfacesChanged([String])
 
-    /// The machine may be on another network: a carrier was lost, an address or a default route
-    /// changed.
+    /// The machine may be on another network: a carrier was lost, or an address, a default route
+    /// or a gateway's link-layer address changed.
     case networkChanged
 
     /// There are more interfaces than `TransportLimits.interfaces`: these are not used, the

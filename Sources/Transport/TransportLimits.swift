@@ -61,6 +61,23 @@ public enum TransportLimits {
     /// failed, and for kernels that tell nothing.
     static let interfaceScanPeriod: TimeAmount = .seconds(10)
 
+    /// The UDP port of the gateway probe: traceroute's first, which routers keep closed.
+    static let probePort: UInt16 = 33_434
+    /// How long a gateway has to answer: enough for Wi-Fi that saves power.
+    public static let probeTimeout = Duration.seconds(1)
+    /// The probes in a row that a gateway may miss: Wi-Fi loses one now and then.
+    static let missedProbes = 3
+    /// The gateways probed at once: a laptop has one or two.
+    static let gateways = 8
+    /// The networks of which earlier probes are remembered.
+    static let probedNetworks = 64
+    /// A smaller step between the two system clocks comes from reading them one after the other.
+    static let shortestSleep = Duration.seconds(1)
+    /// The largest message of a netlink dump (netlink(7)).
+    static let netlinkBufferBytes = 32 * 1_024
+    /// The routes or neighbours read from the kernel: only a router has more.
+    static let tableEntries = 8_192
+
     /// The time, in milliseconds, that sent bytes may stay unacknowledged before the kernel gives
     /// the link up: the same 5 s after which a silent member is gone (TCP_USER_TIMEOUT, RFC 5482).
     static let tcpUserTimeoutMilliseconds: Int32 = 5_000

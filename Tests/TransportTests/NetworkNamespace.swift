@@ -39,6 +39,9 @@ final class NetworkNamespace: Sendable {
         }
     }
 
+    /// Runs `body` on a thread of the namespace, and waits for it.
+    func run<Result>(_ body: () throws -> Result) throws -> Result { try thread.run(body) }
+
     /// Sets a kernel parameter in the namespace.
     func sysctl(_ assignment: String) throws {
         _ = try thread.run { try Command.run("sysctl", "-q", "-w", assignment) }

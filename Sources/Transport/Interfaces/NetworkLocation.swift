@@ -1,3 +1,5 @@
+internal import FoundationEssentials
+
 /// The network that the machine is on, as its own addresses and default gateways tell. If any of
 /// them changes, the machine may be on another network.
 ///
@@ -9,6 +11,8 @@ struct NetworkLocation: Equatable {
         let interface: String
         let ipv4: String?
         let gateway: String?
+        /// The kernel's count, which also shows a loss that began and ended between two looks.
+        let carrierLosses: String?
     }
 
     private let connections: [Connection]
@@ -17,7 +21,10 @@ struct NetworkLocation: Equatable {
         let connected = interfaces.filter { !$0.isLoopback && $0.reach < .nobody }
         let uplinks = connected.filter { $0.reach == .uplink }
         connections = (uplinks.isEmpty ? connected : uplinks).map {
-            Connection(interface: $0.name, ipv4: $0.ipv4, gateway: $0.gateway)
+            let counter = "/sys/class/net/\($0.name)/carrier_down_count"
+            return Connection(
+                interface: $0.name, ipv4: $0.ipv4, gateway: $0.gateway,
+                carrierLosses: try? String(contentsOfFile: counter, encoding: .utf8))
         }
     }
 }

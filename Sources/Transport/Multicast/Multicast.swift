@@ -21,6 +21,7 @@ final class Multicast {
     private var failures: [MulticastPath: TransportError] = [:]
     private var known: [NetworkInterface] = []
     private var location: NetworkLocation?
+    private var gateways = GatewayWatch()
     /// Those that there is no room for, by name.
     private var leftOut: [String] = []
     /// Those that were named and are not up.
@@ -102,7 +103,9 @@ final class Multicast {
         return leaving.map(Self.close)
     }
 
-    private func follow() {
+    /// Looks at the interfaces and their gateways, and reports what has changed.
+    func follow() {
+        guard scans != nil || location == nil else { return }
         let scanned: [NetworkInterface]
         do {
             scanned = try NetworkInterface.scan()
@@ -129,8 +132,11 @@ final class Multicast {
             sink.emit(.interfacesChanged(usable.map(\.name).sorted()))
         }
         let now = NetworkLocation(of: scanned)
-        defer { location = now }
-        if let location, location != now { sink.emit(.networkChanged) }
+        let hasMoved = location != nil && location != now
+        location = now
+        // One move is one event, although the new gateway is resolved only later.
+        if hasMoved { gateways = GatewayWatch() }
+        if gateways.detectsChange(on: usable) || hasMoved { sink.emit(.networkChanged) }
     }
 
     private func use(_ paths: Set<MulticastPath>) {

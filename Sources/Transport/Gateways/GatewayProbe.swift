@@ -1,0 +1,88 @@
+internal import Glibc
+public import Newsroom
+internal import Synchronization
+
+/// Finds out which network this machine is on, and whether its gateway answers now.
+///
+/// It works in the network namespace of the calling thread, and needs no privileges.
+public final class GatewayProbe: Sendable {
+    /// A gateway that has answered.
+    public struct Answer: Equatable, Sendable {
+        /// The network that it identifies.
+        public let network: LocalNetwork
+        /// The age of the newest proof: an ICMP answer, counted from when its probe was sent, or
+        /// the kernel's confirmation of the neighbour entry.
+        public let age: Duration
+    }
+
+    private let wanted: [String]
+    private let history = Mutex(ProbeHistory())
+
+    /// A probe for the interfaces that a transport with the same `interfaces` uses.
+    public init(interfaces: [String]) { wanted = interfaces }
+
+    /// The names of those interfaces that have a carrier now.
+    public var interfaceNames: [String] { interfaces.filter { $0.reach < .nobody }.map(\.name) }
+
+    /// Probes each default gateway, and blocks until all have answered, for
+    /// `TransportLimits.probeTimeout` at most.
+    ///
+    /// - Parameter meanwhile: other work to do while the probes are under way.
+    public func survey(meanwhile: () -> Void = {}) -> [Answer] {
+        let sent = SuspendingClock.now
+        let deadline = ContinuousClock.now + TransportLimits.probeTimeout
+        history.withLock { $0.note(slept: Self.timeAsleep, at: sent) }
+        let probes = DefaultGateway.all(on: interfaces).map { ($0, try? ProbeDatagram(to: $0)) }
+        meanwhile()
+        let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
+        // Read again: the machine may have lost its carrier, or slept, in the meantime.
+        let (gateways, neighbours) = (DefaultGateway.all(on: interfaces), Neighbour.all())
+        let now = SuspendingClock.now
+        return history.withLock { history in
+            history.note(slept: Self.timeAsleep, at: now)
+            var answers: [Answer] = []
+            for gateway in gateways {
+                guard let entry = gateway.entry(among: neighbours) else { continue }
+                let network = gateway.network(with: entry)
+                // A laptop may be on one network by cable and by Wi-Fi.
+                guard !answers.contains(where: { $0.network == network }) else { continue }
+                let proof = history.record(
+                    network, probedAt: sent, isAnswered: answered.contains(gateway),
+                    confirmed: entry.confirmedAgo.map { now - $0 })
+                if let proof { answers.append(Answer(network: network, age: now - proof)) }
+            }
+            return answers
+        }
+    }
+
+    /// The network on which this machine reaches a peer directly. Sends nothing.
+    ///
+    /// - Returns: nil for a host name, an address of this machine, a peer behind a router or a
+    ///   tunnel, and a network whose gateway is not in the neighbour table.
+    public func network(of peer: Endpoint) -> LocalNetwork? {
+        let parts = peer.host.split(separator: "%").map(String.init)
+        guard let address = parts.first.flatMap(addressBytes),
+            let route = KernelRoute.to(address, on: parts.count > 1 ? if_nametoindex(parts[1]) : 0),
+            route.gateway == nil
+        else { return nil }
+        let neighbours = Neighbour.all()
+        return DefaultGateway.all(on: interfaces.filter { $0.index == route.interface })
+            .compactMap { gateway in gateway.entry(among: neighbours).map(gateway.network) }.first
+    }
+
+    private var interfaces: [NetworkInterface] {
+        let usable = NetworkInterface.usable(
+            of: (try? NetworkInterface.scan()) ?? [], wanted: wanted)
+        return Array(usable.prefix(TransportLimits.interfaces))
+    }
+
+    /// The difference between the clock that runs during sleep and the one that stands still.
+    private static var timeAsleep: Duration {
+        func read(_ clock: clockid_t) -> Duration {
+            var time = timespec()
+            clock_gettime(clock, &time)
+            return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
+        }
+        return read(CLOCK_BOOTTIME) - read(CLOCK_MONOTONIC)
+    }
+}

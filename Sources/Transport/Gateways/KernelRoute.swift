@@ -1,0 +1,62 @@
+internal import Glibc
+
+/// A unicast route of the kernel. Addresses are 4 or 16 bytes in network order.
+struct KernelRoute: Equatable {
+    /// `RTA_DST`, `RTA_OIF` and `RTA_GATEWAY` (linux/rtnetlink.h).
+    private static let (destinationKey, interfaceKey, gatewayKey): (UInt16, UInt16, UInt16) =
+        (1, 4, 5)
+    /// `RTN_UNICAST` and `RT_TABLE_MAIN`.
+    private static let (unicastType, mainTable): (UInt8, UInt8) = (1, 254)
+
+    let destination: [UInt8]
+    /// In bits; 0 for a default route.
+    let prefixLength: Int
+    let interface: UInt32
+    /// Nil if the destination is on-link.
+    let gateway: [UInt8]?
+
+    /// The main table, the preferred route to each destination first.
+    static func all() -> [KernelRoute] {
+        RouteNetlink.dump(.routes).filter { $0.header[4] == mainTable }.compactMap(KernelRoute.init)
+    }
+
+    /// The route that a packet to this address takes; nil for this machine's own addresses.
+    ///
+    /// - Parameter interface: the zone of a link-local IPv6 address, else 0.
+    static func to(_ address: [UInt8], on interface: UInt32) -> KernelRoute? {
+        RouteNetlink.find(
+            in: .routes, family: address.count == 4 ? AF_INET : AF_INET6,
+            [(destinationKey, address), (interfaceKey, interface.nativeBytes)]
+        ).flatMap(KernelRoute.init)
+    }
+
+    /// Such as `10.0.0.0/24`.
+    var subnet: String {
+        var text = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))
+        inet_ntop(
+            destination.count == 4 ? AF_INET : AF_INET6, destination, &text, socklen_t(text.count))
+        let address = text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
+        return "\(String(decoding: address, as: UTF8.self))/\(prefixLength)"
+    }
+
+    func contains(_ address: [UInt8]) -> Bool {
+        address.count == destination.count
+            && address.indices.allSatisfy { index in
+                let bits = min(8, max(0, prefixLength - 8 * index))
+                return (address[index] ^ destination[index]) >> (8 - bits) == 0
+            }
+    }
+}
+
+extension KernelRoute {
+    private init?(_ entry: RouteNetlink.Entry) {
+        guard entry.header[7] == Self.unicastType,
+            let interface = entry.attributes[Self.interfaceKey]?.integer(as: UInt32.self)
+        else { return nil }
+        let any = [UInt8](repeating: 0, count: CInt(entry.header[0]) == AF_INET ? 4 : 16)
+        self.init(
+            destination: entry.attributes[Self.destinationKey] ?? any,
+            prefixLength: Int(entry.header[1]), interface: interface,
+            gateway: entry.attributes[Self.gatewayKey])
+    }
+}

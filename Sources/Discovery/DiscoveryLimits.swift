@@ -26,6 +26,17 @@ public enum DiscoveryLimits {
     /// How often this machine's addresses are looked up, for the embedded responder.
     static let addressCheck: Duration = .seconds(2)
 
+    /// When a fresh query is sent again. Avahi holds a record back for 500 ms after it multicast
+    /// it, and for 700 ms after this machine's browser listed it as a known answer.
+    static let queryRepeat: Duration = .milliseconds(750)
+    /// How long a fresh query listens: responders wait up to 120 ms, and Wi-Fi holds multicast back
+    /// for up to 300 ms.
+    public static let queryTime: Duration = .milliseconds(1_200)
+    /// The largest mDNS message (RFC 6762, section 17).
+    static let messageBytes = 9_000
+    /// Labels and compression pointers in one name. Ours have four labels.
+    static let nameParts = 128
+
     /// The first pause before something that failed is tried again.
     static let firstRetry: Duration = .seconds(1)
     /// The longest pause between attempts to reach avahi-daemon or to open sockets: an editor who

@@ -9,13 +9,23 @@ final class InstanceNames {
     /// Names for a member; `run`, a random number, tells this run from others of the same
     /// member.
     init(memberTag: String, run: UInt32) {
+        let hex = String(run, radix: 16)
+        let padding = String(repeating: "0", count: 8 - hex.count)
+        stem = "\(Self.prefix(memberTag: memberTag))-\(padding)\(hex)-"
+    }
+
+    /// How all names of a member begin. Other daemons rely on it, see ``FreshQuery``.
+    static func prefix(memberTag: String) -> String {
         // Tags may hold any visible ASCII, host names only these.
         let tag = memberTag.lowercased().prefix(DiscoveryLimits.tagBytesInName).filter {
             $0.isASCII && ($0.isLetter || $0.isNumber)
         }
-        let hex = String(run, radix: 16)
-        let padding = String(repeating: "0", count: 8 - hex.count)
-        stem = "byline-\(tag)-\(padding)\(hex)-"
+        return "byline-\(tag)"
+    }
+
+    /// The same part of a name from the network.
+    static func prefix(ofInstance name: String) -> String {
+        name.split(separator: "-", maxSplits: 2).prefix(2).joined(separator: "-")
     }
 
     /// A name that this run has not used before, valid as a DNS label and as a host name.

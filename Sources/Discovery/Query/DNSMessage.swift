@@ -1,0 +1,76 @@
+/// The two DNS messages of a fresh query (RFC 1035, section 4): the question for Byline's service
+/// instances, and a response to it. Anyone on the LAN can send a response.
+enum DNSMessage {
+    private static let serviceName = (serviceType + ".local").split(separator: ".").map {
+        Array($0.utf8)
+    }
+    private static let pointerType = 12
+
+    /// A query with one question, for PTR records of class IN, and without known answers.
+    static let query: [UInt8] =
+        [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0] + serviceName.flatMap { [UInt8($0.count)] + $0 }
+        + [0, 0, UInt8(pointerType), 0, 1]
+
+    /// The service instances that a response announces. A malformed record ends the message.
+    static func instances(in message: [UInt8]) -> [String] {
+        var reader = Reader(message: message, offset: 2)
+        // A response (QR) to a standard query, without an error.
+        guard let flags = reader.number(), flags & 0xf80f == 0x8000,
+            let questions = reader.number(), let answers = reader.number()
+        else { return [] }
+        reader.offset += 4
+        for _ in 0..<questions {
+            guard reader.name() != nil else { return [] }
+            reader.offset += 4
+        }
+        var instances: [String] = []
+        for _ in 0..<answers {
+            guard let owner = reader.name(), let type = reader.number(), reader.number() != nil,
+                let lifetime = reader.number(bytes: 4), let length = reader.number()
+            else { break }
+            var data = reader
+            reader.offset += length
+            // A lifetime of 0 is a goodbye (RFC 6762, section 10.1).
+            guard type == pointerType, lifetime > 0, owner == serviceName,
+                let label = data.name()?.first
+            else { continue }
+            instances.append(String(decoding: label, as: UTF8.self))
+        }
+        return instances
+    }
+
+    private struct Reader {
+        let message: [UInt8]
+        var offset: Int
+
+        mutating func number(bytes count: Int = 2) -> Int? {
+            guard offset + count <= message.count else { return nil }
+            defer { offset += count }
+            return message[offset..<offset + count].reduce(0) { $0 << 8 | Int($1) }
+        }
+
+        /// A name's labels in lower case. Follows compression pointers, but not in circles.
+        mutating func name() -> [[UInt8]]? {
+            var labels: [[UInt8]] = []
+            var cursor = self
+            var end: Int?
+            for _ in 0..<DiscoveryLimits.nameParts {
+                guard let length = cursor.number(bytes: 1) else { return nil }
+                if length == 0 {
+                    offset = end ?? cursor.offset
+                    return labels
+                }
+                if length >= 0xc0, let low = cursor.number(bytes: 1) {
+                    end = end ?? cursor.offset
+                    cursor.offset = (length & 0x3f) << 8 | low
+                    continue
+                }
+                guard length < 0x40, cursor.offset + length <= message.count else { return nil }
+                let label = message[cursor.offset..<cursor.offset + length]
+                labels.append(label.map { (0x41...0x5a).contains($0) ? $0 | 0x20 : $0 })
+                cursor.offset += length
+            }
+            return nil
+        }
+    }
+}

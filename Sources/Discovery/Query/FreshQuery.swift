@@ -1,0 +1,53 @@
+internal import CAvahi
+internal import Glibc
+
+/// Asks the LAN which daemons are there now. A browser's cache cannot tell: it keeps a machine
+/// that was switched off for more than an hour.
+///
+/// The query goes out in two forms, because each fails on some networks. A one-shot query (RFC
+/// 6762, section 5.1) is answered by unicast, which client isolation and firewalls drop. An
+/// ordinary one is answered by multicast, which Wi-Fi loses more often.
+public enum FreshQuery {
+    /// Returns those of `memberTags` whose service answers. Blocks for `DiscoveryLimits.queryTime`,
+    /// and works in the network namespace of the calling thread. Anyone on the LAN can forge an
+    /// answer.
+    ///
+    /// - Parameter interfaces: where to ask: over IPv4, or over IPv6 where that has no address.
+    public static func responders(among memberTags: [String], on interfaces: [String]) -> [String] {
+        guard !memberTags.isEmpty else { return [] }
+        let sources = interfaces.compactMap { name in
+            LocalAddress.current(on: [name]).min { $0.bytes.count < $1.bytes.count }
+        }
+        let ordinary = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
+        let all = ordinary + sources.compactMap { QuerySocket(from: $0, joinsGroup: false) }
+        guard !all.isEmpty else { return [] }
+        let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
+        var answered: Set<String> = []
+        let start = ContinuousClock.now
+        for (senders, time) in [
+            (all, DiscoveryLimits.queryRepeat), (ordinary, DiscoveryLimits.queryTime),
+        ] {
+            for socket in senders { socket.send(DNSMessage.query) }
+            receive(on: all, until: start + time) { instance in
+                let prefix = InstanceNames.prefix(ofInstance: instance)
+                if wanted.contains(prefix) { answered.insert(prefix) }
+            }
+        }
+        return memberTags.filter { answered.contains(InstanceNames.prefix(memberTag: $0)) }
+    }
+
+    private static func receive(
+        on sockets: [QuerySocket], until deadline: ContinuousClock.Instant,
+        _ found: (String) -> Void
+    ) {
+        var requests = sockets.map { pollfd(fd: $0.descriptor, events: Int16(POLLIN), revents: 0) }
+        while case let left = (deadline - .now) / .milliseconds(1), left > 0 {
+            guard poll(&requests, nfds_t(requests.count), CInt(left.rounded(.up))) > 0 else {
+                continue
+            }
+            for (socket, request) in zip(sockets, requests) where request.revents != 0 {
+                DNSMessage.instances(in: socket.receive() ?? []).forEach(found)
+            }
+        }
+    }
+}

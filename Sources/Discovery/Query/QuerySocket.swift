@@ -1,0 +1,83 @@
+internal import Glibc
+
+/// A UDP socket that sends to the mDNS group on one interface.
+final class QuerySocket {
+    private static let mdnsPort: UInt16 = 5_353
+    private static let ipv4Group: [UInt8] = [224, 0, 0, 251]
+    private static let ipv6Group: [UInt8] = [0xff, 2] + [UInt8](repeating: 0, count: 13) + [0xfb]
+    /// `IP_MULTICAST_ALL` (ip(7)).
+    private static let multicastAll: CInt = 49
+
+    let descriptor: CInt
+    /// A `struct sockaddr_in` or `sockaddr_in6`.
+    private let group: [UInt8]
+
+    /// Opens a socket on the interface of `source`, in its address family.
+    ///
+    /// - Parameter joinsGroup: whether to send from port 5353, which makes responders answer by
+    ///   multicast. From any other port they answer by unicast (RFC 6762, section 6.7).
+    init?(from source: LocalAddress, joinsGroup: Bool) {
+        let family = source.isIPv6 ? AF_INET6 : AF_INET
+        let type = CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
+        let index = bytes(of: source.interface)
+        let start = bytes(of: sa_family_t(family)) + bytes(of: Self.mdnsPort.bigEndian)
+        let rest =
+            source.isIPv6
+            ? bytes(of: UInt32(0)) + Self.ipv6Group + index : Self.ipv4Group + bytes(of: UInt64(0))
+        group = start + rest
+        descriptor = socket(family, type, 0)
+        guard descriptor >= 0 else { return nil }
+        var options: [(level: CInt, name: CInt, value: [UInt8])]
+        // RFC 6762, section 11, asks for a hop limit of 255.
+        let hops = bytes(of: CInt(255))
+        if source.isIPv6 {
+            let level = CInt(IPPROTO_IPV6)
+            options = [(level, IPV6_MULTICAST_IF, index), (level, IPV6_MULTICAST_HOPS, hops)]
+            if joinsGroup { options.append((level, IPV6_JOIN_GROUP, Self.ipv6Group + index)) }
+        } else {
+            // A struct ip_mreqn.
+            let (level, membership) = (CInt(IPPROTO_IP), Self.ipv4Group + source.bytes + index)
+            options = [
+                (level, IP_MULTICAST_IF, membership), (level, IP_MULTICAST_TTL, hops),
+                (level, Self.multicastAll, bytes(of: CInt(0))),
+            ]
+            if joinsGroup { options.append((level, IP_ADD_MEMBERSHIP, membership)) }
+        }
+        if joinsGroup { options.append((SOL_SOCKET, SO_REUSEADDR, bytes(of: CInt(1)))) }
+        for (level, name, value) in options {
+            guard setsockopt(descriptor, level, name, value, socklen_t(value.count)) == 0 else {
+                return nil
+            }
+        }
+        // Bound to the group's address, it takes no unicast away from this machine's responder.
+        guard !joinsGroup || withGroup({ bind(descriptor, $0, $1) }) == 0 else { return nil }
+    }
+
+    deinit {
+        if descriptor >= 0 { close(descriptor) }
+    }
+
+    /// A message that cannot be sent counts as lost.
+    func send(_ message: [UInt8]) {
+        _ = withGroup { sendto(descriptor, message, message.count, 0, $0, $1) }
+    }
+
+    /// The next datagram, if one is waiting.
+    func receive() -> [UInt8]? {
+        var buffer = [UInt8](repeating: 0, count: DiscoveryLimits.messageBytes)
+        let count = recv(descriptor, &buffer, buffer.count, 0)
+        return count < 0 ? nil : Array(buffer[..<count])
+    }
+
+    private func withGroup<Result>(
+        _ body: (UnsafePointer<sockaddr>?, socklen_t) -> Result
+    ) -> Result {
+        group.withUnsafeBytes {
+            body($0.baseAddress?.assumingMemoryBound(to: sockaddr.self), socklen_t($0.count))
+        }
+    }
+}
+
+private func bytes(of value: some FixedWidthInteger) -> [UInt8] {
+    withUnsafeBytes(of: value, Array.init)
+}

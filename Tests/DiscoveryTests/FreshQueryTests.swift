@@ -1,0 +1,113 @@
+import TestSupport
+import Testing
+
+@testable import Discovery
+
+@Suite struct DNSMessageTests {
+    /// A response that repeats the question, with one PTR record whose names are compressed.
+    private static func response(lifetime: UInt8 = 10) -> [UInt8] {
+        let header: [UInt8] = [0, 0, 0x84, 0, 0, 1, 0, 1, 0, 0, 0, 0]
+        let record: [UInt8] = [
+            0xc0, 12, 0, 12, 0, 1, 0, 0, 0, lifetime, 0, 6, 3, 65, 98, 99, 0xc0, 12,
+        ]
+        return header + DNSMessage.query.dropFirst(12) + record
+    }
+
+    @Test func `a response names its instances, unlike a goodbye or a query`() {
+        #expect(DNSMessage.instances(in: Self.response()) == ["abc"])
+        #expect(DNSMessage.instances(in: Self.response(lifetime: 0)).isEmpty)
+        var knownAnswer = Self.response()
+        knownAnswer[2] = 0
+        #expect(DNSMessage.instances(in: knownAnswer).isEmpty)
+    }
+
+    @Test func `a truncated response, or one whose name loops, names nothing`() {
+        var response = Self.response()
+        for length in response.indices {
+            #expect(DNSMessage.instances(in: Array(response.prefix(length))).isEmpty)
+        }
+        response[response.count - 1] = UInt8(response.count - 6)
+        #expect(DNSMessage.instances(in: response).isEmpty)
+    }
+
+    @Test func `no changed byte makes more of a response than its one record`() {
+        for index in Self.response().indices {
+            let counts = (0...255).map { (byte: UInt8) in
+                var response = Self.response()
+                response[index] = byte
+                return DNSMessage.instances(in: response).count
+            }
+            #expect(counts.max() == 1)
+        }
+    }
+}
+
+/// Real responders on a LAN of namespaces.
+@Suite(
+    .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
+    .timeLimit(.minutes(3)))
+struct FreshQueryTests {
+    private func responders(_ host: LANHost, among tags: [String] = ["m2", "m3", "m"]) throws
+        -> [String]
+    {
+        try host.thread.run { FreshQuery.responders(among: tags, on: ["eth0"]) }
+    }
+
+    /// Host 1 asks; host 2 has the embedded responder, and host 3 avahi-daemon.
+    private func withBothBackends(_ body: ([LANHost], LANNode) async throws -> Void) async throws {
+        try await LAN.with(hosts: 3) { hosts in
+            try await hosts[2].startBus()
+            try await hosts[2].startAvahi()
+            let asker = try hosts[0].node(.embedded, member: "m1")
+            _ = try hosts[1].node(.embedded, member: "m2")
+            _ = try hosts[2].node(.avahi, member: "m3")
+            try await asker.awaitMembers("m2", "m3")
+            try await body(hosts, asker)
+        }
+    }
+
+    private func drop(_ match: String, on host: LANHost) throws {
+        try host.run("nft", "flush ruleset")
+        try host.run(
+            "nft", "table inet t { chain c { type filter hook input priority 0; \(match) drop; }; }"
+        )
+    }
+
+    @Test func `both backends answer, and a machine that is only in the cache does not`()
+        async throws
+    {
+        try await withBothBackends { hosts, asker in
+            #expect(try responders(hosts[0]) == ["m2", "m3"])
+            #expect(try responders(hosts[2]) == ["m2", "m3"], "beside an avahi-daemon")
+            try hosts[2].run("ip", "link", "set", "eth0", "down")
+            #expect(try responders(hosts[0]) == ["m2"])
+            #expect(asker.members == ["m2", "m3"])
+        }
+    }
+
+    @Test func `either unicast or multicast answers are enough, also over IPv6`() async throws {
+        try await withBothBackends { hosts, asker in
+            // Its browser's queries would add a second reason to hold a record back.
+            asker.discovery.stop()
+            for isIPv6 in [false, true] {
+                if isIPv6 { try hosts[0].run("ip", "-4", "address", "flush", "dev", "eth0") }
+                for lost in ["udp dport 5353", "udp dport != 5353"] {
+                    try drop(lost, on: hosts[0])
+                    // Twice: a responder holds back a record that it has just multicast.
+                    for _ in 1...2 {
+                        #expect(try responders(hosts[0]) == ["m2", "m3"], "\(lost), \(isIPv6)")
+                    }
+                }
+            }
+        }
+    }
+
+    @Test func `each of many daemons on one machine is found`() async throws {
+        try await withBothBackends { hosts, asker in
+            let tags = (1...8).map { "0123456789abcde\($0)" }
+            for tag in tags { _ = try hosts[2].node(.avahi, member: tag) }
+            try await asker.awaitServices("all") { $0.count == tags.count + 2 }
+            #expect(try responders(hosts[0], among: tags) == tags)
+        }
+    }
+}

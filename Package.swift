@@ -113,10 +113,11 @@ let package = Package(
         .target(
             name: "Notifications", dependencies: ["BylineClient", "CDBus", logging],
             swiftSettings: strict),
+        .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
         .executableTarget(
             name: "bylined",
             dependencies: nio + [
-                "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Newsroom",
+                "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
                 "Notifications",
                 "Redux", "Replication", "StandardStreams", "Storage", "Transport", "Wire",
                 argumentParser, logging,
@@ -196,6 +197,9 @@ let package = Package(
         .testTarget(
             name: "NotificationsTests",
             dependencies: ["BylineClient", "Notifications", "TestSupport", logging],
+            swiftSettings: tests),
+        .testTarget(
+            name: "LogindTests", dependencies: ["Logind", "TestSupport", logging],
             swiftSettings: tests),
         .testTarget(
             name: "SimulatorTests",

@@ -22,11 +22,13 @@ enum Arrows {
         "LocalAPI": ["BylineClient", "PrivateFiles"],
         "Hooks": ["BylineClient", "CSpawn", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
+        "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
         "simulate": ["Newsroom", "Simulator", "StandardStreams"],
         "bylined": [
-            "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Newsroom", "Notifications",
-            "Redux", "Replication", "StandardStreams", "Storage", "Transport", "Wire",
+            "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
+            "Notifications", "Redux", "Replication", "StandardStreams", "Storage", "Transport",
+            "Wire",
         ],
         "byline": ["BylineClient", "StandardStreams", "Vocabulary"],
     ]

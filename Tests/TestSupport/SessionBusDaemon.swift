@@ -1,12 +1,13 @@
-import Foundation
-import TestSupport
+internal import Foundation
 
 /// A real `dbus-daemon --session` of a test's own; it ends with this value.
-final class SessionBusDaemon {
-    let directory = FileManager.default.temporaryDirectory.path + "/byline-bus-\(UUID())"
+public final class SessionBusDaemon {
+    /// Its runtime directory.
+    public let directory = FileManager.default.temporaryDirectory.path + "/byline-bus-\(UUID())"
     private var daemon: Child?
 
-    init() throws {
+    /// A bus that is not started.
+    public init() throws {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)
     }
@@ -17,12 +18,13 @@ final class SessionBusDaemon {
     }
 
     /// The socket is where a login has it, in its runtime directory.
-    var socket: String { directory + "/bus" }
-    var address: String { "unix:path=\(socket)" }
+    public var socket: String { directory + "/bus" }
+    /// Its D-Bus address.
+    public var address: String { "unix:path=\(socket)" }
 
     /// Makes the notification service activatable, as KDE does: the bus holds calls back until a
     /// program takes the name. Returns the file that appears when activation begins.
-    func installActivation() throws -> String {
+    public func installActivation() throws -> String {
         let (services, marker) = (directory + "/dbus-1/services", directory + "/activated")
         try FileManager.default.createDirectory(atPath: services, withIntermediateDirectories: true)
         let name = "org.freedesktop.Notifications"
@@ -31,7 +33,8 @@ final class SessionBusDaemon {
         return marker
     }
 
-    func start() async throws -> Bool {
+    /// Starts it; true once it accepts connections.
+    public func start() async throws -> Bool {
         daemon = try Child([
             "env", "XDG_DATA_HOME=\(directory)", "dbus-daemon", "--session", "--nofork",
             "--nopidfile", "--nosyslog",
@@ -40,7 +43,8 @@ final class SessionBusDaemon {
         return await eventually { NotificationService.isBus(at: self.address) }
     }
 
-    func stop() {
+    /// Kills it.
+    public func stop() {
         daemon?.send(SIGKILL)
         daemon?.wait()
         daemon = nil

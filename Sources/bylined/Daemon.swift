@@ -47,7 +47,7 @@ struct Daemon {
             boot: boot, signer: Signer(identity: home.identity, newsroom: home.newsroom),
             keyMaker: KeyMaker(identity: home.identity, newsroom: home.newsroom),
             records: repository, journal: journal, eventLoop: eventLoop, logger: logger,
-            recorder: recorder)
+            recorder: recorder, surveyor: NetworkSurveyor(options: options.network, logger: logger))
         try await serve(node, home: home, boot: boot, history: history)
         try await linkLoops.shutdownGracefully()
         try repository.close()
@@ -63,6 +63,7 @@ struct Daemon {
         boot.port = port
         boot.software = .software
         boot.namedPeers = options.network.peers
+        boot.trustsKnownNetworks = options.alone
         boot.entropy = .random(in: .min ... .max)
         boot.hasJournal = (try? history.get()) != nil
         let hub = EventHub()
@@ -112,7 +113,7 @@ struct Daemon {
         let refresher = Refresher(newsroom: newsroom, budget: budget)
         var services = ServiceGroupConfiguration(
             services: [
-                finder, NodeService(node: node, hub: hub),
+                finder, NodeService(node: node, hub: hub), SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
             ] + (reporter.map { [$0] } ?? []),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)

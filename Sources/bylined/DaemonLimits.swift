@@ -5,6 +5,8 @@ enum DaemonLimits {
     /// How long stopping may take: less than service managers wait before they kill; a goodbye
     /// takes a second at most.
     static let stopping = Duration.seconds(15)
+    /// How long a sleep is delayed: time for the announcement to pass a disk write and Wi-Fi.
+    static let sleepDelay = Duration.milliseconds(500)
     /// Between two reports to a service manager that does not say how often it wants them.
     static let report = Duration.seconds(10)
     /// How long something may take before people want to know what it is.

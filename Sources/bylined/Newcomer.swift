@@ -51,7 +51,7 @@ struct Newcomer {
                 identity: identity, newsroom: code.newsroom, redeeming: code.secret),
             keyMaker: KeyMaker(identity: identity, newsroom: code.newsroom),
             records: records, journal: nil, eventLoop: MultiThreadedEventLoopGroup.singleton.next(),
-            logger: logger, recorder: nil)
+            logger: logger, recorder: nil, surveyor: nil)
         let transport = try node.makeTransport(
             port: options.port ?? 0, identity: identity, interfaces: options.interfaces,
             linksOn: linkLoops.next())

@@ -29,7 +29,8 @@ actor NodeActor {
     let logger: Logger
     private let keyMaker: KeyMaker
     private var packets: PacketCodec
-    private var transport: NetworkTransport?
+    let surveyor: NetworkSurveyor?
+    private(set) var transport: NetworkTransport?
     /// Of the roster that the transport has.
     private var rosterDigest: Bytes32?
     private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
@@ -51,7 +52,7 @@ actor NodeActor {
     init(
         boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordKeeper,
         journal: Journal?, eventLoop: any EventLoop, logger: Logger,
-        recorder: Recorder<Action, KeyUse>?
+        recorder: Recorder<Action, KeyUse>?, surveyor: NetworkSurveyor?
     ) {
         self.eventLoop = eventLoop
         self.records = records
@@ -59,6 +60,7 @@ actor NodeActor {
         self.logger = logger
         packets = PacketCodec(newsroom: boot.newsroom, member: boot.member)
         self.keyMaker = keyMaker
+        self.surveyor = surveyor
         store = Store(
             NewsroomState(member: boot.member, newsroom: boot.newsroom, at: SystemTime.now),
             reducer: NewsroomReducer(
@@ -291,7 +293,7 @@ actor NodeActor {
         logger.debug("dropped", metadata: ["why": "\(error)"])
     }
 
-    private func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
+    func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
         guard !isClosed else { return }
         store.dispatch(Action(at: time, event)) { _, effects in
             packets.follow(
@@ -336,7 +338,8 @@ actor NodeActor {
                 }
             case .dial(let endpoint):
                 transport?.dial(endpoint)
-            case .surveyNetwork, .identifyNetwork: break
+            case .surveyNetwork: surveyNetwork(store.state)
+            case .identifyNetwork(let peer): identifyNetwork(of: peer)
             case .close(let link):
                 transport?.close(link, reason: "closed by the newsroom's rules")
             case .rotateKey(let order):

@@ -88,6 +88,8 @@ struct Status: Decodable {
     let peers: Int
     let members: Int
     let cutOff: Bool
+    let connectivity: String?
+    let cutOffReason: String?
     let pending: [String]
     let discovery: String
     let stateDigest: String

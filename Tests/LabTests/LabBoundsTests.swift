@@ -33,6 +33,7 @@ extension LabSuite {
             ),
             ("notices/seen", #"{"notices":["$-\#(key)"]}"#, ["1"], ["+1", "10000000000000000"]),
             ("invites", #"{"expiresSeconds":$}"#, ["1", "31536000"], ["0", "31536001"]),
+            ("locks/b/claim", #"{"above":$}"#, ["0"], ["-1", "9007199254740992"]),
             ("invites", #"{"uses":$}"#, ["1", "1024"], ["0", "1025"]),
         ]
         private static let texts: [Bound] =

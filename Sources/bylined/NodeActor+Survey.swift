@@ -1,0 +1,31 @@
+internal import NIOCore
+internal import Newsroom
+internal import Replication
+internal import Transport
+
+/// Carries out the effects that look at the local network. A machine that only joins has no
+/// surveyor, and sends no probes.
+extension NodeActor {
+    func surveyNetwork(_ state: NewsroomState) {
+        guard let surveyor else {
+            return report(.networkSurveyed(NetworkSurvey(gateways: [], responders: [])))
+        }
+        let others = state.roster.orderedIDs.filter { $0 != state.member }
+        surveyor.survey(for: others, of: state.newsroom) { survey in
+            // The probe may have made the kernel find another gateway.
+            self.eventLoop.execute {
+                self.assumeIsolated { $0.transport?.checkNetwork() }
+                self.report(.networkSurveyed(survey))
+            }
+        }
+    }
+
+    func identifyNetwork(of peer: Endpoint) {
+        surveyor?.identify(peer) { self.report(.networkIdentified($0)) }
+    }
+
+    /// Dispatches an event on a later turn of the loop. Any thread may call it.
+    private nonisolated func report(_ event: Newsroom.Event) {
+        eventLoop.execute { self.assumeIsolated { $0.dispatch(event) } }
+    }
+}

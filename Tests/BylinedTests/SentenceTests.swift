@@ -41,6 +41,12 @@ import Testing
         rekeying = try #require(views.state.facts.removal(of: former))
     }
 
+    private func save(by member: MemberID) -> Save {
+        let base = Newsroom.Revision.Base(name: article.text, lamport: nil)
+        let revision = Newsroom.Revision(name: word, member: member, at: .unknown, base: base)
+        return Save(article: article, revision: revision, reporter: member, learned: .unknown)
+    }
+
     // MARK: Events
 
     /// One announcement of each kind, and what is said of it: the compiler asks for a new kind's.
@@ -109,6 +115,12 @@ import Testing
                     + "fresh one"
             )
         case .forked?:
+            return (
+                .revisionForked(RevisionFork(own: save(by: me), other: save(by: claim.member))),
+                "you saved revision deadline of budget and \(holder) saved deadline, both from "
+                    + "revision budget; compare the two, because one may lack the other's changes"
+            )
+        case .revisionForked?:
             return (
                 .inviteOverused(by: [me, claim.member]),
                 "more machines than may used one invite: you, \(holder); an admin removes whoever "
@@ -298,7 +310,8 @@ import Testing
         case .adopted?: .noInvite
         case .noInvite?: .emitted(claim.id)
         case .emitted?: .full(limit: 7)
-        case .full?: .forbidden
+        case .full?: .tokenTooHigh(limit: claim.id.lamport)
+        case .tokenTooHigh?: .forbidden
         case .forbidden?: .session([article])
         case .session?: .cloned
         case .cloned?: .noSession

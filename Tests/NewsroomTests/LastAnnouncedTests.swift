@@ -14,7 +14,9 @@ import Testing
         )
         let lines = [[], [waits], [waits], [asks], []].map { known.note(line: $0, for: article) }
         #expect(lines == [false, true, false, true, true])
-        let trust = [true, false, false, true].map { known.note(isTrusted: $0) }
+        let trust = [true, false, false, true].map {
+            known.note(LastAnnounced.Trust(isTrusted: $0, exceptions: [])) != nil
+        }
         #expect(trust == [false, true, false, true])
         let moves = [true, true, false, false].map {
             $0 ? known.note(arrivalOf: member) : known.note(departureOf: member)

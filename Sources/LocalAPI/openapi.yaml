@@ -107,7 +107,7 @@ paths:
         '202': { $ref: '#/components/responses/LockAnswer', description: '`pending`: the claim waits for the acks of a majority (policy quorum)' }
         '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
         '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: the lock or claim of somebody else is in the way' }
-        '429': { $ref: '#/components/responses/Error', description: 'This machine keeps as many claims as it may (`limit`).' }
+        '429': { $ref: '#/components/responses/Error', description: '`above` is too far ahead, or this machine keeps as many claims as it may (`limit`).' }
   /v1/locks/{article}/release:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:

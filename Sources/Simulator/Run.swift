@@ -27,7 +27,7 @@ public enum Run {
         var random = SplitMix64(seed: options.seed ^ 0x7275_6e)
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
-        if options.isWorkingWeek { options.faults = .none }
+        if options.isWorkingWeek { (options.faults, options.hasHistory) = (.none, true) }
         let simulation = Simulation(options)
         simulation.trace.sink = tell
         simulation.watch(with: checkers)

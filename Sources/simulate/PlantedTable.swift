@@ -4,10 +4,10 @@ import Simulator
 /// Where the whole table last found the rarer bugs; `fast` begins there. Once a change makes other
 /// runs of these seeds, it only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
-    .relaysOmissionBelieved: 262, .relayedEntriesDropped: 36, .quorumWordBeforeItsDisk: 123,
-    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 8, .quorumUnnamedTenure: 216,
-    .quorumOpenPromiseIgnored: 68, .tombstoneFloorIgnored: 6, .orphanJudgedFromOwnHearingOnly: 10,
-    .relaysRunOpened: 30, .removedMemberKept: 13, .cutOffShownAsHeld: 13,
+    .relaysOmissionBelieved: 282, .relayedEntriesDropped: 60, .quorumWordBeforeItsDisk: 205,
+    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 15, .quorumUnnamedTenure: 216,
+    .quorumOpenPromiseIgnored: 136, .tombstoneFloorIgnored: 6, .orphanJudgedFromOwnHearingOnly: 20,
+    .relaysRunOpened: 35, .removedMemberKept: 13, .cutOffShownAsHeld: 13, .ceilingNotReserved: 135,
 ]
 
 /// Seeks each planted bug, each from where it was last found (`fast`), or the one of this name, and

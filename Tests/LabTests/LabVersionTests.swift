@@ -13,7 +13,8 @@ extension LabSuite {
                 try await lab[2].stop()
                 try await lab[1].stop()
                 try await lab[1].start()
-                #expect(try lab[1].succeed("status").output.contains("unknown: Grace on host-2"))
+                let afterRestart = try lab[1].succeed("status").output
+                #expect(afterRestart.contains("\(version): Grace on host-2"))
             }
         }
     }

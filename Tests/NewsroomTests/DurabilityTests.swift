@@ -37,7 +37,7 @@ import Wire
     }
 
     @Test func nothingLeavesBeforeTheClocksCeilingIsOnDisk() throws {
-        #expect(started.count == 1 && !started.records.isEmpty)
+        #expect(started.dropLast() == [.surveyNetwork] && !started.records.isEmpty)
         let released = try told(started, isWritten: true, at: 5)
         #expect(released.contains { if case .multicast = $0 { true } else { false } })
     }
@@ -75,6 +75,7 @@ import Wire
 
     @Test func aClaimThatTheDiskRefusedPermitsNoSaveUntilItIsWritten() throws {
         _ = try told(started, isWritten: true, at: 5)
+        store.connect(to: Founding.shared.identities[1].member, at: DurabilityTests.time(6))
         let claimed = dispatch(.command(RequestID(1), claim), at: 10)
         let claim = try #require(store.state.lock(of: article)?.claim)
         #expect(claimed.records.contains(.ownClaim(claim, written: .unknown)))

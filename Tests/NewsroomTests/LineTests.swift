@@ -219,6 +219,7 @@ import Wire
     }
 
     @Test func whoWaitsTakesItsTurnWithoutBeingAskedAndLeavesTheLine() throws {
+        store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         let details = ClaimDetails(note: try Text("my turn", limit: NewsroomLimits.noteBytes))
         let waiting = ask(.wait(article, details, isLasting: false), at: 20)
@@ -244,6 +245,7 @@ import Wire
     }
 
     @Test func whoHasItsTurnWithoutAGiftIsToldSoAndWhoClaimsUnaskedIsNot() throws {
+        store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         ask(.wait(article, ClaimDetails(), isLasting: false), at: 20)
         let taken = hear(
@@ -257,6 +259,7 @@ import Wire
     }
 
     @Test func whatIsGivenIsTakenUnaskedAndWhatNobodyTakesIsTakenBack() throws {
+        store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
         let offer = Offer(to: member(0), wish: nil)
         let taken = hear(

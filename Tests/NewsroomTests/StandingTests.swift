@@ -32,8 +32,10 @@ import Wire
 
     @Test func aMemberThatHearsNobodyIsCutOff() {
         start(key: founding.newsroomKey)
+        #expect(store.state.standing == .cutOff, "it has not heard anybody yet")
+        store.connect(to: founding.identities[0].member, at: StandingTests.time(0))
         #expect(store.state.standing == .member)
-        for second in 1...6 as ClosedRange<Int64> {
+        for second in 1...7 as ClosedRange<Int64> {
             store.settle(.tick, at: StandingTests.time(second * 1_000))
         }
         #expect(store.state.standing == .cutOff)

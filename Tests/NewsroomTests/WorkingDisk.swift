@@ -1,5 +1,6 @@
 import Newsroom
 import Redux
+import Replication
 
 /// A disk that takes all it is given at once.
 extension Store where R == NewsroomReducer {
@@ -16,6 +17,17 @@ extension Store where R == NewsroomReducer {
             place += 1
         }
         return effects
+    }
+
+    /// A peer that holds the same entries completes a handshake, so the node is connected.
+    func connect(to peer: MemberID, at time: Time) {
+        let (link, endpoint) = (LinkID(99), Endpoint(host: "10.0.0.99", port: 7_947))
+        settle(.linkUp(link, peer, endpoint, isDialled: false), at: time)
+        let hello = Hello(
+            tag: Founding.shared.tag(from: peer, to: state.member),
+            instance: Instance(start: .zero.advanced(), nonce: 7), lamport: .zero,
+            factsDigest: state.facts.digest, port: endpoint.port, digestHint: state.digestHint)
+        settle(.message(link, .hello(hello)), at: time)
     }
 }
 

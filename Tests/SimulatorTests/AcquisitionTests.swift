@@ -130,7 +130,7 @@ import Testing
         cluster.run(.seconds(1))
         cluster[1].ask(entry)
         cluster.run(.seconds(1))
-        cluster.crash(1)
+        cluster.crashForgettingPeers(1)
         cluster.start(1)
         var request = Acquisition(of: article, entering: entry, in: cluster[1].state)
         #expect(cluster[1].lock(article) == nil)

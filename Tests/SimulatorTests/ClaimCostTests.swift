@@ -13,7 +13,9 @@ import Testing
         let cost = try ScaleRun(nodes: members, running: running).measureClaim()
         #expect(cost.signatures == 2, "the claim, and that it is established")
         #expect(cost.verifications == 2)
-        #expect(cost.transactions == 2, "the claim with its promise, and that it is established")
+        // The claimant writes its claim, and that it is established. Another member writes its
+        // promise, and its copy of the claim once or twice.
+        #expect((2...3).contains(cost.transactions))
         #expect(cost.datagrams <= members + 1)
         #expect(cost.bytes <= members * 3_000, "\(cost)")
     }

@@ -144,7 +144,7 @@ import Wire
     @Test func aDaemonThatRestartsTakesNothingBeforeItKnowsWhoHasIt() {
         let cluster = cluster(3, waiting: [1])
         cluster.partition([1], [0, 2])
-        cluster.crash(1)
+        cluster.crashForgettingPeers(1)
         cluster.start(1)
         cluster.run(.seconds(4))
         #expect(

@@ -32,7 +32,7 @@ import Wire
     }
 
     @Test func aDaemonThatRestartedSaysOnceItKnowsWhatTheOthersHold() throws {
-        cluster.crash(0)
+        cluster.crashForgettingPeers(0)
         let before = cluster[0].announcements.count
         cluster.start(0)
         cluster.run(.seconds(7))

@@ -211,7 +211,7 @@ import Testing
         #expect(isPending(cluster[0].claim(article)))
         cluster.run(.seconds(1))
         cluster.suspend(0)
-        cluster.crash(1)
+        cluster.crashForgettingPeers(1)
         cluster.heal()
         cluster.start(1)
         cluster.run(.seconds(3))

@@ -48,7 +48,7 @@ import Testing
         cluster.run(.seconds(2))
         cluster.simulation.hosts[2].misconduct = ByzantineMember(
             kind: .omit, random: SplitMix64(seed: 1))
-        cluster.crash(1)
+        cluster.crashForgettingPeers(1)
         cluster.cut([(from: 0, to: 1), (from: 1, to: 0)])
         cluster.start(1)
         cluster.run(.seconds(3))

@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test func aSaveFromARevisionThatHerNodeNeverSawIsTheLaterOne() throws {
-        let cluster = Cluster.office(2)
+        let cluster = Cluster.office(2, hasHistory: true)
         cluster.closeLid(0)
         for revision in ["42", "43", "44"] { try cluster[1].save(revision, of: article) }
         cluster.goHome(1)
@@ -115,6 +115,22 @@ import Testing
             cluster.arrive(arriving)
             #expect([0, 1].map { cluster[$0].lastRevision(article) } == ["46", "46"])
         }
+    }
+
+    @Test func aRevisionThatSheDeclaresTheNewestStaysSo() throws {
+        let cluster = Cluster.office(4)
+        try cluster[0].save("41", of: article)
+        cluster.goHome(0, 1)
+        for revision in ["42", "43"] { try cluster[2].save(revision, of: article) }
+        cluster.goHome(2)
+        try cluster[3].save("44", of: article)
+        cluster.goHome(3)
+        cluster.arrive(0, 1)
+        cluster[0].claim(article)
+        #expect(!cluster[0].maySave(article, from: "44"))
+        try cluster[0].save("44", of: article)
+        cluster.arrive(2)
+        #expect((0...2).map { cluster[$0].lastRevision(article) } == ["44", "44", "44"])
     }
 
     @Test func aRevertIsTheLastRevisionAndNoFork() throws {
@@ -163,7 +179,10 @@ import Testing
 
     @Test func anArticleKeepsItsNewestSaves() throws {
         let cluster = Cluster.office(2)
-        for number in 1...40 { try cluster[0].save("\(number)", of: article) }
+        for number in 1...40 {
+            try cluster[0].save("\(number)", of: article)
+            cluster.run(.milliseconds(10))
+        }
         cluster.goHome(1)
         let saves = cluster[1].disk.boot(member: cluster[1].member, newsroom: cluster[1].newsroom)
             .memory.saves

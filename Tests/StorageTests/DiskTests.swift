@@ -87,9 +87,9 @@ import Testing
         #expect(boot.member == home.member)
     }
 
-    /// A disk of 400 kB at a directory.
+    /// A disk of 600 kB at a directory.
     private func mountSmallDisk(at path: String) throws {
-        try Command.run("mount", "-t", "tmpfs", "-o", "size=400k,mode=700", "tmpfs", path)
+        try Command.run("mount", "-t", "tmpfs", "-o", "size=600k,mode=700", "tmpfs", path)
     }
 
     /// Makes a directory and all below it read-only.

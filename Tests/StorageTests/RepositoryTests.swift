@@ -13,6 +13,7 @@ import Wire
         var expected = Boot(
             member: home.member, newsroom: home.founded.newsroom, facts: [home.founded.genesis])
         expected.newsroomKey = home.founded.newsroomKey
+        expected.memory = Memory()
         #expect(try home.boot() == expected)
     }
 

@@ -23,8 +23,10 @@ public enum CopyStatus: Hashable, Sendable {
 /// The revision from which this member's editor works during a tenure.
 struct WorkingCopy: Hashable, Sendable {
     let name: Text
-    /// The last known revision at the time when the copy was accepted.
-    let acceptedAgainst: Revision?
+    /// The last known revision at the time when the editor named the copy.
+    let comparedWith: Revision?
+    /// False if the copy was refused as unknown.
+    var isAccepted = true
 }
 
 extension NewsroomState {
@@ -50,7 +52,7 @@ extension NewsroomState {
         }
         if revisions.knows(copy, of: article) { return .superseded(by: last) }
         // A colleague who arrives and knows no more does not make an accepted copy stale.
-        let isAccepted = workingCopies[article] == WorkingCopy(name: copy, acceptedAgainst: last)
+        let isAccepted = workingCopies[article] == WorkingCopy(name: copy, comparedWith: last)
         let isBehind = verification.mayHaveMissedSaves && connectivity != .connected
         return isBehind || isAccepted
             ? .possiblyNewer(last: last) : .unknown(last: last)
@@ -65,18 +67,26 @@ extension NewsroomState {
 
     /// Remembers the revision that the holder says it works from, unless that is outdated.
     mutating func noteWorkingCopy(_ copy: Text?, of article: ArticleID) {
-        guard let copy, lockTable.claim(of: article, by: member)?.isHeld == true,
-            status(ofCopy: copy, of: article).missedRevision == nil
-        else { return }
-        workingCopies[article] = WorkingCopy(name: copy, acceptedAgainst: lastRevision(of: article))
+        guard let copy, lockTable.claim(of: article, by: member)?.isHeld == true else { return }
+        let status = status(ofCopy: copy, of: article)
+        if case .superseded = status { return }
+        let isAccepted = status.missedRevision == nil
+        guard isAccepted || workingCopies[article]?.isAccepted != true else { return }
+        workingCopies[article] = WorkingCopy(
+            name: copy, comparedWith: lastRevision(of: article), isAccepted: isAccepted)
     }
 
     /// The revision for a release that is written next.
+    ///
+    /// A release that names a refused copy declares that copy the newest. It was saved where this
+    /// node did not see it, so it is its own base and not derived from the last known revision.
     func makeRevision(_ name: Text, under claim: Claim) -> Revision {
         let last = lastRevision(of: claim.article)
-        let copy = workingCopies[claim.article]
+        let copy = workingCopies[claim.article].flatMap {
+            $0.isAccepted || $0.name == name ? $0 : nil
+        }
         let base = (copy?.name ?? last?.name).map { name in
-            let known = [copy?.acceptedAgainst, last].compactMap(\.self).first { $0.name == name }
+            let known = [copy?.comparedWith, last].compactMap(\.self).first { $0.name == name }
             return Revision.Base(name: name, lamport: known?.position?.lamport)
         }
         return Revision(

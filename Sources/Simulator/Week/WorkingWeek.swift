@@ -47,7 +47,7 @@ final class WorkingWeek {
         simulation.observe(.converged)
         simulation.run(.seconds(20))
         simulation.observe(.finished)
-        if simulation.options.hasHistory { HistoryCheck(simulation: simulation).run() }
+        HistoryCheck(simulation: simulation).run()
     }
 
     private func passNight() {

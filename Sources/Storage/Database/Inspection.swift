@@ -41,7 +41,14 @@ enum Inspection: Equatable {
             configuration.busyMode = .timeout(StorageLimits.busySeconds)
             let queue = try DatabaseQueue(path: path, configuration: configuration)
             defer { try? queue.close() }
-            return try queue.read { db in try look(into: db, path: path, thoroughly: thoroughly) }
+            return try queue.read { db in
+                let inspection = try look(into: db, path: path, thoroughly: thoroughly)
+                // SQLite pads a short last page with zeros. Only its log can hold the rest.
+                let page = try Int.fetchOne(db, sql: "PRAGMA page_size") ?? smallestDatabase
+                guard try Int(size).isMultiple(of: page) || Files.size(of: path + "-wal") ?? 0 > 0
+                else { throw StorageError.damaged(path: path, reason: "it ends within a page") }
+                return inspection
+            }
         }
     }
 

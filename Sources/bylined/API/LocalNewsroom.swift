@@ -185,6 +185,11 @@ struct LocalNewsroom: Sendable {
             session: try sessionID(request.session),
             agent: try text("agent", request.agent, NewsroomLimits.agentBytes))
         details.revision = try revision(request.revision)
+        guard request.above ?? 0 <= LamportStamp.max.value else {
+            throw .badRequest(
+                "the token to exceed is above the maximum of \(LamportStamp.max.value); check the "
+                    + "number", field: "above")
+        }
         details.above = request.above.map { LamportStamp(clamping: $0) }
         details.isExplicit = request.confirmed
         return details

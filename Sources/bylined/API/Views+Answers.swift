@@ -50,10 +50,9 @@ extension Views {
             default: throw .limit("this machine holds \(limit) articles; release some")
             }
         case .tokenTooHigh(let limit):
-            throw .badRequest(
+            throw .limit(
                 "the token to exceed is too far ahead of this machine's clock, which can move to "
-                    + "\(limit.value) at most and that far once a minute; check the number",
-                field: "above")
+                    + "\(limit.value) at most and that far once a minute; check the number")
         case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices,
             .diskRefused:
             throw .internal("the answer is of another command; look at the log")

@@ -15,6 +15,12 @@ extension Cluster {
         return cluster
     }
 
+    /// Crashes a daemon before its disk has anything of its peers' entries.
+    func crashForgettingPeers(_ index: Int) {
+        crash(index)
+        self[index].host.disk.apply(nodes.map { .memory(.forgetPeerEntries($0.member)) })
+    }
+
     /// Stops these daemons, one a second.
     func goHome(_ indices: Int...) {
         for index in indices {

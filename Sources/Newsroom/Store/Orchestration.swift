@@ -19,9 +19,10 @@ extension NewsroomState {
             }
         }
         if standing.takesIn(action.event) { handle(action.event, &out) }
-        updateConnectivity(&out)
         admitNewcomers(&out)
         vote(&out)
+        // After the vote, which may change whose majority counts.
+        updateConnectivity(&out)
         // Before the announcements: what this member takes in its turn is never told as free.
         tendLines(&out)
         announce(&out)

@@ -28,7 +28,7 @@ struct PeerCache: Hashable, Sendable {
     mutating func note(_ keys: Set<EntryKey>, of member: MemberID) {
         guard !keys.isEmpty else { return }
         changed[member, default: []].formUnion(keys)
-        // Under a full disk the set must not grow for ever: all is written anew then.
+        // Bounds the set while the disk is full. The next write stores the whole namespace.
         if changed[member]?.count ?? 0 > ReplicationLimits.entriesPerMember {
             (changed[member], stored[member]) = ([], nil)
         }

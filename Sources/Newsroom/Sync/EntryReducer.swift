@@ -38,7 +38,7 @@ extension NewsroomState {
         var fresh: [NewsroomEntry] = []
         for delta in deltas {
             guard delta.member != member else {
-                // Only what this member's own key signed tells of another instance of it.
+                // Only an entry signed by this member's key proves that another instance exists.
                 if let entry = delta.entries.first { meetTwin(entry.instance, &out) }
                 continue
             }

@@ -30,6 +30,8 @@ enum Limits {
     /// A stream says this often that it is alive; proxies and clients give up after 30 to 60 s. Who
     /// has read nothing from one time to the next, though the socket is full, is cut off.
     static let heartbeat = Duration.seconds(15)
+    /// The heartbeat of a reader that asks for `heartbeat=1`, to notice a stall within seconds.
+    static let fastHeartbeat = Duration.seconds(1)
     /// Random bytes of the name by which links call the board: nobody can visit all names
     /// beforehand.
     static let boardHostBytes = 6

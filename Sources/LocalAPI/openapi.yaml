@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.3.0
+  version: 0.4.0
   description: |
     What `bylined` serves on its Unix socket, for its user's own programs, and on loopback TCP, for its user's browsers
     (the board, see `byline board`). Bodies are JSON. An article's id is
@@ -16,7 +16,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The header `Server` of its answers names
-      the daemon's version, as in `bylined/0.3.0`.
+      the daemon's version, as in `bylined/0.4.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board, see `board` in the status for its port. A browser opens six connections to one name, and a stream
@@ -100,7 +100,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Claims an article that is free or orphaned. What this member holds already stays its own; the named session has it open, too.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -117,6 +117,19 @@ paths:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
         '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: somebody else holds it; `free`: nobody does' }
+  /v1/locks/{article}/saved:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Records a save without releasing the article.
+      description: |
+        A repeated report changes nothing. With `claim`, the save is recorded even if that claim has just ended, so that
+        the next holder learns of it.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { type: string, minLength: 1, allOf: [{ $ref: '#/components/schemas/LockRequest/properties/revision' }] }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/LockAnswer', description: '`saved`' }
+        '202': { $ref: '#/components/responses/LockAnswer', description: '`pending`: this member does not hold it yet, and nothing is recorded (policy quorum)' }
+        '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: somebody else holds it (`notHeld`), or this member holds it under a later claim (`superseded`); `free`: nobody holds it' }
   /v1/locks/{article}/take:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
@@ -368,7 +381,8 @@ paths:
         `after` or as `Last-Event-ID`, is told what happened since, each event once, and no snapshot. The daemon keeps at least the last 256
         events, and none across its restart: where it cannot go on, a new `snapshot` comes with `gap: true`. Actions are in it again; of each
         author those are new whose `meta.byline.stamp` is above the highest that was told.
-        Every 15 s without news a comment says that the stream is alive.
+        Every 15 s without news a comment says that the stream is alive. With `Accept: text/event-stream; heartbeat=1` the
+        comment `heartbeat=1` comes first, and then every second.
       parameters:
         - { $ref: '#/components/parameters/desk' }
         - { name: article, in: query, schema: { $ref: '#/components/schemas/ArticleID' }, description: 'Of this article only; losses, questions and members are told all the same, as with `desk`' }
@@ -494,7 +508,8 @@ components:
         reason: { type: [string, 'null'], description: Why its holder took it over }
         activity: { type: [string, 'null'], examples: [active, idle], description: 'Whether its holder''s people are at work; null where nothing is known of them' }
         lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When they last did something, to the minute' }
-        lastRevision: { oneOf: [{ $ref: '#/components/schemas/Revision' }, { type: 'null' }], description: 'What was last saved of it, as far as its releases say' }
+        lastRevision: { oneOf: [{ $ref: '#/components/schemas/Revision' }, { type: 'null' }], description: 'The last recorded save of the article' }
+        context: { description: 'The JSON that the holder''s application attached to the claim; absent if there is none' }
         seenBy:
           description: How many of the members here are known to have the claim
           type: object
@@ -522,7 +537,7 @@ components:
         note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a word to the others, in line and with the claim; at most 256 bytes' }
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session with which that ends' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait: the program that asks by itself, at most 64 bytes; default is the session''s' }
-        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: that of the asker''s copy, who is warned if another was saved last; release: what was saved last, as the CMS names it, for whoever claims next; check: what the text to be saved was made from; at most 128 bytes' }
+        revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: that of the asker''s copy, who is warned if another was saved last; release, saved: what was saved, as the CMS names it, for whoever claims next; check: what the text to be saved was made from; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: a colleague''s article although this machine is cut off, or alone without knowing that the holder has left' }
         above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock' }
         reason: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'take: why, for whoever has it; at most 256 bytes' }
@@ -537,7 +552,10 @@ components:
         question: { type: [string, 'null'], description: 'wait, in a stream: the `question` that the holder was asked, whose no ends the waiting' }
         acksOnly: { type: [boolean, 'null'], default: false, description: 'wait, in a stream: only for the acks of a claim that was made already (policy quorum), and never in line' }
         token: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'check: the token to check. With `claim`, it must be that claim''s token' }
-        claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); default is whatever this member holds. Two sides of a partition can give one token to two claims' }
+        claim: { $ref: '#/components/schemas/ClaimID', description: 'check: the claim to check (a lock''s `claim`); default is whatever this member holds. Two sides of a partition can give one token to two claims. saved: the claim that permitted the save' }
+        base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision that the text was made from; default is the one that the holder named last' }
+        context: { description: 'claim: any JSON of at most 1,024 bytes, which every member sees in the lock' }
+        resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
     SessionRequest:
       type: object
       properties:
@@ -547,7 +565,7 @@ components:
       type: object
       required: [outcome, text, lock]
       properties:
-        outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free] }
+        outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free, saved] }
         text: { type: string, description: 'What became of it, and what can be done where it was refused' }
         message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock now' }
@@ -555,7 +573,7 @@ components:
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: who gets it; answered: who asked; refused: for whom it is kept' }
         refusal:
           type: string
-          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired]
+          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded]
           description: 'refused: why'
         warning: { type: string, description: 'held, pending: another revision was saved last than the asker''s, or a colleague holds a similar id; in words' }
         question: { type: string, description: 'asked: the question''s id; the notice of its answer has the same' }

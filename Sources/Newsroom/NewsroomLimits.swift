@@ -18,6 +18,9 @@ public enum NewsroomLimits {
     public static let agentBytes = 64
     /// A revision's name: the longest hash in hexadecimal digits, SHA-512's.
     public static let revisionBytes = 128
+    /// The JSON that an application attaches to a claim. With it, the largest claim still fits the
+    /// statement size that every released version accepts.
+    public static let contextBytes = 1_024
     /// Other members that one says its editor is, too.
     public static let devices = 8
     /// Articles that a session says are being viewed, and that a beacon tells of: what people have

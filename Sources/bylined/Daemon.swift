@@ -78,6 +78,7 @@ struct Daemon {
                 let event = Views(state: state).event(announcement)
             else { return }
             hub.publish(event)
+            guard event.name != .refreshed else { return }
             recent.note(event, in: state)
             sinks.tell(event, on: node.eventLoop)
         }

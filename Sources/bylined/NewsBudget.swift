@@ -48,7 +48,7 @@ extension Announcement {
         switch self {
         case .claimed(let claim), .released(let claim), .pending(let claim), .withdrawn(let claim),
             .uncertified(let claim), .orphaned(let claim), .restored(let claim),
-            .taken(let claim, from: _):
+            .taken(let claim, from: _), .amended(let claim):
             claim.member
         default: nil
         }

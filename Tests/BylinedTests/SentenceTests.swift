@@ -178,7 +178,8 @@ import Testing
                 id: claim.id, type: word, payload: [], emitted: .unknown)
             return (.action(action), "\(holder) emitted deadline")
         case .action?: return (.seen([claim.id]), "you have seen 1 of your notices")
-        case .seen?: return nil
+        case .seen?: return (.amended(claim), "the lock of budget has new details")
+        case .amended?: return nil
         }
     }
 
@@ -319,7 +320,9 @@ import Testing
         case .devices?: .diskRefused(isDone: true)
         case .diskRefused?: .noted
         case .noted?: .seen([])
-        case .seen?: nil
+        case .seen?: .saved(claim)
+        case .saved?: .superseded
+        case .superseded?: nil
         }
     }
 
@@ -330,6 +333,7 @@ import Testing
             .release(article), .wait(article, details, isLasting: false), .unwait(article),
             .give(article, claim.member), .answer(article, to: nil, nil, nil),
             .ask(article, Question(message: nil, within: .seconds(60), session: nil)),
+            .saved(article, SaveReport(revision: word)),
         ]
         for command in commands {
             var last: Reply?

@@ -25,7 +25,9 @@ extension FakeNewsroom {
             Route(.rename) { try await self.change(.rename, $0) },
             Route(streaming: .get, "/v1/events") { call in
                 let query = try call.eventQuery()
-                return Feed(try await self.events(query.filter, after: query.after))
+                return Feed(
+                    try await self.events(query.filter, after: query.after),
+                    hasFastHeartbeat: query.wantsHeartbeat)
             },
             Route(.get, "/v1/actions") { call in
                 let type = try call.actionType() ?? ""

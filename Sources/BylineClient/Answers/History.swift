@@ -100,7 +100,7 @@ public struct PastTenure: Codable, Hashable, Sendable {
         public let at: Timestamp?
         /// When the asked daemon learned of it.
         public let learned: Timestamp?
-        /// What was saved last, if the holder said so when it released the article.
+        /// The last save that the holder recorded in this tenure.
         public let revision: String?
 
         /// An end.

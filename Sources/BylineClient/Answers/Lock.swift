@@ -82,8 +82,10 @@ public struct Lock: Codable, Hashable, Sendable {
     public let activity: ActivityState?
     /// When they last did something, by the asked daemon's clock and to the minute.
     public let lastActive: Timestamp?
-    /// What was last saved of the article, as far as its releases say.
+    /// The last recorded save of the article.
     public let lastRevision: Revision?
+    /// The data that the holder's application attached to the claim.
+    public var context: JSONValue?
 
     /// A lock.
     public init(
@@ -134,5 +136,6 @@ public struct Lock: Codable, Hashable, Sendable {
         try container.encode(activity, forKey: .activity)
         try container.encode(lastActive, forKey: .lastActive)
         try container.encode(lastRevision, forKey: .lastRevision)
+        try container.encodeIfPresent(context, forKey: .context)
     }
 }

@@ -23,9 +23,13 @@ extension Outcome {
     public static var answered: Self { named() }
     /// The asker is no longer in line for the article.
     public static var left: Self { named() }
+    /// The save is recorded.
+    public static var saved: Self { named() }
 
     /// Whether the asker got what was asked for.
-    public var isSuccess: Bool { [.held, .released, .given, .left, .answered].contains(self) }
+    public var isSuccess: Bool {
+        [.held, .released, .given, .left, .answered, .saved].contains(self)
+    }
     /// Whether the asker may get it yet.
     public var isOpen: Bool { [.pending, .waiting, .asked].contains(self) }
 }
@@ -67,6 +71,8 @@ extension RefusalWord {
     public static var declined: Self { named() }
     /// The request to the holder expired without an answer.
     public static var expired: Self { named() }
+    /// The named claim is over, and the article was claimed again since.
+    public static var superseded: Self { named() }
 }
 
 /// The answer to a wish to have or to give up an article.

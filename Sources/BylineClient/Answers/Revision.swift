@@ -1,10 +1,10 @@
-/// A version of an article that was saved before a lock was released.
+/// A saved version of an article.
 public struct Revision: Codable, Hashable, Sendable {
     /// The name that the CMS has for it.
     public let revision: String
     /// Who saved it.
     public let by: Holder
-    /// When it was released, by that member's clock.
+    /// When it was recorded, by that member's clock.
     public let at: Timestamp
 
     /// A revision.

@@ -36,7 +36,7 @@ public struct LockRequest: Codable, Hashable, Sendable {
     /// The program that asks by itself; nil for a person, or for whoever the session is of.
     public var agent: String?
     /// The revision that the asker has, who is warned if another was saved last; for a release,
-    /// what was saved last; for a check, what the text to be saved was made from.
+    /// or a save, what was saved; for a check, what the text to be saved was made from.
     public var revision: String?
     /// Claim or take over although this daemon is cut off and cannot ask anyone.
     public var offline: Bool?
@@ -72,9 +72,15 @@ public struct LockRequest: Codable, Hashable, Sendable {
     /// The token to check. Without `claim` it is refused if the daemon knows two claims with this
     /// token, which a partition can cause.
     public var token: UInt64?
-    /// The claim to check, as ``Lock/claim`` names it; nil for whatever the asked daemon's member
-    /// holds.
+    /// The claim to check, or under which a revision was saved, as ``Lock/claim`` names it; nil for
+    /// whatever the asked daemon's member holds.
     public var claim: String?
+    /// For a save, the revision that the text was made from.
+    public var base: String?
+    /// Application data that colleagues see as ``Lock/context``; at most 1,024 bytes of JSON.
+    public var context: JSONValue?
+    /// The session's earlier claim. The new claim is refused if anyone has held the article since.
+    public var resume: String?
 
     /// A request.
     public init(fill: (inout LockRequest) -> Void = { _ in }) { fill(&self) }
@@ -112,6 +118,13 @@ extension DaemonClient {
         _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> CheckAnswer {
         try await ask(path(article, .check), request)
+    }
+
+    /// `POST /v1/locks/{article}/saved`: records the request's revision without releasing.
+    public func saved(
+        _ article: String, _ request: LockRequest
+    ) async throws(ClientError) -> LockAnswer {
+        try await ask("/v1/locks/\(PathSegment.encode(article))/saved", request)
     }
 
     /// To ``LockRequest/Verb/wait`` for as long as it takes: how the request stands, and again

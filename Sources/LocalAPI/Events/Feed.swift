@@ -8,12 +8,18 @@ public struct Feed: Sendable {
     }
 
     let source: Source
+    /// Whether the reader gets a heartbeat every second.
+    var hasFastHeartbeat = false
     /// Tells the daemon that nobody reads any more; called exactly once.
     var close: @Sendable () -> Void
 
     /// The newsroom's events from a cursor on.
-    public init(_ cursor: EventHub.Cursor, onClose close: @escaping @Sendable () -> Void = {}) {
+    public init(
+        _ cursor: EventHub.Cursor, hasFastHeartbeat: Bool = false,
+        onClose close: @escaping @Sendable () -> Void = {}
+    ) {
         source = .events(cursor)
+        self.hasFastHeartbeat = hasFastHeartbeat
         self.close = {
             cursor.close()
             close()

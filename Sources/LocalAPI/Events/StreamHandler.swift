@@ -13,7 +13,9 @@ final class StreamHandler: ChannelInboundHandler {
     private let source: Feed.Source
     private let api: ServedAPI
     private let isDismissed: Bool
+    private let hasFastHeartbeat: Bool
     private var pulse: RepeatedTask?
+    private var fastPulse: RepeatedTask?
     private var answering: Task<Void, any Error>?
     private var isDraining = false
     private var hasEnded = false
@@ -21,8 +23,9 @@ final class StreamHandler: ChannelInboundHandler {
     private var isStill = false
 
     /// - Parameter isDismissed: the reader has left already, or the daemon stops.
-    init(_ source: Feed.Source, of api: ServedAPI, isDismissed: Bool) {
-        self.source = source
+    init(_ feed: Feed, of api: ServedAPI, isDismissed: Bool) {
+        source = feed.source
+        hasFastHeartbeat = feed.hasFastHeartbeat
         self.api = api
         self.isDismissed = isDismissed
     }
@@ -33,6 +36,13 @@ final class StreamHandler: ChannelInboundHandler {
         let period = TimeAmount(api.streams.pace.heartbeat)
         pulse = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
             bound.value.handler.beat(bound.value.context)
+        }
+        if hasFastHeartbeat {
+            beatFast(context)
+            let period = TimeAmount(Limits.fastHeartbeat)
+            fastPulse = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
+                bound.value.handler.beatFast(bound.value.context)
+            }
         }
         switch source {
         case .events(let cursor):
@@ -57,6 +67,7 @@ final class StreamHandler: ChannelInboundHandler {
     func handlerRemoved(context: ChannelHandlerContext) {
         hasEnded = true
         pulse.take()?.cancel()
+        fastPulse.take()?.cancel()
         answering.take()?.cancel()
     }
 
@@ -104,6 +115,12 @@ final class StreamHandler: ChannelInboundHandler {
         send(ByteBuffer(staticString: ": still here\n\n"), context).assumeIsolated().whenSuccess {
             self.isStill = false
         }
+    }
+
+    /// Skipped while the socket is full, so that a frozen reader costs no memory.
+    private func beatFast(_ context: ChannelHandlerContext) {
+        guard context.channel.isWritable else { return }
+        _ = send(ByteBuffer(staticString: ": heartbeat=1\n\n"), context)
     }
 
     private func end(_ context: ChannelHandlerContext) {

@@ -13,6 +13,9 @@ extension Call {
         public let after: String?
         /// The sessions of which it is a connection.
         public let sessions: [String]
+        /// Whether the reader asks for a heartbeat every second. It does so in `Accept`, which
+        /// earlier daemons ignore; they would refuse an unknown query field.
+        public let wantsHeartbeat: Bool
     }
 
     /// The query of `GET /v1/history`.
@@ -41,7 +44,9 @@ extension Call {
             desk: try name("desk", in: fields), type: try name("type", in: fields))
         return EventQuery(
             filter: filter, after: fields["after"] ?? request.field("last-event-id"),
-            sessions: (fields["sessions"] ?? "").split(separator: ",").map(String.init))
+            sessions: (fields["sessions"] ?? "").split(separator: ",").map(String.init),
+            wantsHeartbeat: (request.field("accept") ?? "").split(whereSeparator: ";, ".contains)
+                .contains("heartbeat=1"))
     }
 
     /// How the types of the actions begin that are asked for; nil for all.

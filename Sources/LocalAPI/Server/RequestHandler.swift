@@ -157,7 +157,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context.channel.closeFuture.whenComplete { _ in feed.close() }
         context.write(wrapOutboundOut(.head(head)), promise: nil)
         let pipeline = context.pipeline.syncOperations
-        let handler = StreamHandler(feed.source, of: responder.api, isDismissed: isEnding)
+        let handler = StreamHandler(feed, of: responder.api, isDismissed: isEnding)
         // It fails only once the connection has closed.
         try? pipeline.addHandler(handler)
         for parser in parsers + [self] { pipeline.removeHandler(parser, promise: nil) }

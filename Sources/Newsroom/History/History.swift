@@ -135,9 +135,12 @@ struct ArticleHistory {
             return PastTenure.End(
                 .released, by: nil, at: max(next.claim.since, since), learned: next.learned)
         }
-        // A release that records a save is its editor's own act, whatever rival it did not know.
+        // A release that records a save, and no loss, is its editor's own act, whatever rival it
+        // did not know.
         let saved = release.claim.savedRevision
-        if saved == nil, let winner = winner(over: last, before: release.entry.lamport) {
+        if saved == nil || release.claim.loss != nil,
+            let winner = winner(over: last, before: release.entry.lamport)
+        {
             guard isWithdrawal(release.entry, of: last, for: winner) else {
                 return PastTenure.End(
                     .succeeded, by: winner.claim, at: max(winner.claim.since, since),
@@ -159,7 +162,8 @@ struct ArticleHistory {
         return PastTenure.End(
             isNamed ? .takenOver : .lost, by: winner.claim,
             at: max(heard ?? winner.claim.since, last.claim.since),
-            learned: last.release?.learned ?? winner.learned)
+            learned: last.release?.learned ?? winner.learned,
+            revision: last.release?.claim.savedRevision?.name)
     }
 
     /// The first claim of another member, made before a stamp, that decides against `last`.

@@ -28,7 +28,7 @@ public struct PastTenure: Hashable, Sendable {
         public let at: WallTime?
         /// When this node learned of it, by its wall clock.
         public let learned: WallTime?
-        /// What was saved last, if the holder said so when it gave the article up.
+        /// The last save that the holder recorded in this tenure.
         public let revision: Text?
 
         /// An end by its parts.

@@ -25,6 +25,23 @@ public struct Claim: Hashable, Sendable, Codable {
         case released
     }
 
+    /// How a claim ended that its editor did not give up.
+    public struct Loss: Hashable, Sendable, Codable {
+        /// Nil for a reason that only a later version knows.
+        public let reason: LossReason?
+        /// When the claimant learned of it, by its wall clock.
+        public let at: WallTime
+        /// The `since` of the claim that won, which identifies its tenure; nil if none did.
+        public let winnerSince: WallTime?
+
+        /// Creates a loss.
+        public init(reason: LossReason?, at: WallTime, winnerSince: WallTime?) {
+            self.reason = reason
+            self.at = at
+            self.winnerSince = winnerSince
+        }
+    }
+
     /// What is claimed.
     public let article: ArticleID
     /// The claim's id: its stamp is the fencing token, its member the claimant.
@@ -57,12 +74,15 @@ public struct Claim: Hashable, Sendable, Codable {
     public let reason: Text?
     /// The program that claims, such as a linter; nil for a person.
     public let agent: Text?
-    /// What was last saved of the article, as far as its releases say: by whoever had it before,
-    /// or, once this claim is released, by its own member.
+    /// The last known save of the article: an earlier holder's, or one under this claim.
     public var revision: Revision?
     /// Whether its tenure began by taking the article from a holder who may have been at work. Any
     /// other claimant knew of none, and whoever was at work all the same keeps the article.
     public let isTakeover: Bool
+    /// JSON that the claimant's application attached. The core never reads it.
+    public var context: [UInt8]?
+    /// Set once the claim is lost. Daemons before 0.4.0 leave it out.
+    public var loss: Loss?
 
     /// A claim by all its parts.
     public init(

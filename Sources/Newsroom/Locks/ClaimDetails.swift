@@ -24,6 +24,10 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var above: LamportStamp?
     /// True if a person has just asked for this claim of a session.
     public var isExplicit: Bool?
+    /// JSON that the application attaches to the claim.
+    public var context: [UInt8]?
+    /// The session's earlier claim. The request is refused if another tenure has begun since.
+    public var resumes: StampID?
     /// The article is taken from a holder who may be at work.
     var isTakeover = false
 
@@ -46,5 +50,6 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
             desk: claim.desk, title: claim.title, note: claim.note, reason: claim.reason,
             agent: claim.agent)
         isTakeover = claim.isTakeover
+        context = claim.context
     }
 }

@@ -16,9 +16,7 @@ extension NewsroomState {
                 return out.answer(.refused(lock, reason))
             }
             stake(article, details, naming: names, &out)
-        case .mine(let lock):
-            open(article, in: details.session, &out)
-            out.answer(.held(lock))
+        case .mine(let lock): join(lock, details, &out)
         case .held(let lock, let reason): out.answer(.refused(lock, reason))
         case .kept(let heir): out.answer(.kept(for: heir))
         }
@@ -34,8 +32,7 @@ extension NewsroomState {
             return stake(article, details, naming: last, &out)
         }
         if lock.member == member {
-            open(article, in: details.session, &out)
-            out.answer(.held(lock))
+            join(lock, details, &out)
         } else if isOutOfReach(lock.member) && !offline && !goesOn(from: lock, details) {
             out.answer(.refused(lock, .cutOff))
         } else if let reason = objection(to: details, taking: lock, insistence) {
@@ -70,7 +67,9 @@ extension NewsroomState {
         let next = isLock ? line(of: mine.article).first : nil
         let heir = heir ?? next.map { Offer(to: $0.member, wish: $0.lamport) }
         var mine = mine
-        if let name, isLock { mine.revision = makeRevision(name, under: mine) }
+        if let name, isLock, !isLastSave(name, under: mine) {
+            mine.revision = makeRevision(name, under: mine)
+        }
         let released = withdraw(mine, leavingTo: heir, &out)
         for id in workplace.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
@@ -97,6 +96,7 @@ extension NewsroomState {
         var all = ClaimDetails(
             desk: details.desk ?? last?.desk, title: details.title ?? last?.title,
             note: details.note, reason: details.reason, agent: details.agent)
+        all.context = details.context
         // An editor goes on elsewhere, or takes while cut off.
         all.isTakeover =
             details.isTakeover
@@ -123,7 +123,7 @@ extension NewsroomState {
         // What earlier voters promised may be known to none who vote now.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
-        let claim = Claim(
+        var claim = Claim(
             article: article, id: StampID(lamport: clock.tick(), member: member),
             term: max(
                 known, promised, lockTable.attempts[article]?.term ?? .zero, forgottenTerm, handedOn
@@ -133,6 +133,7 @@ extension NewsroomState {
             title: details.title, note: details.note, since: since, reason: details.reason,
             agent: details.agent, revision: lastRevision(of: article),
             isTakeover: details.isTakeover)
+        claim.context = details.context
         lockTable.reclaim(article)
         return claim
     }
@@ -157,6 +158,12 @@ extension NewsroomState {
     ) {
         push(entries, except: nil, &out)
         out.write(records)
+    }
+
+    /// Writes a changed own claim under its old id, so that its token stays.
+    mutating func amend(_ mine: Claim, _ out: inout Outbox) {
+        let entry = write(.claim(mine), .claim(mine.article), &out)
+        publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
     }
 
     /// Does what each touched article asks of this member: withdraw, claim again, acknowledge.
@@ -201,10 +208,13 @@ extension NewsroomState {
         _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo heir: Offer? = nil,
         _ out: inout Outbox
     ) {
-        let released = withdraw(mine, leavingTo: heir, &out)
         let isContinued = winner.map { isSameEditor(member, $0.member) } ?? false
+        let reason = isContinued ? .continued : reason
+        var lost = mine
+        lost.loss = Claim.Loss(reason: reason, at: now.wall, winnerSince: winner?.since)
+        let released = withdraw(lost, leavingTo: heir, &out)
         publish([released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
-        noteLoss(of: mine, to: winner, isContinued ? .continued : reason, &out)
+        noteLoss(of: mine, to: winner, reason, &out)
     }
 
     private mutating func withdraw(
@@ -213,6 +223,7 @@ extension NewsroomState {
         var released = mine
         released.status = .released
         released.offer = heir
+        released.context = nil
         // Under the policy `quorum` a released claim keeps its certificate and decides, or one that
         // it took the article over from would again.
         released.isEstablished = false

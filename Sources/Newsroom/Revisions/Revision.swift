@@ -40,7 +40,7 @@ public struct Revision: Hashable, Sendable, Codable {
     public let name: Text
     /// Who saved it.
     public let member: MemberID
-    /// When it was released, by that member's wall clock.
+    /// When it was reported, by that member's wall clock.
     public let at: WallTime
     /// Nil from daemons before 0.3.0, which also drop it when they carry a revision forward.
     public var position: Position?

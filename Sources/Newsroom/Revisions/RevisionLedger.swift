@@ -39,12 +39,13 @@ struct RevisionLedger: Hashable, Sendable {
     }
 
     /// The save that another was made from. Without a stamp it is the first of that name, because a
-    /// later one is a revert.
+    /// later one is a revert. So is one that the same member saved afterwards.
     private func parent(of save: Save) -> Save? {
         guard let base = save.revision.base else { return nil }
         return saves[save.article]?.first {
             $0.revision.name == base.name && $0.id != save.id
                 && base.lamport ?? $0.id.lamport == $0.id.lamport
+                && ($0.id.member != save.id.member || $0.id.lamport < save.id.lamport)
         }
     }
 

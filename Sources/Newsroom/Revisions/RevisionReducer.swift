@@ -63,7 +63,7 @@ extension NewsroomState {
         revisions.saves.keys.sorted().flatMap { revisions.unseenForks(of: $0, for: member) }
     }
 
-    // MARK: Own saves
+    // MARK: The working copy
 
     /// Remembers the revision that the holder says it works from, unless that is outdated.
     mutating func noteWorkingCopy(_ copy: Text?, of article: ArticleID) {
@@ -74,25 +74,6 @@ extension NewsroomState {
         guard isAccepted || workingCopies[article]?.isAccepted != true else { return }
         workingCopies[article] = WorkingCopy(
             name: copy, comparedWith: lastRevision(of: article), isAccepted: isAccepted)
-    }
-
-    /// The revision for a release that is written next.
-    ///
-    /// A release that names a refused copy declares that copy the newest. It was saved where this
-    /// node did not see it, so it is its own base and not derived from the last known revision.
-    func makeRevision(_ name: Text, under claim: Claim) -> Revision {
-        let last = lastRevision(of: claim.article)
-        let copy = workingCopies[claim.article].flatMap {
-            $0.isAccepted || $0.name == name ? $0 : nil
-        }
-        let base = (copy?.name ?? last?.name).map { name in
-            let known = [copy?.comparedWith, last].compactMap(\.self).first { $0.name == name }
-            return Revision.Base(name: name, lamport: known?.position?.lamport)
-        }
-        return Revision(
-            name: name, member: member, at: now.wall,
-            position: Revision.Position(term: claim.term, lamport: clock.now.advanced()), base: base
-        )
     }
 
     // MARK: Learning

@@ -51,6 +51,30 @@ extension NewsroomState {
         Set(workplace.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
     }
 
+    /// Answers a claim of an article that this member holds. A new context replaces the old one.
+    mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
+        var lock = lock
+        open(lock.article, in: details.session, &out)
+        if let context = details.context, context != lock.context {
+            lock.context = context
+            amend(lock, &out)
+        }
+        out.answer(.held(lock))
+    }
+
+    /// Whether a request resumes a claim after which another tenure has begun. The text that its
+    /// program has open may then be outdated, even if the later tenure is this member's too.
+    func isSuperseded(_ details: ClaimDetails, of article: ArticleID) -> Bool {
+        guard let earlier = details.resumes else { return false }
+        guard let mine = lockTable.claim(of: article, by: member) else { return true }
+        guard mine.isHeld else {
+            return mine.id != earlier || lockTable.contests[article]?.deciding?.claim.id != earlier
+        }
+        // A claim gets a new id when a rival appears, but keeps its sessions.
+        let sessions = workplace.claimOwners[article]?.sessions ?? []
+        return mine.id != earlier && !sessions.contains { $0 == details.session }
+    }
+
     /// An article that this member claims already is claimed once more, in a session or in none: it
     /// goes on there, and the session before is told.
     mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {

@@ -22,6 +22,8 @@ public enum Announcement: Hashable, Sendable {
     case line(ArticleID)
     /// Somebody took the article over from the holder of the second claim.
     case taken(Claim, from: Claim)
+    /// The holder stays, but the lock's revision or context has changed.
+    case amended(Claim)
     /// A claim waits for the acks of a majority (policy `quorum`).
     case pending(Claim)
     /// A claim that waited was given up before it was certified.

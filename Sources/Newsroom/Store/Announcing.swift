@@ -81,6 +81,9 @@ extension NewsroomState {
         } else if before.claim.member == after.member {
             if isOrphaned && !before.isOrphaned { out.add(.notify(.orphaned(after))) }
             if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
+            if before.claim.revision != after.revision || before.claim.context != after.context {
+                out.add(.notify(.amended(after)))
+            }
         } else if after.supersedes.contains(before.claim.id) && !before.isOrphaned
             && !wasReleased(before.claim, before: after)
         {

@@ -17,6 +17,8 @@ public enum Command: Hashable, Sendable, Codable {
     case take(ArticleID, ClaimDetails, offline: Bool, Insistence = .asking)
     /// Give up what this member holds, saying what was saved of it last.
     case release(ArticleID, revision: Text? = nil)
+    /// Record a save without releasing the article.
+    case saved(ArticleID, SaveReport)
     /// Claim an article, or stand in line for it; a lasting claim outlasts its session.
     case wait(ArticleID, ClaimDetails, isLasting: Bool)
     /// Leave the line for an article.
@@ -94,7 +96,7 @@ extension Command {
                 article: article, session: question.session, role: .member, machine: .single,
                 isWork: true)
         case .release(let article, _), .unwait(let article), .give(let article, _),
-            .answer(let article, _, _, _):
+            .answer(let article, _, _, _), .saved(let article, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Whoever leaves takes the other of two machines with one key along.
         case .leave: Requirements(role: .member, machine: .single, isWork: true)
@@ -118,7 +120,7 @@ extension Command {
         switch self {
         case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
         case .claim, .take, .release, .wait, .unwait, .give, .ask, .answer, .emit, .openSession,
-            .report, .endSession, .vouch, .see:
+            .report, .endSession, .vouch, .see, .saved:
             false
         }
     }
@@ -135,6 +137,7 @@ extension NewsroomState {
             workplace.noteWork(at: moment)
         }
         if let article = required.article, let details = command.claimDetails {
+            if isSuperseded(details, of: article) { return out.answer(.superseded) }
             renewOwnClaim(of: article, attributed(details), &out)
         }
         switch command {
@@ -143,6 +146,7 @@ extension NewsroomState {
         case .take(let article, let details, let offline, let insistence):
             take(article, attributed(details), offline: offline, insistence, &out)
         case .release(let article, let revision): release(article, revision, &out)
+        case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
             wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): unwait(article, &out)
@@ -198,6 +202,10 @@ public enum Reply: Hashable, Sendable {
     case refused(Claim, RefusalReason)
     /// This member gave it up; the claim says to whom, if somebody was first in line for it.
     case released(Claim)
+    /// The save under this claim is recorded.
+    case saved(Claim)
+    /// The named claim is over, and a later one was made; nothing changed.
+    case superseded
     /// This member has this place in the line for the article, from 1.
     case waiting(ArticleID, place: Int)
     /// This member holds the article already; nothing changed.

@@ -218,7 +218,8 @@ final class Notices: Checker {
             if hasLines && claim.member == host.member { began(claim, host) }
         case .unverified, .verified, .moved, .orphaned, .restored, .cloned,
             .memberHere, .memberGone, .caughtUp, .action, .line, .asked, .answered,
-            .given, .membership, .renamed, .inviteOverused, .forked, .revisionForked, .seen:
+            .given, .membership, .renamed, .inviteOverused, .forked, .revisionForked, .seen,
+            .amended:
             return
         }
     }

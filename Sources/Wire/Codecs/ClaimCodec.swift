@@ -45,6 +45,12 @@ public enum ClaimCodec {
             if let revision = claim.revision { $0.revision = revision.field }
             $0.takeover = claim.isTakeover
             $0.established = claim.isEstablished
+            $0.context = Data(claim.context ?? [])
+            if let loss = claim.loss {
+                $0.loss.reason = loss.reason?.rawValue ?? ""
+                $0.loss.at = loss.at.millisecondsSinceEpoch
+                $0.loss.winnerSince = loss.winnerSince?.millisecondsSinceEpoch ?? 0
+            }
         }
     }
 
@@ -71,6 +77,17 @@ public enum ClaimCodec {
             revision: field.hasRevision ? try Revision(field: field.revision) : nil,
             isTakeover: field.takeover)
         claim.isEstablished = field.established
+        // The claim counts even if a later version allows a larger context.
+        if (1...NewsroomLimits.contextBytes).contains(field.context.count) {
+            claim.context = Array(field.context)
+        }
+        if field.hasLoss, field.released {
+            let since = field.loss.winnerSince
+            claim.loss = Claim.Loss(
+                reason: LossReason(rawValue: field.loss.reason),
+                at: WallTime(millisecondsSinceEpoch: field.loss.at),
+                winnerSince: since == 0 ? nil : WallTime(millisecondsSinceEpoch: since))
+        }
         return claim
     }
 

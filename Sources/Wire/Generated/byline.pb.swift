@@ -497,7 +497,7 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._agent = newValue}
   }
 
-  /// what was last saved of the article, if a release said so
+  /// the last known save of the article
   var revision: Byline_V1_Revision {
     get {_storage._revision ?? Byline_V1_Revision()}
     set {_uniqueStorage()._revision = newValue}
@@ -519,11 +519,46 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._established = newValue}
   }
 
+  /// JSON that the claimant's application attached; empty: none
+  var context: Data {
+    get {_storage._context}
+    set {_uniqueStorage()._context = newValue}
+  }
+
+  /// of a released one that its editor did not give up
+  var loss: Byline_V1_Loss {
+    get {_storage._loss ?? Byline_V1_Loss()}
+    set {_uniqueStorage()._loss = newValue}
+  }
+  /// Returns true if `loss` has been explicitly set.
+  var hasLoss: Bool {_storage._loss != nil}
+  /// Clears the value of `loss`. Subsequent reads from it will return its default value.
+  mutating func clearLoss() {_uniqueStorage()._loss = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+nonisolated struct Byline_V1_Loss: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// a loss reason of the API, such as "takenOver"
+  var reason: String = String()
+
+  /// milliseconds since 1970
+  var at: Int64 = 0
+
+  /// `since` of the claim that won; 0 if none did
+  var winnerSince: Int64 = 0
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
 }
 
 /// Acks without what the claim says already, so that claim and certificate fit one datagram.
@@ -2407,7 +2442,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -2429,6 +2464,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _revision: Byline_V1_Revision? = nil
     var _takeover: Bool = false
     var _established: Bool = false
+    var _context: Data = Data()
+    var _loss: Byline_V1_Loss? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2458,6 +2495,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _revision = source._revision
       _takeover = source._takeover
       _established = source._established
+      _context = source._context
+      _loss = source._loss
     }
   }
 
@@ -2495,6 +2534,8 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 27: try { try decoder.decodeSingularMessageField(value: &_storage._revision) }()
         case 28: try { try decoder.decodeSingularBoolField(value: &_storage._takeover) }()
         case 29: try { try decoder.decodeSingularBoolField(value: &_storage._established) }()
+        case 30: try { try decoder.decodeSingularBytesField(value: &_storage._context) }()
+        case 31: try { try decoder.decodeSingularMessageField(value: &_storage._loss) }()
         default: break
         }
       }
@@ -2564,6 +2605,12 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       if _storage._established != false {
         try visitor.visitSingularBoolField(value: _storage._established, fieldNumber: 29)
       }
+      if !_storage._context.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._context, fieldNumber: 30)
+      }
+      try { if let v = _storage._loss {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2592,10 +2639,52 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._revision != rhs_storage._revision {return false}
         if _storage._takeover != rhs_storage._takeover {return false}
         if _storage._established != rhs_storage._established {return false}
+        if _storage._context != rhs_storage._context {return false}
+        if _storage._loss != rhs_storage._loss {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Loss: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Loss"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reason\0\u{1}at\0\u{3}winner_since\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.reason) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.at) }()
+      case 3: try { try decoder.decodeSingularInt64Field(value: &self.winnerSince) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.reason.isEmpty {
+      try visitor.visitSingularStringField(value: self.reason, fieldNumber: 1)
+    }
+    if self.at != 0 {
+      try visitor.visitSingularInt64Field(value: self.at, fieldNumber: 2)
+    }
+    if self.winnerSince != 0 {
+      try visitor.visitSingularInt64Field(value: self.winnerSince, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Loss, rhs: Byline_V1_Loss) -> Bool {
+    if lhs.reason != rhs.reason {return false}
+    if lhs.at != rhs.at {return false}
+    if lhs.winnerSince != rhs.winnerSince {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -43,11 +43,7 @@ extension LocalNewsroom {
     }
 
     private func claim(in request: LockRequest) throws(APIError) -> StampID? {
-        guard let name = request.claim else { return nil }
-        guard let claim = StampID(name) else {
-            throw .badRequest(
-                "\"\(name.prefix(80))\" is no claim; show the one that was answered with the token")
-        }
+        guard let claim = try claimID(request.claim, field: "claim") else { return nil }
         if let token = request.token, token != claim.lamport.value {
             throw .badRequest(
                 "token \(token) is not of this claim, whose token is \(claim.lamport.value); "
@@ -111,7 +107,8 @@ extension LocalNewsroom {
         let shown = shown.map { "token \($0.value) is stale: " } ?? ""
         let advice =
             lock.holder.isSelf
-            ? "save with that one" : "keep your text apart, and ask them before you save it"
+            ? "the article may have changed since; keep a copy of your text, and reload the article"
+            : "keep your text apart, and ask them before you save it"
         return "\(shown)\(holding(lock)); \(advice)"
     }
 }

@@ -21,6 +21,9 @@ extension LocalNewsroom {
                     .release(try id(article), revision: try revision(request.revision)), respond)
             },
             Route(.check, check),
+            Route(.post, "/v1/locks/{article}/saved") {
+                try await saved($0.article, $0.decode(LockRequest.self))
+            },
             Route(.wait, wait, streaming: keepWaiting),
             Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
             Route(.give) { article, request in
@@ -45,6 +48,18 @@ extension LocalNewsroom {
         return try await perform(
             .take(try id(article), details, offline: request.offline == true, insistence),
             having: try revision(request.revision))
+    }
+
+    private func saved(
+        _ article: String, _ request: LockRequest
+    ) async throws(APIError) -> LockAnswer {
+        guard let revision = try revision(request.revision) else {
+            throw .badRequest("the revision is missing; name what was saved", field: "revision")
+        }
+        let report = SaveReport(
+            revision: revision, base: try text("base", request.base, NewsroomLimits.revisionBytes),
+            claim: try claimID(request.claim, field: "claim"))
+        return try await perform(.saved(try id(article), report))
     }
 
     private func ask(

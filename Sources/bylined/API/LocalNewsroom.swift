@@ -57,7 +57,7 @@ struct LocalNewsroom: Sendable {
                 let close = try await open(query.sessions)
                 let daemon = await summary(of: node.read { $0 })
                 let cursor = await node.read { subscribe(query, of: daemon, in: $0) }
-                return Feed(cursor, onClose: close)
+                return Feed(cursor, hasFastHeartbeat: query.wantsHeartbeat, onClose: close)
             },
         ]
     }
@@ -192,7 +192,34 @@ struct LocalNewsroom: Sendable {
         }
         details.above = request.above.map { LamportStamp(clamping: $0) }
         details.isExplicit = request.confirmed
+        details.context = try context(request.context)
+        details.resumes = try claimID(request.resume, field: "resume")
         return details
+    }
+
+    private func context(_ value: JSONValue?) throws(APIError) -> [UInt8]? {
+        guard let value else { return nil }
+        guard let json = try? APICoding.encode(value) else {
+            throw .badRequest(
+                "the context has a number that JSON cannot write; correct it", field: "context")
+        }
+        guard json.count <= NewsroomLimits.contextBytes else {
+            throw APIError(
+                .tooLarge,
+                "the context has \(json.count) bytes of JSON, and the limit is "
+                    + "\(NewsroomLimits.contextBytes); attach ids instead of whole records")
+        }
+        return Array(json)
+    }
+
+    func claimID(_ name: String?, field: String) throws(APIError) -> StampID? {
+        guard let name else { return nil }
+        guard let claim = StampID(name) else {
+            throw .badRequest(
+                "\"\(name.prefix(80))\" is no claim; show the one that was answered with the token",
+                field: field)
+        }
+        return claim
     }
 
     func revision(_ name: String?) throws(APIError) -> Text? {

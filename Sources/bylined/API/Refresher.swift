@@ -39,6 +39,8 @@ struct Refresher: Service {
         private let claim: StampID?
         private let isEstablished: Bool?
         private let isUnverified: Bool
+        /// An earlier holder's save may be recorded late.
+        private let saved: WallTime?
         private let seenBy: SeenBy?
         private let pending: [PendingView]
 
@@ -47,6 +49,7 @@ struct Refresher: Service {
             guard lock != nil || !contest.pending.isEmpty else { return nil }
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
             isUnverified = lock.flatMap { state.doubt(about: $0.claim) } != nil
+            saved = state.lastRevision(of: article)?.at
             let own = claim?.member == state.member ? state.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
             }

@@ -14,6 +14,15 @@ extension Views {
         case .held(let claim): return held(claim, having: revision)
         case .pending(let claim): return pending(claim, having: revision)
         case .released(let claim): return released(claim, by: command)
+        case .saved(let claim):
+            return LockAnswer(
+                .saved, "your save of \(article) is recorded", lock: lock(of: claim.article))
+        case .superseded:
+            return LockAnswer(
+                .refused,
+                "your claim of \(article) has ended, and the article may have changed since; "
+                    + "keep a copy of your text, and reload the article",
+                lock: lock(for: command), refusal: .superseded)
         case .refused(let claim, let reason): return refused(command, for: claim, reason)
         case .waiting(_, let place): return waiting(for: command, article, at: place)
         case .leftLine:
@@ -115,6 +124,7 @@ extension Views {
     private func free(_ article: String, _ command: Command) -> String {
         switch command {
         case .release: return "nobody holds \(article), so there is nothing to release"
+        case .saved: return "nobody holds \(article); claim it before you record a save"
         case .answer: return "nobody holds \(article), so there is nothing to answer"
         case .give: return "nobody holds \(article); claim it, and then give it"
         default:
@@ -171,7 +181,8 @@ extension Views {
             text =
                 "\(holder), and no program, holds \(article); wait in line for it, or force the "
                 + "take-over"
-        case (.heldByOther, .release), (.heldByOther, .answer), (.heldByOther, .give):
+        case (.heldByOther, .release), (.heldByOther, .answer), (.heldByOther, .give),
+            (.heldByOther, .saved):
             word = .notHeld
             text = "\(holder) holds \(article), not you"
         case (.heldByOther, _):

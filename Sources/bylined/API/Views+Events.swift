@@ -17,6 +17,10 @@ extension Views {
             return event(.released, text + "; nobody holds it meanwhile", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
+        case .amended(let claim):
+            return Event(.refreshed, "the lock of \(claim.article) has new details") {
+                $0.locks = locks(of: claim.article)
+            }
         case .unverified(let claim): return unverified(claim)
         case .revisionForked(let fork): return notice(of: fork)
         case .verified(let claim): return change(.verified, claim)

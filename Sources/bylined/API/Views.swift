@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Foundation
 internal import Newsroom
 internal import Replication
 internal import Synchronization
@@ -85,7 +86,7 @@ struct Views {
         _ claim: Claim, _ condition: LockState, _ isEstablished: Bool,
         _ seenBy: SeenBy? = nil, missing: MissingAcks? = nil, line: [Waiter] = []
     ) -> Lock {
-        Lock(
+        var lock = Lock(
             article: claim.article.description, desk: claim.desk?.description,
             title: claim.title?.description, state: condition, holder: holder(of: claim),
             term: claim.term.number, token: claim.id.lamport.value, claim: "\(claim.id)",
@@ -96,6 +97,10 @@ struct Views {
             reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
             lastActive: state.lastActive(claim.member).map(timestamp),
             lastRevision: state.lastRevision(of: claim.article).map(revision), line: line)
+        lock.context = claim.context.flatMap {
+            try? APICoding.decode(JSONValue.self, from: Data($0))
+        }
+        return lock
     }
 
     /// Acks go only to the holder. Any node knows that it has the claim itself, and that the

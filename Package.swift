@@ -105,7 +105,12 @@ let package = Package(
                 "index.html", "board.css", "board.js", "articles.js", "attention.js",
                 "connection.js", "dialogs.js", "dom.js", "free.js", "history.js", "news.js",
                 "newsroom.js", "people.js", "words.js",
-            ].map { .embedInCode("board/\($0)") } + [.embedInCode("redux/byline-redux.js")],
+            ].map { .embedInCode("board/\($0)") } + [.embedInCode("redux/byline-redux.js")]
+                + [
+                    "actions", "article", "async", "client", "connector", "converge", "editor",
+                    "emitter", "errors", "follower", "http", "leader", "link", "locking", "reducer",
+                    "save", "selectors", "store", "stream", "tab-locks", "working-copy",
+                ].map { .embedInCode("redux/src/\($0).js") },
             swiftSettings: strict),
         .target(
             name: "Hooks", dependencies: ["BylineClient", "CSpawn", "PrivateFiles", logging],
@@ -225,7 +230,7 @@ let package = Package(
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "LabTests", dependencies: ["TestSupport"],
-            exclude: ["cms", "firefox.py", "rogue"],
+            exclude: ["cms", "firefox.py", "redux", "rogue"],
             swiftSettings: tests),
     ]
 )

@@ -27,7 +27,7 @@ enum BoardPage {
     private static let files: [String: File] = [
         "": File(type: "text/html; charset=utf-8", bytes: PackageResources.index_html),
         "board.css": File(type: "text/css; charset=utf-8", bytes: PackageResources.board_css),
-        "byline-redux.js": File(bytes: PackageResources.byline_redux_js),
+        "byline-redux.js": File(bytes: ReduxModule.bytes),
         "articles.js": File(bytes: PackageResources.articles_js),
         "attention.js": File(bytes: PackageResources.attention_js),
         "board.js": File(bytes: PackageResources.board_js),

@@ -44,6 +44,10 @@ export interface Lock {
   since: string;
   established: boolean;
   seenBy: { count: number; of: number; lowerBound?: boolean };
+  /** The last recorded save. */
+  lastRevision?: { revision: string; by: Holder; at: string } | null;
+  /** What the holder's application attached to the claim. */
+  context?: unknown;
   [more: string]: unknown;
 }
 export interface Waiter { who: Holder; asks: boolean; note?: string | null }
@@ -62,7 +66,10 @@ export interface Connection {
   /** Since when, in milliseconds since 1970. */
   since: number | null;
   cause: string | null;
-  /** The daemon's code of an error, such as `unauthorized`. */
+  /**
+   * The daemon's error code, such as `unauthorized`; or `timeout`, `localNetworkDenied`,
+   * `localNetworkPrompt`, `insecureOrigin` or `originNotAllowed`.
+   */
   code: string | null;
 }
 /** The daemon that this page talks to. */
@@ -78,6 +85,20 @@ export interface Daemon {
   /** What the editor should know, a sentence each. */
   warnings: string[];
 }
+/** The name of a saved version, which the CMS chooses. A number is converted to a string. */
+export type Revision = string | number;
+/** An article that this tab has open. */
+export interface Editing {
+  article: string;
+  /** `closed` occurs only in the action `editingChanged`. */
+  status: "claiming" | "pending" | "held" | "stale" | "lost" | "closing" | "closed";
+  /** The id of this tab's claim. */
+  claim: string | null;
+  /** The revision that this tab's text was made from. */
+  revision: string | null;
+  /** For `stale` and `lost`: what happened, and what the editor should do. */
+  text: string | null;
+}
 export interface NewsroomState {
   connection: Connection;
   daemon: Daemon | null;
@@ -91,6 +112,8 @@ export interface NewsroomState {
   line: Entities<{ article: string; waiters: Waiter[] }>;
   notices: Entities<NewsroomEvent>;
   questions: Entities<NewsroomEvent & { until: number | null }>;
+  /** By article. */
+  editing: Entities<Editing>;
 }
 export const initialState: NewsroomState;
 export const reducer: Reducer<NewsroomState>;
@@ -111,7 +134,8 @@ export const events: Record<
   | "articleLost" | "articleOrphaned" | "articleRestored" | "articleMoved" | "articleUnverified"
   | "articleVerified" | "claimPending" | "claimWithdrawn" | "lineChanged" | "questionAsked"
   | "questionAnswered" | "noticesSeen" | "caughtUp" | "memberHere" | "memberGone"
-  | "connectionChanged" | "emitFailed", EventCreator>;
+  | "connectionChanged" | "editingChanged" | "stateRestored" | "emitConfirmed" | "emitDelayed"
+  | "emitFailed", EventCreator>;
 export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;
@@ -132,16 +156,50 @@ export function converge<State>(reducer: Reducer<State>): Reducer<{
 /** What became of a request about an article. */
 export interface Answer {
   isDone: boolean;
-  outcome: "held" | "pending" | "refused" | "released" | "failed" | string;
+  outcome: "held" | "pending" | "refused" | "released" | "saved" | "failed" | string;
   text?: string;
   lock?: Lock;
   [more: string]: unknown;
 }
+export interface EditingDetails {
+  title?: string;
+  desk?: string;
+  /** The revision of the text that the tab has loaded. */
+  revision?: Revision;
+  /** Records `revision` as the newest. Only for a text that was loaded while this tab held the article. */
+  latest?: boolean;
+  /** The editor has just asked for the article, which verifies a lock while the daemon is alone. */
+  confirmed?: boolean;
+}
 /** Dispatching it gives a `Promise<Answer>`, which never fails. */
-export function startEditingArticle(article: string, details?: { title?: string; desk?: string }):
-  StandardAction<{ article: string; title?: string; desk?: string }>;
-/** Dispatching it gives a `Promise<Answer>`, which never fails. */
-export function stopEditingArticle(article: string): StandardAction<{ article: string }>;
+export function startEditingArticle(article: string, details?: EditingDetails):
+  StandardAction<{ article: string } & EditingDetails>;
+/** Dispatching it gives a `Promise<Answer>`, which never fails. `revision` is what the tab saved last. */
+export function stopEditingArticle(article: string, details?: { revision?: Revision }):
+  StandardAction<{ article: string; revision?: Revision }>;
+
+export interface SavePermit {
+  token: number;
+  claim: string;
+  /** The revision that the text was made from. */
+  revision: string | null;
+  /** Aborts when the save has taken a minute. */
+  signal: AbortSignal;
+}
+/** Writes the text to the CMS, and returns its new revision. It throws if the CMS refuses. */
+export type SaveCallback = (permit: SavePermit) => Revision | void | Promise<Revision | void>;
+
+/** An app's own actions that take and release locks. */
+export interface Locking {
+  start: string;
+  stop: string;
+  refused?: string;
+  article(action: any): string | number;
+  /** The details of a start, or the revision of a stop. */
+  details?(action: any): EditingDetails | undefined;
+  /** The payload for a lock that was not taken by a start action, such as one from the CLI. */
+  payload?(lock: Lock): unknown;
+}
 
 /** The daemon's word that something cannot be. */
 export class Refused extends Error { status: number; code: string }
@@ -151,6 +209,11 @@ export interface Options {
   token?: string | (() => string | Promise<string>);
   key?: string;
   accept?: (action: EmittedAction) => boolean;
+  locking?: Locking;
+  /** Which emitted actions this store applies at once, before the daemon has them. */
+  optimistic?: boolean | ((action: any) => boolean);
+  /** Milliseconds after which a request counts as lost; 10,000 by default. */
+  timeout?: number;
   fetch?: typeof globalThis.fetch;
 }
 export interface Byline<Root = any> {
@@ -160,6 +223,7 @@ export interface Byline<Root = any> {
     isLocked(state: Root, article: string): boolean;
     holderOf(state: Root, article: string): Holder | undefined;
     isMine(state: Root, article: string): boolean;
+    editingOf(state: Root, article: string): Editing | undefined;
     waitersOf(state: Root, article: string): Waiter[];
     whoIsHere(state: Root): Member[];
   };
@@ -167,6 +231,8 @@ export interface Byline<Root = any> {
   whileCached(
     entry: { cacheDataLoaded: Promise<unknown>; cacheEntryRemoved: Promise<unknown> },
     matches: (action: any) => boolean, apply: (action: any) => void): Promise<void>;
+  /** Runs `callback` only if this tab may save. The promise never fails: look at `isDone`. */
+  save(article: string, callback: SaveCallback): Promise<Answer>;
   start(): void;
   stop(): void;
   restart(): void;

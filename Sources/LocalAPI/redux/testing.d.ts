@@ -1,6 +1,6 @@
 // Types of testing.js.
 
-import type { StandardAction } from "./byline-redux.js";
+import type { Revision, StandardAction } from "./byline-redux.js";
 
 /** A simulated colleague; `createByline({ fetch: member.fetch })` makes one of the CMS under test. */
 export interface TestMember {
@@ -10,7 +10,9 @@ export interface TestMember {
   /** Gives whether the article was free, or this member's already. */
   claim(article: string, details?: { title?: string; desk?: string }): boolean;
   /** Gives whether this member had it. */
-  release(article: string): boolean;
+  release(article: string, details?: { revision?: Revision }): boolean;
+  /** Records a save; gives whether this member holds the article. */
+  save(article: string, revision: Revision): boolean;
   take(article: string): void;
   /** Gives the action's id. */
   emit(action: StandardAction): string;

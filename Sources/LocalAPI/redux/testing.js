@@ -7,7 +7,7 @@
  * @param options.grace a tab's articles are released so many milliseconds after its stream closed
  */
 export function createTestNewsroom({ grace = 10_000 } = {}) {
-  const newsroom = { grace, members: [], locks: new Map(), stamp: 0 };
+  const newsroom = { grace, members: [], locks: new Map(), lastClaims: new Map(), revisions: new Map(), stamp: 0 };
   return {
     /** A colleague, who is here from now on. */
     join: (editor) => new Member(newsroom, editor),
@@ -46,21 +46,34 @@ class Member {
   // MARK: What a colleague does
 
   /** Claims an article; gives whether it was free. */
-  claim(article, { title, desk, session } = {}) {
+  claim(article, { title, desk, session, context } = {}) {
     const { locks } = this.#newsroom;
     const held = locks.get(article);
     if (held) return held.member === this;
     const stamp = ++this.#newsroom.stamp;
-    const lock = { article, title, desk, member: this, stamp, since: new Date(), sessions: new Set() };
+    const lock = { article, title, desk, context, member: this, stamp, since: new Date(), sessions: new Set() };
+    this.#newsroom.lastClaims.set(article, `${stamp}-${this.id}`);
     if (session) lock.sessions.add(session);
     locks.set(article, lock);
     this.#tellAll("claimed", `claimed ${article}`, { article });
     return true;
   }
 
-  /** Releases an article; gives whether it had it. */
-  release(article) {
+  /** Records a save; gives whether this member holds the article. */
+  save(article, revision) {
     if (this.#newsroom.locks.get(article)?.member !== this) return false;
+    this.#record(article, revision);
+    return true;
+  }
+
+  /** Releases an article; gives whether it had it. */
+  release(article, { revision } = {}) {
+    const lock = this.#newsroom.locks.get(article);
+    if (lock?.member !== this) return false;
+    if (revision !== undefined) this.#record(article, revision);
+    for (const session of lock.sessions) {
+      this.#tell("moved", `you gave ${article} up`, { article, session, goesOn: "nowhere" });
+    }
     this.#newsroom.locks.delete(article);
     this.#tellAll("released", `released ${article}`, { article });
     return true;
@@ -68,11 +81,12 @@ class Member {
 
   /** Takes an article over from whoever has it, who is told. */
   take(article) {
-    const last = this.#newsroom.locks.get(article)?.member;
+    const { member: last, sessions = [] } = this.#newsroom.locks.get(article) ?? {};
     this.#newsroom.locks.delete(article);
     this.claim(article);
     if (last && last !== this) {
-      last.#tell("lost", `you lost ${article}`, { article, reason: "takenOver", notice: `n${this.#newsroom.stamp}` });
+      last.#tell("lost", `you lost ${article}`, {
+        article, reason: "takenOver", sessions: [...sessions], notice: `n${this.#newsroom.stamp}` });
     }
   }
 
@@ -109,6 +123,18 @@ class Member {
     }
   }
 
+  #record(article, revision) {
+    this.#newsroom.revisions.set(article, { revision: String(revision), member: this, at: new Date() });
+    this.#refresh(article);
+  }
+
+  #refresh(article) {
+    if (!this.#newsroom.locks.has(article)) return;
+    for (const member of this.#newsroom.members) {
+      member.#tell("refreshed", `the lock of ${article} has new details`, { locks: [member.#lock(article)] });
+    }
+  }
+
   #tellAll(event, text, fields) {
     for (const member of this.#newsroom.members) {
       member.#tell(event, `${member === this ? "you" : this.editor} ${text}`, fields);
@@ -135,11 +161,14 @@ class Member {
   #lock(article) {
     const lock = this.#newsroom.locks.get(article);
     if (!lock) return undefined;
-    const { title, desk, stamp, since } = lock;
+    const { title, desk, context, stamp, since } = lock;
+    const saved = this.#newsroom.revisions.get(article);
+    const lastRevision = saved
+      ? { revision: saved.revision, by: this.#holder(saved.member), at: saved.at.toISOString() } : null;
     const count = this.#newsroom.members.length;
     return { article, title, desk, state: "held", holder: this.#holder(lock.member), term: 1, token: stamp,
       claim: `${stamp}-${lock.member.id}`, since: since.toISOString(), established: true,
-      seenBy: { count, of: count }, line: [] };
+      seenBy: { count, of: count }, line: [], context, lastRevision };
   }
 
   #emission({ content, meta, by, stamp, at }, window = false) {
@@ -164,6 +193,11 @@ class Member {
     if (subject === "sessions" && method === "DELETE") return json(200, { released: this.#end(name) });
     if (subject === "sessions" && verb === "activity") return json(200, asked);
     if (subject === "locks" && verb === "claim") return this.#answer(name, asked);
+    if (subject === "locks" && verb === "check") return this.#check(name, asked);
+    if (subject === "locks" && verb === "saved") {
+      this.#record(name, asked.revision);
+      return json(200, { outcome: "saved", lock: this.#lock(name), text: `your save of ${name} is recorded` });
+    }
     return json(404, { error: "noRoute", detail: `the newsroom in memory has no ${method} ${pathname}` });
   };
 
@@ -172,13 +206,31 @@ class Member {
     if (session && !this.#sessions.has(session)) {
       return json(404, { error: "noSession", detail: `the session ${session} is not open` });
     }
+    if (details.resume && details.resume !== this.#newsroom.lastClaims.get(article)) {
+      const text = `your claim of ${article} has ended; keep a copy of your text, and reload the article`;
+      return json(409, { outcome: "refused", refusal: "superseded", lock: this.#lock(article), text });
+    }
     const isDone = this.claim(article, details);
+    const held = this.#newsroom.locks.get(article);
+    if (isDone && details.context && details.context !== held.context) {
+      held.context = details.context;
+      this.#refresh(article);
+    }
     const lock = this.#lock(article);
     if (!isDone) {
       return json(409, { outcome: "refused", refusal: "heldByOther", lock, text: `${lock.holder.editor} holds it` });
     }
     if (session) this.#newsroom.locks.get(article).sessions.add(session);
     return json(200, { outcome: "held", lock, text: `you hold ${article}` });
+  }
+
+  #check(article, { claim, revision }) {
+    const lock = this.#lock(article);
+    if (!lock) return json(409, { outcome: "free", text: `nobody holds ${article}` });
+    const text = `${lock.holder.editor} holds ${article}`;
+    if (claim ? claim !== lock.claim : !lock.holder.self) return json(409, { outcome: "stale", lock, text });
+    const isStale = revision && lock.lastRevision && revision !== lock.lastRevision.revision;
+    return json(isStale ? 409 : 200, { outcome: isStale ? "staleCopy" : "current", lock, text });
   }
 
   #end(session) {

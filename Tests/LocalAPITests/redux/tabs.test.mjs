@@ -5,6 +5,7 @@ import { afterEach, test } from "node:test";
 import { emitAction, events, matchers, startEditingArticle, stopEditingArticle }
   from "../../../Sources/LocalAPI/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+import { FakeLockManager } from "./fake-locks.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
 
 afterEach(endAll);
@@ -16,15 +17,14 @@ afterEach(endAll);
 class Browser {
   streams = 0;
   most = 0;
-  #held = new Map();
-  #queues = new Map();
+  #locks = new FakeLockManager();
 
   constructor(member) { this.member = member; }
 
   async open(reducers) {
-    const tab = { releases: new Set(), streams: new Set(), isGone: false };
+    const tab = { locks: this.#locks.client(), streams: new Set(), isGone: false };
     const store = await openStore({ fetch: (...request) => this.#fetch(tab, ...request) }, reducers, {
-      locks: { request: (name, ...rest) => this.#request(tab, name, ...rest) },
+      locks: tab.locks,
       Channel: class extends BroadcastChannel {
         postMessage(message) { if (!tab.isGone) super.postMessage(message); }
       },
@@ -34,14 +34,14 @@ class Browser {
 
   /** Takes the lead from whoever has it, as a tab does that hears nothing of it, and is closed at once. */
   rob() {
-    return this.#request({ releases: new Set(), isGone: false }, "byline ", { steal: true }, () => {});
+    return this.#locks.client().request("byline/2 ", { steal: true }, () => {});
   }
 
   /** The tab's process is gone: it says nothing more. */
   #kill(tab) {
     tab.isGone = true;
     for (const stream of tab.streams) stream.abort(new TypeError("network error"));
-    for (const release of [...tab.releases]) release();
+    tab.locks.end();
   }
 
   async #fetch(tab, path, options) {
@@ -57,41 +57,6 @@ class Browser {
     controller.signal.addEventListener("abort", () => { this.streams -= 1; }, { once: true });
     signal.addEventListener("abort", () => controller.abort());
     return this.member.fetch(path, { ...options, signal: controller.signal });
-  }
-
-  #request(tab, name, ...rest) {
-    const [{ ifAvailable = false, steal = false }, body] = rest.length > 1 ? rest : [{}, ...rest];
-    if (ifAvailable && this.#held.has(name)) return Promise.resolve(body(null));
-    return new Promise((resolve, reject) => {
-      const wish = { tab, body, resolve, reject };
-      const queue = this.#queues.get(name) ?? [];
-      this.#queues.set(name, queue);
-      if (steal) {
-        queue.unshift(wish);
-        this.#held.get(name)?.lose();
-      } else queue.push(wish);
-      this.#grant(name);
-    });
-  }
-
-  #grant(name) {
-    const queue = this.#queues.get(name) ?? [];
-    while (queue[0]?.tab.isGone) queue.shift();
-    if (this.#held.has(name) || queue.length === 0) return;
-    const { tab, body, resolve, reject } = queue.shift();
-    const release = () => {
-      if (this.#held.get(name)?.release !== release) return;
-      tab.releases.delete(release);
-      this.#held.delete(name);
-      this.#grant(name);
-    };
-    const lose = () => {
-      release();
-      reject(new DOMException("stolen", "AbortError"));
-    };
-    this.#held.set(name, { release, lose });
-    tab.releases.add(release);
-    Promise.resolve(body({ name })).then(resolve, reject).finally(release);
   }
 }
 

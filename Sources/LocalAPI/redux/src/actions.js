@@ -1,0 +1,92 @@
+// Action creators and matchers.
+
+/** @import { EditingDetails, Revision } from "../byline-redux.js" */
+
+/**
+ * The action names of the daemon's events. Other events keep the daemon's name.
+ * @type {Record<string, string>}
+ */
+const eventNames = {
+  snapshot: "synced", claimed: "articleLocked", released: "articleReleased",
+  offered: "articleOffered", given: "articleGiven", taken: "articleTaken", lost: "articleLost",
+  orphaned: "articleOrphaned", restored: "articleRestored", moved: "articleMoved",
+  unverified: "articleUnverified", verified: "articleVerified", pending: "claimPending",
+  withdrawn: "claimWithdrawn", line: "lineChanged", asked: "questionAsked",
+  answered: "questionAnswered", seen: "noticesSeen",
+};
+
+/**
+ * An action creator with `type` and `match`, like those of Redux Toolkit's `createAction`.
+ * @param {string} name
+ */
+function creator(name) {
+  const type = `byline/${name}`;
+  /** @type {(payload: any, meta?: object) => {type: string, payload: any, meta?: object}} */
+  const create = (payload, meta) => ({ type, payload, ...(meta && { meta }) });
+  return Object.assign(create, { type, match: (/** @type {any} */ action) => action?.type === type });
+}
+
+/** The actions that Byline dispatches, by name. */
+export const events = Object.fromEntries([
+  ...Object.values(eventNames), "caughtUp", "memberHere", "memberGone", "connectionChanged",
+  "editingChanged", "stateRestored", "emitConfirmed", "emitDelayed", "emitFailed",
+].map((name) => [name, creator(name)]));
+
+/**
+ * The action for one of the daemon's events.
+ * @param {{event: string}} event
+ */
+export const actionOfEvent = (event) =>
+  creator(eventNames[event.event] ?? event.event)(event, { at: Date.now() });
+
+export const requests = { start: creator("startEditing"), stop: creator("stopEditing") };
+
+/**
+ * Claims an article for as long as this tab has it open.
+ * @param {string} article
+ * @param {EditingDetails} [details]
+ */
+export const startEditingArticle = (article, { title, desk, ...rest } = {}) =>
+  requests.start({ ...rest, article, title, desk });
+
+/**
+ * Undoes one start.
+ * @param {string} article
+ * @param {{revision?: Revision}} [details]
+ */
+export const stopEditingArticle = (article, { revision } = {}) =>
+  requests.stop({ article, ...(revision !== undefined && { revision }) });
+
+/** Matchers for listener middleware. */
+export const matchers = {
+  /** @param {any} action */
+  isEmitted: (action) => action?.meta?.byline?.id !== undefined,
+  /** @param {any} action */
+  isOwn: (action) => action?.meta?.byline?.by?.self === true,
+  /** @param {any} action */
+  isFromWindow: (action) => action?.meta?.byline?.window === true,
+  /** @type {(article: string) => (action: any) => boolean} */
+  isAbout: (article) => (action) =>
+    Boolean(action?.type?.startsWith("byline/")) && action.payload?.article === article,
+};
+
+/**
+ * Wraps an action creator so that every member's store dispatches its actions. Of a thunk, the actions
+ * that it dispatches are emitted.
+ * @param {((...values: any[]) => any) & {type?: string, match?: unknown}} actionCreator
+ */
+export function emitAction(actionCreator) {
+  const emitting = (/** @type {any[]} */ ...values) => markForEmission(actionCreator(...values));
+  const { type, match } = actionCreator;
+  if (type === undefined) return emitting;
+  return Object.assign(emitting, { type, match, toString: () => type });
+}
+
+/** @type {(action: any) => any} */
+function markForEmission(action) {
+  if (typeof action !== "function") {
+    return { ...action, meta: { ...action.meta, byline: { emit: true } } };
+  }
+  return (/** @type {(action: any) => any} */ dispatch, /** @type {any[]} */ ...rest) =>
+    action((/** @type {any} */ inner) => dispatch(markForEmission(inner)), ...rest);
+}

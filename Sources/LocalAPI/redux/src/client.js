@@ -1,0 +1,139 @@
+// Puts the parts together for one store.
+
+import { actionOfEvent, events, requests } from "./actions.js";
+import { safely } from "./async.js";
+import { Connector } from "./connector.js";
+import { Editor } from "./editor.js";
+import { Emitter } from "./emitter.js";
+import { HTTPClient } from "./http.js";
+import { Link } from "./link.js";
+import { LockingActions } from "./locking.js";
+import { reducer } from "./reducer.js";
+import { createSelectors } from "./selectors.js";
+import { StoreBridge, createPlainStore } from "./store.js";
+
+/** @import { Byline, Options } from "../byline-redux.js" */
+
+/**
+ * The parts of the browser that tests replace.
+ * @typedef {{locks?: LockManager | null, Channel?: typeof BroadcastChannel, page?: Document}} Platform
+ */
+
+/**
+ * @param {Options & Platform} [options]
+ * @returns {Byline}
+ */
+export function createByline({
+  url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions,
+  // Members may emit any action, but not in the name of Redux.
+  accept = (action) => !action.type.startsWith("@@"),
+  fetch = globalThis.fetch.bind(globalThis), locks = globalThis.navigator?.locks,
+  Channel = globalThis.BroadcastChannel, page = globalThis.document,
+} = {}) {
+  const http = new HTTPClient(url, token, fetch, timeout);
+  const store = new StoreBridge(key);
+  const link = new Link({
+    event({ action, actions = [], ...event }) {
+      if (!action) {
+        store.deliver(actionOfEvent(event));
+        editor.hear(event);
+      }
+      for (const emitted of action ? [action] : actions) safely(() => emitter.receive(emitted));
+    },
+    status: (status) => store.update(events.connectionChanged({ ...status, since: Date.now() })),
+    sessions() {
+      editor.reconcile();
+      emitter.flush();
+    },
+  });
+  const connector = new Connector({ http, link, url, locks, Channel, page });
+  const editor = new Editor({ http, link, connector, store });
+  const locking = lockingOptions && new LockingActions(lockingOptions, editor, store);
+  const emitter = new Emitter({
+    // A page without the option `locking` broadcasts starts for which it has no lock.
+    http, link, store, optimistic, accept: (action) => !locking?.isStartOrStop(action) && accept(action),
+  });
+  store.onChange = () => locking?.update();
+  store.onRestore = () => locking?.replay();
+  const middleware = createMiddleware({ store, editor, emitter, locking });
+
+  return {
+    reducer, middleware, selectors: createSelectors((state) => state[key]),
+    listen: (listener) => store.listen(listener),
+    whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
+    save: (article, callback) => editor.save(article, callback),
+    request: (method, path, body) => http.request(method, path, body),
+    createStore: () => createPlainStore((state, action) => ({ [key]: reducer(state?.[key], action) }), middleware),
+    start() {
+      if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");
+      if (store.slice) store.restore();
+      connector.start(() => editor.reportActivity());
+      editor.reconcile();
+    },
+    stop() {
+      connector.stop();
+      // Callers keep waiting if a start follows at once.
+      queueMicrotask(() => {
+        if (connector.isStarted) return;
+        editor.expire();
+        emitter.expire();
+      });
+    },
+    restart() {
+      if (store.slice) store.restore();
+      locking?.replay();
+      connector.restart();
+    },
+  };
+}
+
+/**
+ * @param {{store: StoreBridge, editor: Editor, emitter: Emitter, locking?: LockingActions}} parts
+ * @returns {Byline["middleware"]}
+ */
+function createMiddleware({ store, editor, emitter, locking }) {
+  return (api) => {
+    store.api = api;
+    // A preloaded state may show locks of the past. Redux allows no dispatch before the store is complete.
+    queueMicrotask(() => store.slice && store.restore());
+    return (next) => (action) => {
+      const byline = action?.meta?.byline;
+      if (locking?.isStartOrStop(action) && !byline?.by) return locking.request(action);
+      if (byline?.emit) return emitter.emit(action);
+      if (requests.start.match(action)) {
+        const { article, title, desk, revision, latest, confirmed } = action.payload;
+        return editor.start(article, { title, desk, revision, latest, confirmed });
+      }
+      if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload.revision);
+      if (String(action?.type).startsWith("byline/")) return next(action);
+      const before = store.slice;
+      const result = next(action);
+      if (store.slice !== before) store.restore();
+      return result;
+    };
+  };
+}
+
+/**
+ * For RTK Query's `onCacheEntryAdded`: applies each matching action, from before the data was requested
+ * until the entry is removed.
+ * @param {StoreBridge} store
+ * @param {{cacheDataLoaded: Promise<unknown>, cacheEntryRemoved: Promise<unknown>}} entry
+ * @param {(action: any) => boolean} matches
+ * @param {(action: any) => void} apply
+ */
+async function followWhileCached(store, { cacheDataLoaded, cacheEntryRemoved }, matches, apply) {
+  /** @type {unknown[] | null} */
+  let early = [];
+  const end = store.listen((action) => {
+    if (!matches(action)) return;
+    if (early) early.push(action);
+    else apply(action);
+  });
+  // It rejects if the entry is removed before there is any data.
+  const isLoaded = await cacheDataLoaded.then(() => true, () => false);
+  if (isLoaded) early.forEach((action) => apply(action));
+  early = null;
+  await cacheEntryRemoved;
+  end();
+}

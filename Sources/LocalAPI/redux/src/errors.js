@@ -1,0 +1,89 @@
+// Why a request failed, as a code and a sentence.
+
+/** @typedef {{status: "connecting" | "live" | "away" | "refused", cause: string | null, code: string | null}} Status */
+
+/** An error response from the daemon. */
+export class Refused extends Error {
+  /**
+   * @param {number} status
+   * @param {{detail?: string, error?: string} | null} [body]
+   */
+  constructor(status, body) {
+    super(body?.detail ?? `the daemon answered with status ${status}`);
+    this.status = status;
+    this.code = body?.error ?? "";
+  }
+}
+
+export const timeoutError = () => new DOMException("the daemon did not answer in time", "TimeoutError");
+
+/** @type {Record<string, string>} */
+const causes = {
+  timeout: "The daemon does not answer in time. Other pages of this browser may use up its six "
+    + "connections to the daemon; close some of them",
+  localNetworkDenied: "The browser does not let this page reach the daemon. Allow access to the local "
+    + "network (or to apps on this device) in the site settings",
+  localNetworkPrompt: "The daemon does not answer. If the browser asks for access to the local network "
+    + "(or to apps on this device), allow it; otherwise start bylined",
+  insecureOrigin: "The daemon does not answer, or the browser blocks it because this page does not use "
+    + "HTTPS. Serve the page over HTTPS, and check that bylined runs",
+  originNotAllowed: "The daemon does not accept requests from this page. Start bylined with "
+    + `--allow-origin ${globalThis.location?.origin}`,
+};
+
+/**
+ * The codes that `diagnose` found. Errors keep their type, which callers of `request` may test.
+ * @type {WeakMap<object, string>}
+ */
+const diagnoses = new WeakMap();
+
+/** @type {(error: any) => string | null} */
+export function codeOf(error) {
+  if (error instanceof Refused) return error.code;
+  return diagnoses.get(error) ?? (error?.name === "TimeoutError" ? "timeout" : null);
+}
+
+/**
+ * Why there was no answer, as a sentence without its period.
+ * @param {unknown} error
+ */
+export function causeOf(error) {
+  if (error instanceof Refused) return error.message;
+  return causes[codeOf(error) ?? ""] ?? "The daemon does not answer. If it was stopped, start bylined again";
+}
+
+/** @type {(error: unknown) => Status} */
+export const statusOf = (error) => ({
+  status: error instanceof Refused ? "refused" : "away", cause: causeOf(error), code: codeOf(error),
+});
+
+/**
+ * Finds out whether the browser caused a failure, which `fetch` does not reveal.
+ * @param {unknown} error
+ * @param {string} url the daemon's
+ * @param {() => Promise<boolean>} answersOtherOrigins
+ */
+export async function diagnose(error, url, answersOtherOrigins) {
+  // The daemon's own pages need no permission.
+  if (!url || !(error instanceof Object)) return;
+  const host = globalThis.location?.hostname;
+  const isRemotePage = host !== undefined && !/^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(host);
+  const permission = await localNetworkPermission();
+  if (error instanceof TypeError && await answersOtherOrigins()) diagnoses.set(error, "originNotAllowed");
+  else if (isRemotePage && !globalThis.isSecureContext) diagnoses.set(error, "insecureOrigin");
+  else if (permission === "denied") diagnoses.set(error, "localNetworkDenied");
+  else if (permission === "prompt" && isRemotePage) diagnoses.set(error, "localNetworkPrompt");
+}
+
+/** @returns {Promise<PermissionState | null>} null in a browser without this permission */
+async function localNetworkPermission() {
+  // Chrome 142 has only the second name.
+  for (const name of ["loopback-network", "local-network-access"]) {
+    try {
+      return (await navigator.permissions.query(/** @type {any} */ ({ name }))).state;
+    } catch {
+      continue;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,108 @@
+// Requests to the daemon.
+
+import { abortable } from "./async.js";
+import { Refused, diagnose, timeoutError } from "./errors.js";
+
+/**
+ * A response's JSON, or null if something other than the daemon answered.
+ * @param {Response} response
+ * @returns {Promise<any>}
+ */
+export async function bodyOf(response) {
+  const text = await response.text();
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
+
+export class HTTPClient {
+  #url;
+  #token;
+  #fetch;
+  #hasConnected = false;
+
+  /**
+   * @param {string} url
+   * @param {string | (() => string | Promise<string>)} token
+   * @param {typeof globalThis.fetch} fetch
+   * @param {number} timeout milliseconds after which a request counts as lost
+   */
+  constructor(url, token, fetch, timeout) {
+    this.#url = url;
+    this.#token = token;
+    // A browser's fetch must not be called as a method of another object.
+    this.#fetch = (/** @type {string} */ path, /** @type {RequestInit} */ init) => fetch(url + path, init);
+    this.timeout = timeout;
+  }
+
+  /**
+   * Sends a request and reads its response, within the timeout.
+   * @template Value
+   * @param {string} path
+   * @param {RequestInit} init
+   * @param {AbortController} controller
+   * @param {(response: Response) => Promise<Value>} read
+   * @returns {Promise<Value>}
+   */
+  async send(path, init, controller, read) {
+    const { signal } = controller;
+    const exchange = async () => {
+      const token = typeof this.#token === "function" ? await this.#token() : this.#token;
+      const headers = { ...init.headers, Authorization: `Bearer ${token}` };
+      const response = await this.#fetch(path, { ...init, headers, signal, cache: "no-store" });
+      this.#hasConnected = true;
+      return read(response);
+    };
+    const timer = setTimeout(() => controller.abort(timeoutError()), this.timeout);
+    try {
+      return await abortable(exchange(), signal).finally(() => clearTimeout(timer));
+    } catch (error) {
+      const isCancelled = error instanceof DOMException && error.name === "AbortError";
+      if (!isCancelled && !(error instanceof Refused)) await diagnose(error, this.#url, () => this.#probe());
+      throw error;
+    }
+  }
+
+  /**
+   * The daemon's answer with `isDone`. A refused request about an article is an answer, not an error.
+   * @param {string} method
+   * @param {string} path
+   * @param {unknown} [body]
+   * @returns {Promise<any>}
+   */
+  async request(method, path, body) {
+    const init = {
+      method, headers: { "Content-Type": "application/json" }, body: JSON.stringify(body),
+      // A release must leave even while the page unloads.
+      keepalive: method === "DELETE",
+    };
+    return this.send(path, init, new AbortController(), async (response) => {
+      const answer = await bodyOf(response);
+      if (!response.ok && answer?.outcome === undefined) throw new Refused(response.status, answer);
+      return Array.isArray(answer) ? answer : { ...answer, isDone: response.ok };
+    });
+  }
+
+  /** Whether a daemon that has never answered this page answers a request without CORS. */
+  async #probe() {
+    if (this.#hasConnected || !globalThis.location) return false;
+    const signal = AbortSignal.timeout(1000);
+    return abortable(this.#fetch("/v1/locks", { mode: "no-cors", signal }), signal)
+      .then((response) => response.type === "opaque", () => false);
+  }
+}
+
+/**
+ * Exchanges the one-time code of a link from `byline board --print` for a token.
+ * @param {string} url
+ * @param {string} code
+ * @param {typeof globalThis.fetch} [fetch]
+ * @returns {Promise<string>}
+ */
+export async function redeem(url, code, fetch = globalThis.fetch) {
+  // The first request may wait while the browser asks the editor for permission.
+  const http = new HTTPClient(url, "", fetch, 120_000);
+  return (await http.request("POST", "/v1/board/token", { code })).token;
+}

@@ -1,0 +1,79 @@
+// A save: check this tab's claim and revision, run the app's callback, record the new revision.
+
+import { notDone } from "./article.js";
+import { Waiters } from "./async.js";
+import { causeOf } from "./errors.js";
+import { revisionName } from "./working-copy.js";
+
+/** @import { Answer, SaveCallback } from "../byline-redux.js" */
+/** @import { Article } from "./article.js" */
+/** @import { SaveReport } from "./working-copy.js" */
+
+/** Milliseconds after which a callback no longer delays later saves or the release. */
+const callbackTimeout = 60_000;
+
+/**
+ * @param {Article} article
+ * @param {SaveCallback} callback
+ * @returns {Promise<Answer>}
+ */
+export async function saveArticle(article, callback) {
+  const permit = await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
+  if (!permit.isDone || !permit.lock) return permit;
+  const { token, claim } = permit.lock;
+  const { session, copy } = article;
+  const { base } = copy;
+  const controller = new AbortController();
+  /** @type {Waiters<Answer | {report: SaveReport | null}>} */
+  const caller = new Waiters();
+  const finished = caller.add(callbackTimeout, () => {
+    controller.abort();
+    return notDone("failed", `saving ${article.id} takes more than a minute; check whether the CMS has your text`);
+  });
+  // A callback that ends after the timeout still has its revision recorded.
+  (async () => callback({ token, claim, revision: base ?? null, signal: controller.signal }))().then((value) => {
+    const revision = revisionName(value);
+    const report = revision === undefined ? null : { revision, base, claim, session };
+    if (report) copy.noteSave(report);
+    article.reconcile();
+    caller.resolve({ report });
+  }, (error) => {
+    caller.resolve({ ...notDone("failed", `${article.id} was not saved: ${error?.message ?? error}`), error });
+  });
+  const result = await finished;
+  if ("isDone" in result) return result;
+  const { report } = result;
+  const isRecorded = !report || await article.settle() || !copy.unrecorded.includes(report);
+  const failure = isRecorded ? report?.failure : article.cause;
+  const warning = failure ? `colleagues do not know of this revision: ${failure}` : article.loss ?? permit.warning;
+  return {
+    isDone: true, outcome: "saved", text: `${article.id} is saved`, revision: report?.revision ?? null,
+    ...(warning ? { warning } : {}),
+  };
+}
+
+/**
+ * @param {Article} article
+ * @returns {Promise<Answer>} `isDone` permits the save
+ */
+async function checkSave(article) {
+  for (let verify = false; ; verify = true) {
+    const isSettled = await article.settle({ verify });
+    if (!article.session) {
+      return article.loss ? notDone("stale", article.loss) : notOpen(article.id);
+    }
+    if (!isSettled) return notDone("failed", article.cause);
+    const { claim, copy } = article;
+    const { base } = copy;
+    const answer = await article.ask("check", { claim, revision: base });
+    if (base !== copy.base) return notDone("failed", `${article.id} was reloaded during the save; save again`);
+    copy.applyCheck(answer);
+    if (copy.staleness) return { ...answer, ...notDone("staleCopy", copy.staleness) };
+    // The claim may have got a new id, or have ended. The daemon knows which.
+    if (verify || answer.outcome !== "stale" && answer.outcome !== "free") return answer;
+  }
+}
+
+/** @param {string} id */
+export const notOpen = (id) =>
+  notDone("notOpen", `this tab does not have ${id} open; start editing it before you save`);

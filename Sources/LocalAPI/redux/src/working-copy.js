@@ -1,0 +1,116 @@
+// The revision that a tab's text was made from, and the saves that the daemon has yet to record.
+
+/** @import { Lock } from "../byline-redux.js" */
+
+/**
+ * @typedef {object} SaveReport
+ * @property {string} revision
+ * @property {string | null} [base]
+ * @property {string | null} claim the claim that permitted the save
+ * @property {string | null} session the session that had this claim
+ * @property {boolean} [wasRefused]
+ * @property {string} [failure] why it cannot be recorded
+ */
+
+/**
+ * A revision as the daemon spells it; undefined for a value that is not a revision.
+ * @param {unknown} value
+ */
+export const revisionName = (value) =>
+  (["string", "number", "bigint"].includes(typeof value) && value !== ""
+    ? String(value).normalize("NFC") : undefined);
+
+export class WorkingCopy {
+  /**
+   * Undefined until it is known; null if the article had no revision.
+   * @type {string | null | undefined}
+   */
+  base;
+  /**
+   * Why the text is outdated, or null.
+   * @type {string | null}
+   */
+  staleness = null;
+  /** False until the daemon has compared the revision that the app named. */
+  isChecked = true;
+  /** @type {SaveReport[]} */
+  unrecorded = [];
+  /** @type {string | undefined} */
+  #loaded;
+  #compared = "";
+
+  /**
+   * Takes the revision of a start. A repeated one is ignored: a component that mounts again still has
+   * the revision that it loaded, although this tab has saved since.
+   * @param {string | undefined} revision
+   */
+  load(revision) {
+    if (revision === undefined || revision === this.#loaded && !this.staleness) return;
+    this.#loaded = revision;
+    if (revision === this.base) return;
+    [this.base, this.staleness, this.isChecked] = [revision, null, false];
+  }
+
+  /** After a loss, any revision that the app names is news. */
+  forgetLoaded() { this.#loaded = undefined; }
+
+  /**
+   * Without a revision from the app, the text is assumed to be the last one at the grant.
+   * @param {Lock} lock
+   */
+  assumeLast(lock) {
+    if (this.base === undefined) this.base = lock.lastRevision?.revision ?? null;
+  }
+
+  /** @param {SaveReport} report */
+  noteSave(report) {
+    this.unrecorded.push(report);
+    [this.base, this.staleness] = [report.revision, null];
+  }
+
+  /**
+   * Gives up recording a save. Checks continue with the revision that the daemon knows.
+   * @param {SaveReport} report
+   * @param {string} cause
+   */
+  discard(report, cause) {
+    report.failure = cause;
+    if (this.base === report.revision && report.base !== undefined) this.base = report.base;
+  }
+
+  /**
+   * Whether the daemon must be asked if the text is outdated.
+   * @param {Lock} lock
+   */
+  needsComparison(lock) {
+    const last = lock.lastRevision?.revision;
+    if (last !== undefined && last !== this.base) return this.#keyOf(lock) !== this.#compared;
+    [this.staleness, this.isChecked] = [null, true];
+    return false;
+  }
+
+  /**
+   * @param {Lock} lock as the store had it when the daemon was asked
+   * @param {string | null | undefined} base as it was then
+   */
+  noteComparison(lock, base) {
+    if (base !== this.base) return;
+    [this.#compared, this.isChecked] = [this.#keyOf(lock), true];
+  }
+
+  /**
+   * Takes the daemon's answer to a check with this base.
+   * @param {{outcome: string, lock?: Lock | null}} answer
+   */
+  applyCheck({ outcome, lock }) {
+    if (outcome !== "current" && outcome !== "staleCopy") return;
+    const last = lock?.lastRevision;
+    this.staleness = last && (outcome === "staleCopy" || this.base === null)
+      ? `${last.by.self ? "you" : last.by.editor} saved revision ${last.revision} of ${lock.article}, and this `
+        + `tab has ${this.base ?? "an earlier text"}; keep a copy of your text, and reload the article`
+      : null;
+  }
+
+  /** @param {Lock} lock */
+  #keyOf(lock) { return JSON.stringify([this.base, lock.lastRevision?.revision, lock.state, lock.claim]); }
+}

@@ -1,0 +1,205 @@
+// Starting, stopping and saving articles, in a newsroom in memory.
+
+import assert from "node:assert/strict";
+import { afterEach, test } from "node:test";
+import { createByline, startEditingArticle as start, stopEditingArticle as stop }
+  from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+import { breakable } from "./breakable.mjs";
+import { endAll, eventually, openStore, redux } from "./support.mjs";
+
+afterEach(endAll);
+
+async function open(options, newsroomOptions) {
+  const newsroom = createTestNewsroom(newsroomOptions);
+  const [ada, grace] = [breakable(newsroom.join("Ada")), newsroom.join("Grace")];
+  return { ada, grace, tab: await openStore(ada, {}, options) };
+}
+
+const isMine = (tab) => tab.byline.selectors.isMine(tab.getState(), "budget");
+const statusIn = (tab) => tab.byline.selectors.editingOf(tab.getState(), "budget")?.status;
+const lockIn = (tab) => tab.getState().byline.locks.entities.budget;
+const mustNotRun = () => assert.fail("the save ran");
+
+test("start, stop, start holds the article, and keeps the claim if it had one", async () => {
+  const { tab } = await open();
+  const remount = () => Promise.all([start("budget"), stop("budget"), start("budget")].map(tab.dispatch));
+  assert.deepEqual((await remount()).map(({ outcome }) => outcome), ["held", "released", "held"]);
+  assert.ok(isMine(tab));
+  const { claim } = lockIn(tab);
+  await Promise.all([stop("budget"), start("budget")].map(tab.dispatch));
+  assert.equal(lockIn(tab).claim, claim);
+  assert.deepEqual((await tab.dispatch(stop("budget"))).released, ["budget"]);
+});
+
+test("a start that is stopped at once claims nothing", async () => {
+  const { tab, grace } = await open();
+  const [started] = await Promise.all([start("budget"), stop("budget")].map(tab.dispatch));
+  assert.equal(started.outcome, "left");
+  assert.ok(grace.claim("budget"));
+  assert.equal(statusIn(tab), undefined);
+});
+
+test("an article stays held until its last component stops", async () => {
+  const { tab, grace } = await open();
+  await tab.dispatch(start("budget"));
+  await tab.dispatch(start("budget"));
+  await tab.dispatch(stop("budget"));
+  assert.ok(!grace.claim("budget"));
+  await tab.dispatch(stop("budget"));
+  assert.ok(grace.claim("budget"));
+  assert.equal((await tab.dispatch(stop("budget"))).outcome, "free");
+});
+
+test("a refused or lost start needs no stop, and is not claimed later", async () => {
+  const { tab, grace } = await open();
+  grace.claim("budget");
+  assert.equal((await tab.dispatch(start("budget"))).outcome, "refused");
+  grace.release("budget");
+  await tab.dispatch(start("budget"));
+  grace.take("budget");
+  grace.release("budget");
+  await eventually("it is lost and free", () => statusIn(tab) === "lost" && !lockIn(tab));
+  await tab.dispatch(start("budget"));
+  await tab.dispatch(stop("budget"));
+  assert.ok(grace.claim("budget"));
+});
+
+test("a start while the daemon is down fails in time, and is claimed when the daemon is back", async () => {
+  const { tab, ada } = await open({ timeout: 100 });
+  ada.break();
+  const { outcome, text } = await tab.dispatch(start("budget"));
+  assert.equal(outcome, "failed");
+  assert.match(text, /start bylined/);
+  assert.equal((await tab.byline.save("budget", mustNotRun)).outcome, "failed");
+  ada.mend();
+  await eventually("it is held", () => isMine(tab));
+});
+
+test("a stopped client shows nothing as its own, and resumes its articles when it starts", async () => {
+  const { tab, grace } = await open({}, { grace: 20 });
+  await Promise.all([start("budget"), start("mayor")].map(tab.dispatch));
+  tab.byline.stop();
+  assert.ok(!isMine(tab));
+  await eventually("Grace gets one", () => grace.claim("mayor"));
+  grace.release("mayor");
+  tab.byline.start();
+  tab.byline.start();
+  await eventually("the other is back", () => isMine(tab));
+  await eventually("hers is lost", () => tab.getState().byline.editing.entities.mayor.status === "lost");
+  assert.ok(grace.claim("mayor"));
+});
+
+test("a stop releases at once even if the client stops with it", async () => {
+  const { tab, grace } = await open();
+  await tab.dispatch(start("budget"));
+  const stopped = tab.dispatch(stop("budget"));
+  tab.byline.stop();
+  assert.ok((await stopped).isDone);
+  assert.ok(grace.claim("budget"));
+});
+
+test("saves run in turn, each from the last revision, and a stop waits for them", async () => {
+  const { tab, grace } = await open();
+  const { lock } = await tab.dispatch(start("budget", { revision: 1 }));
+  const permits = [];
+  const save = () => tab.byline.save("budget", async ({ token, claim, revision }) => {
+    assert.ok(!grace.claim("budget"));
+    permits.push([token, claim, revision]);
+    return Number(revision) + 1;
+  });
+  const answers = await Promise.all([save(), save(), tab.dispatch(stop("budget"))]);
+  assert.deepEqual(answers.map(({ outcome }) => outcome), ["saved", "saved", "released"]);
+  assert.deepEqual(permits, [[lock.token, lock.claim, "1"], [lock.token, lock.claim, "2"]]);
+  grace.claim("budget");
+  await eventually("Grace has the last revision", () => lockIn(tab)?.lastRevision?.revision === "3");
+});
+
+test("a component that mounts again with its first revision can still save", async () => {
+  const { tab } = await open();
+  await tab.dispatch(start("budget", { revision: 1 }));
+  await tab.byline.save("budget", () => 2);
+  await Promise.all([stop("budget"), start("budget", { revision: 1 })].map(tab.dispatch));
+  assert.equal((await tab.byline.save("budget", ({ revision }) => `after ${revision}`)).revision, "after 2");
+});
+
+test("a callback's error is the answer, and the next save works", async () => {
+  const { tab } = await open();
+  assert.equal((await tab.byline.save("budget", mustNotRun)).outcome, "notOpen");
+  await tab.dispatch(start("budget", { revision: 1 }));
+  const error = new Error("the CMS is down");
+  const failed = await tab.byline.save("budget", () => { throw error; });
+  assert.deepEqual([failed.isDone, failed.error], [false, error]);
+  assert.equal((await tab.byline.save("budget", ({ revision }) => `after ${revision}`)).revision, "after 1");
+});
+
+test("a stop records its revision", async () => {
+  const { tab } = await open();
+  await tab.dispatch(start("budget"));
+  await tab.dispatch(stop("budget", { revision: 7 }));
+  assert.equal((await tab.dispatch(start("budget"))).lock.lastRevision.revision, "7");
+});
+
+test("an old tab cannot save, even after it starts again, until it names the last revision", async () => {
+  const { tab: old, ada, grace } = await open();
+  await old.dispatch(start("budget"));
+  grace.take("budget");
+  grace.release("budget", { revision: 42 });
+  await (await openStore(ada)).dispatch(start("budget"));
+  await eventually("the old tab sees the new lock", () => lockIn(old)?.lastRevision);
+  assert.ok(!isMine(old));
+  assert.match((await old.byline.save("budget", mustNotRun)).text, /reload/);
+  await Promise.all([stop("budget"), start("budget")].map(old.dispatch));
+  assert.deepEqual([statusIn(old), isMine(old)], ["stale", false]);
+  assert.match((await old.byline.save("budget", mustNotRun)).text, /^Grace saved revision 42 .* reload/);
+  await Promise.all([stop("budget"), start("budget", { revision: 42 })].map(old.dispatch));
+  assert.ok(isMine(old));
+  assert.ok((await old.byline.save("budget", () => 43)).isDone);
+});
+
+test("of two tabs with one article, the one that did not save is stale", async () => {
+  const { tab, ada } = await open();
+  const other = await openStore(ada);
+  for (const one of [tab, other]) await one.dispatch(start("budget", { revision: 1 }));
+  await other.byline.save("budget", () => 2);
+  await eventually("the first is stale", () => statusIn(tab) === "stale");
+  assert.deepEqual([isMine(tab), isMine(other)], [false, true]);
+  assert.equal((await tab.byline.save("budget", mustNotRun)).outcome, "staleCopy");
+});
+
+test("a reset, rehydrated or preloaded state is replaced by the true one", async () => {
+  const { tab, ada, grace } = await open();
+  await tab.dispatch(start("budget"));
+  const persisted = JSON.parse(JSON.stringify(tab.getState()));
+  grace.take("budget");
+  const byline = createByline({ fetch: ada.fetch, locks: null });
+  const reduce = redux.combineReducers({ byline: byline.reducer });
+  const root = (state, action) => (action.type === "replace" ? action.payload ?? reduce(undefined, action) : reduce(state, action));
+  const store = { ...redux.createStore(root, persisted, redux.applyMiddleware(byline.middleware)), byline };
+  try {
+    byline.start();
+    assert.ok(!isMine(store));
+    await eventually("it is live", () => store.getState().byline.connection.status === "live");
+    const expected = store.getState();
+    for (const payload of [undefined, {}, persisted]) {
+      store.dispatch({ type: "replace", payload });
+      assert.deepEqual(store.getState(), expected);
+    }
+  } finally {
+    byline.stop();
+  }
+});
+
+test("a timeout has a text as its code", async () => {
+  const byline = createByline({ fetch: () => new Promise(() => {}), locks: null, timeout: 20 });
+  const store = byline.createStore();
+  byline.start();
+  await eventually("it is away", () => store.getState().byline.connection.status === "away");
+  assert.equal(store.getState().byline.connection.code, "timeout");
+  byline.stop();
+});
+
+test("a start without a usable id fails with a clear text", async () => {
+  const { tab } = await open();
+  for (const id of [undefined, "", {}]) assert.match((await tab.dispatch(start(id))).text, /must be a string or a number/);
+});

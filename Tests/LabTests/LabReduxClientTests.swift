@@ -1,0 +1,51 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Runs a file of `Tests/LabTests/redux` with Node on Ada's host. The file starts her daemon.
+private func runNodeTests(_ file: String) async throws {
+    try await Lab.with(hosts: 2) { lab in
+        try await lab.found(["Ada", "Grace"])
+        try await lab[2].start()
+        let run = try await Command(
+            [
+                "timeout", "170", "scripts/lab", "exec", "1", "env",
+                "GRACE_HOME=\(lab[2].home.path)", "node", "Tests/LabTests/redux/\(file)",
+            ], in: Command.root, environment: Command.environment(lab: lab.name)
+        ).result()
+        #expect(run.status == 0, "\(run.output)\(run.errors)")
+    }
+}
+
+/// Skips a test unless these of Debian's Node packages and programs are installed.
+private func needs(node packages: String..., programs: String...) -> ConditionTrait {
+    let paths =
+        packages.map { "/usr/share/nodejs/\($0)" } + (programs + ["node"]).map { "/usr/bin/\($0)" }
+    return .enabled(
+        if: paths.allSatisfy(FileManager.default.fileExists(atPath:)),
+        "needs \(paths.joined(separator: ", "))")
+}
+
+extension LabSuite {
+    /// `byline-redux.js` in Node, against real daemons.
+    @Suite(needs(node: "redux")) struct ReduxClient {
+        @Test("at rest, the articles held equal the articles wanted")
+        func reconciliation() async throws { try await runNodeTests("reconcile.test.mjs") }
+
+        @Test("saves, restarts and the original app's actions work")
+        func daemon() async throws { try await runNodeTests("daemon.test.mjs") }
+    }
+
+    /// `byline-redux.js` in the tabs of real browsers.
+    @Suite(needs(node: "redux", "ws", "react", "react-dom", programs: "chromium", "firefox-esr"))
+    struct ReduxTabs {
+        @Test("React, stale tabs, permissions and 50 tabs work in Chromium")
+        func tabs() async throws { try await runNodeTests("tabs.test.mjs") }
+
+        @Test("locks are right throughout the page lifecycle in Chromium")
+        func lifecycle() async throws { try await runNodeTests("lifecycle.test.mjs") }
+
+        @Test("tabs hand the stream over in Firefox")
+        func firefox() async throws { try await runNodeTests("firefox.test.mjs") }
+    }
+}

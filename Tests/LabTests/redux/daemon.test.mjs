@@ -1,0 +1,124 @@
+// What byline-redux needs of a real daemon: restarts, revisions, and the original app's actions.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as sources from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { originalApp, startEditing, stopEditing } from "../../LocalAPITests/redux/original-app.mjs";
+import { endAll, openStore } from "../../LocalAPITests/redux/support.mjs";
+import { ada, daemonURL, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
+
+const { startEditingArticle, stopEditingArticle } = sources;
+const isMine = (store, article) => store.byline.selectors.isMine(store.getState(), article);
+
+test("with real daemons", async (context) => {
+  await ada.start();
+  const run = (name, body) => context.test(name, () => body().finally(endAll));
+  try {
+    await run("the daemon serves one file with the exports of the sources", servedModule);
+    await run("a tab keeps its claim, and records its save, across a crash of the daemon", crashDuringSave);
+    await run("a tab follows its claim to a higher token", risingToken);
+    await run("a save that ends after a take-over makes the new holder's copy stale", lateSave);
+    await run("a revision that Byline has not seen can be declared the newest", unknownRevision);
+    await run("a release on the command line is not undone", releaseElsewhere);
+    await run("the original app's actions follow the locks", originalActions);
+  } finally {
+    await ada.stop();
+  }
+});
+
+async function servedModule() {
+  const text = await (await fetch(`${daemonURL}/byline-redux.js`)).text();
+  const served = await import(`data:text/javascript,${encodeURIComponent(text)}`);
+  assert.deepEqual(Object.keys(served), Object.keys(sources));
+}
+
+async function crashDuringSave() {
+  const store = await openStore(ada);
+  await store.dispatch(startEditingArticle("crash", { revision: 1 }));
+  // The claim reaches the disk after its answer.
+  await eventually("the claim is established", async () => (await ada.get("/v1/locks/crash")).established);
+  const answer = await store.byline.save("crash", async () => {
+    await ada.stop("SIGKILL");
+    return 2;
+  });
+  assert.deepEqual([answer.outcome, isMine(store, "crash")], ["saved", false]);
+  assert.match(answer.warning, /colleagues do not know/);
+  await ada.start();
+  await eventually("the article is the tab's again", () => isMine(store, "crash"), 20);
+  await eventually("Grace knows the revision", async () =>
+    (await grace.get("/v1/locks/crash")).lastRevision.revision === "2");
+  assert.equal((await store.byline.save("crash", () => 3)).outcome, "saved");
+}
+
+async function risingToken() {
+  const store = await openStore(ada);
+  const { lock } = await store.dispatch(startEditingArticle("rising"));
+  const tokens = [];
+  const raise = async () => (await ada.ask("claim", "rising", { above: (await ada.get("/v1/locks/rising")).token })).lock;
+  const raised = await raise();
+  const answer = await store.byline.save("rising", async ({ token }) => {
+    tokens.push(token);
+    await raise();
+    return "r1";
+  });
+  assert.deepEqual([answer.outcome, answer.warning, tokens], ["saved", undefined, [raised.token]]);
+  assert.ok(raised.token > lock.token);
+  assert.equal((await ada.get("/v1/locks/rising")).lastRevision.revision, "r1");
+}
+
+async function lateSave() {
+  const [hers, theirs] = [await openStore(ada), await openStore(grace)];
+  await hers.dispatch(startEditingArticle("late", { revision: 1 }));
+  await hers.byline.save("late", async () => {
+    await grace.take("late");
+    await theirs.dispatch(startEditingArticle("late", { revision: 1 }));
+    await eventually("Ada's daemon knows", async () => await ada.holderOf("late") === "Grace");
+    return 2;
+  });
+  await eventually("Grace's copy is stale", () => theirs.getState().byline.editing.entities.late.status === "stale");
+  const refused = await theirs.byline.save("late", () => assert.fail("the save must not run"));
+  assert.match(refused.text, /^Ada saved revision 2 .* reload/);
+}
+
+async function unknownRevision() {
+  await grace.ask("claim", "imported");
+  await grace.ask("release", "imported", { revision: "1" });
+  const store = await openStore(ada);
+  await eventually("Ada's daemon knows the save", async () =>
+    (await ada.get("/v1/history?article=imported")).tenures[0].end);
+  await store.dispatch(startEditingArticle("imported", { revision: 5 }));
+  assert.equal((await store.byline.save("imported", () => 6)).outcome, "staleCopy");
+  store.dispatch(stopEditingArticle("imported"));
+  await store.dispatch(startEditingArticle("imported", { revision: 5, latest: true }));
+  assert.equal((await store.byline.save("imported", () => 6)).outcome, "saved");
+}
+
+async function releaseElsewhere() {
+  const store = await openStore(ada);
+  await store.dispatch(startEditingArticle("released"));
+  await isHeldBy("Ada", "released");
+  await ada.ask("release", "released");
+  await eventually("the tab gives up", () => store.getState().byline.editing.entities.released.status === "lost");
+  await isFree("released");
+}
+
+async function originalActions() {
+  const [hers, theirs] = [await originalApp(ada), await originalApp(grace)];
+  const data = (name) => ({ article: "story", user: { id: name, name }, channel: { id: "c1", type: "editorial" } });
+  const editorIn = (store) => store.getState().articlesInSession.story?.user.name;
+  const allShow = (name, stores) => eventually(`all show ${name}`, () => stores.every((one) => editorIn(one) === name));
+  // Both daemons may grant it at first.
+  await Promise.all([hers.dispatch(startEditing(data("ada"))), theirs.dispatch(startEditing(data("grace")))]);
+  await eventually("one is refused", () => hers.getState().lockedBy || theirs.getState().lockedBy);
+  const [winner, loser, name] = hers.getState().lockedBy ? [theirs, hers, "grace"] : [hers, theirs, "ada"];
+  await allShow(name, [hers, theirs]);
+  assert.deepEqual([winner.getState().lockedBy, loser.getState().lockedBy.user.name], [null, name]);
+  const late = await originalApp(grace);
+  assert.deepEqual(late.getState().articlesInSession.story, winner.getState().articlesInSession.story);
+  await winner.dispatch(stopEditing(data(name)));
+  await allShow(undefined, [hers, theirs, late]);
+  await ada.ask("claim", "story");
+  await allShow("Ada", [hers, theirs, late]);
+  await hers.dispatch(startEditing(data("ada")));
+  await allShow("ada", [hers, theirs, late]);
+}

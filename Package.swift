@@ -107,7 +107,8 @@ let package = Package(
                 "newsroom.js", "people.js", "words.js",
             ].map { .embedInCode("board/\($0)") } + [.embedInCode("redux/byline-redux.js")]
                 + [
-                    "actions", "article", "async", "client", "connector", "converge", "editor",
+                    "actions", "article", "async", "changes", "client", "connector", "converge",
+                    "demand", "editor",
                     "emitter", "errors", "follower", "http", "leader", "link", "locking", "reducer",
                     "save", "selectors", "store", "stream", "tab-locks", "working-copy",
                 ].map { .embedInCode("redux/src/\($0).js") },

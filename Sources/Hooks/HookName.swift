@@ -3,7 +3,9 @@ internal import BylineClient
 /// The hooks there are: each is an executable of this name in the home's directory `hooks`.
 enum HookName {
     /// Each has the hook `on-NAME`, and ``EventName/taken`` that of a claim.
-    private static let events: Set<EventName> = [.lost, .asked, .given, .claimed, .released]
+    private static let events: Set<EventName> = [
+        .lost, .asked, .given, .claimed, .released, .yield,
+    ]
 
     /// The hooks that an event runs, in their order.
     static func names(for event: Event) -> [String] {

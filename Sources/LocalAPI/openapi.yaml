@@ -112,7 +112,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Gives up a lock of this member, or a pending claim of it; says what was saved last.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
@@ -124,17 +124,63 @@ paths:
       description: |
         A repeated report changes nothing. With `claim`, the save is recorded even if that claim has just ended, so that
         the next holder learns of it.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { type: string, minLength: 1, allOf: [{ $ref: '#/components/schemas/LockRequest/properties/revision' }] }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, base: { $ref: '#/components/schemas/LockRequest/properties/base' }, claim: { $ref: '#/components/schemas/LockRequest/properties/claim' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, changes: { type: [string, 'null'], enum: [saved, unsaved, possiblyUnsaved, null], description: 'The state after the save; default is `saved`' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`saved`' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`pending`: this member does not hold it yet, and nothing is recorded (policy quorum)' }
         '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: somebody else holds it (`notHeld`), or this member holds it under a later claim (`superseded`); `free`: nobody holds it' }
+  /v1/locks/{article}/changes:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Reports whether a program has unsaved changes in an article that this member holds.
+      description: |
+        Each session has its own state, and so do all requests without one. The lock is unsaved while any of them is. Only a
+        change of that summary reaches the network.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { session: { $ref: '#/components/schemas/LockRequest/properties/session' }, sequence: { $ref: '#/components/schemas/LockRequest/properties/sequence' }, cannotSave: { $ref: '#/components/schemas/LockRequest/properties/cannotSave' }, changes: { type: [string, 'null'], enum: [unsaved, possiblyUnsaved, unchanged, null], description: 'Default is `unsaved`' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/LockAnswer', description: '`reported`' }
+        '409': { $ref: '#/components/responses/LockAnswer', description: '`refused`: somebody else holds it (`notHeld`), or the session does not have it open (`superseded`); `free`: nobody holds it' }
+  /v1/locks/{article}/why:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      summary: Explains who holds the article and by which rule, which claims lost, and whether this machine may save.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'The explanation, also of a free article', content: { application/json: { schema: { $ref: '#/components/schemas/Explanation' } } } }
+  /v1/batch/claim:
+    post:
+      summary: Claims all of the articles, or none. Afterwards each claim stands alone.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/BatchAnswer', description: '`held`' }
+        '202': { $ref: '#/components/responses/BatchAnswer', description: '`pending` (policy quorum)' }
+        '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
+        '409': { $ref: '#/components/responses/BatchAnswer', description: '`refused`, with an answer for each article that is in the way' }
+        '429': { $ref: '#/components/responses/Error', description: 'This machine keeps as many claims as it may (`limit`).' }
+  /v1/batch/release:
+    post:
+      summary: Releases all of the articles, or none.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [articles], properties: { articles: { $ref: '#/components/schemas/ArticleList' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/BatchAnswer', description: '`released`' }
+        '409': { $ref: '#/components/responses/BatchAnswer', description: '`refused`, with an answer for each article that this member does not hold' }
+  /v1/presence/away:
+    post:
+      summary: Sets this editor's away note, or clears it if there is no `note`. Her next claim clears it too.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: This member, content: { application/json: { schema: { $ref: '#/components/schemas/Presence' } } } }
   /v1/locks/{article}/take:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Takes an article over from whoever holds it, who is told.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
+      description: If the lock is unsaved, the answer waits up to 5 s for the holder's programs to save. Its lock has the result in `handover`.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { now: { $ref: '#/components/schemas/LockRequest/properties/now' }, undo: { $ref: '#/components/schemas/LockRequest/properties/undo' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, reason: { $ref: '#/components/schemas/LockRequest/properties/reason' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' }, from: { $ref: '#/components/schemas/LockRequest/properties/from' }, force: { $ref: '#/components/schemas/LockRequest/properties/force' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -173,7 +219,8 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Hands an article over to another member; nobody else can get it in between.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { to: { type: string, minLength: 1 } } } } } }
+      description: If the lock is unsaved, the answer waits up to 5 s for this member's programs to save.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [to], properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, to: { type: string, minLength: 1 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`given`, to `next`' }
@@ -435,6 +482,7 @@ components:
   responses:
     MemberAnswer: { description: What became of it, content: { application/json: { schema: { $ref: '#/components/schemas/MemberAnswer' } } } }
     LockAnswer: { description: What became of it, content: { application/json: { schema: { $ref: '#/components/schemas/LockAnswer' } } } }
+    BatchAnswer: { description: The result for all articles, content: { application/json: { schema: { $ref: '#/components/schemas/BatchAnswer' } } } }
     CheckAnswer: { description: What is known of the token, content: { application/json: { schema: { $ref: '#/components/schemas/CheckAnswer' } } } }
     Events:
       description: Server-Sent Events; `event` and `data.event` are one word
@@ -510,6 +558,9 @@ components:
         lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'When they last did something, to the minute' }
         lastRevision: { oneOf: [{ $ref: '#/components/schemas/Revision' }, { type: 'null' }], description: 'The last recorded save of the article' }
         context: { description: 'The JSON that the holder''s application attached to the claim; absent if there is none' }
+        changes: { $ref: '#/components/schemas/ChangeStatus', description: 'Absent means unknown, never saved' }
+        handover: { $ref: '#/components/schemas/HandoverReport', description: 'How the tenure before ended; absent if there is nothing to report' }
+        away: { $ref: '#/components/schemas/AwayNote', description: The holder's away note }
         seenBy:
           description: How many of the members here are known to have the claim
           type: object
@@ -534,8 +585,8 @@ components:
       properties:
         desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, wait: the section; at most 64 bytes' }
         title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
-        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a word to the others, in line and with the claim; at most 256 bytes' }
-        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session with which that ends' }
+        note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a word to the others, in line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
+        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session with which that ends; saved, changes: the session that reports' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait: the program that asks by itself, at most 64 bytes; default is the session''s' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: that of the asker''s copy, who is warned if another was saved last; release, saved: what was saved, as the CMS names it, for whoever claims next; check: what the text to be saved was made from; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: a colleague''s article although this machine is cut off, or alone without knowing that the holder has left' }
@@ -556,6 +607,55 @@ components:
         base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision that the text was made from; default is the one that the holder named last' }
         context: { description: 'claim: any JSON of at most 1,024 bytes, which every member sees in the lock' }
         resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
+        changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
+        cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: answers a yield, so that it need not wait for this program' }
+        sequence: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'changes, saved: rises with each report of a session; a state with a lower one is ignored' }
+        now: { type: [boolean, 'null'], default: false, description: 'take: without letting the holder save first' }
+        undo: { type: [boolean, 'null'], default: false, description: 'take: back, within 10 minutes of a loss and without confirmation; else refused with `nothingToUndo`' }
+    ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }
+    BatchAnswer:
+      type: object
+      required: [outcome, text, answers]
+      properties:
+        outcome: { type: string, examples: [held, pending, released, refused] }
+        text: { type: string }
+        answers: { type: array, items: { $ref: '#/components/schemas/LockAnswer' } }
+    ChangeStatus:
+      description: What a holder's programs have reported about the text
+      type: object
+      required: [state, since]
+      properties:
+        state: { type: string, examples: [unchanged, saved, possiblyUnsaved, unsaved] }
+        since: { $ref: '#/components/schemas/Time' }
+        revision: { type: string, description: 'saved: the revision, if the save has a name' }
+    HandoverReport:
+      description: How a tenure ended for its text
+      type: object
+      required: [from, state, text]
+      properties:
+        from: { $ref: '#/components/schemas/Holder' }
+        state: { type: string, examples: [saved, unchanged, unsaved, possiblyUnsaved, unknown] }
+        since: { $ref: '#/components/schemas/Time' }
+        revision: { type: string }
+        note: { type: string, description: That holder's note for the next one }
+        text: { type: string }
+    AwayNote:
+      type: object
+      required: [note, since]
+      properties:
+        note: { type: string }
+        since: { $ref: '#/components/schemas/Time' }
+    Explanation:
+      type: object
+      required: [article, sentences, lost, check, maySave]
+      properties:
+        article: { type: string }
+        sentences: { type: array, items: { type: string } }
+        lock: { $ref: '#/components/schemas/Lock' }
+        rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, majority] }
+        lost: { type: array, items: { type: object, required: [holder, claim, term], properties: { holder: { $ref: '#/components/schemas/Holder' }, claim: { type: string }, term: { type: integer }, reason: { type: string } } } }
+        check: { type: string, examples: [current, stale, free, pending, unverified], description: The outcome of a check without token and revision }
+        maySave: { type: boolean }
     SessionRequest:
       type: object
       properties:
@@ -565,7 +665,8 @@ components:
       type: object
       required: [outcome, text, lock]
       properties:
-        outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free, saved] }
+        outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free, saved, reported] }
+        article: { type: string, description: Only in a BatchAnswer }
         text: { type: string, description: 'What became of it, and what can be done where it was refused' }
         message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s lock now' }
@@ -573,7 +674,7 @@ components:
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: who gets it; answered: who asked; refused: for whom it is kept' }
         refusal:
           type: string
-          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded]
+          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
           description: 'refused: why'
         warning: { type: string, description: 'held, pending: another revision was saved last than the asker''s, or a colleague holds a similar id; in words' }
         question: { type: string, description: 'asked: the question''s id; the notice of its answer has the same' }
@@ -609,6 +710,8 @@ components:
         lastHeard: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
         role: { type: string, examples: [editor, admin] }
         own: { type: boolean, description: 'Whether it is another machine of this editor, by the word of both' }
+        away: { $ref: '#/components/schemas/AwayNote' }
+        changes: { type: object, additionalProperties: { $ref: '#/components/schemas/ChangeStatus' }, description: 'The reported state of the articles in `editing`' }
     Member:
       type: object
       required: [member, editor, device, role, self, kind, provisional]
@@ -668,6 +771,7 @@ components:
         members: { type: integer }
         cutOff: { type: boolean, description: 'Whether a colleague''s article can be claimed only with `offline`. Under the policy quorum that is so only while the daemon hears nobody' }
         connectivity: { $ref: '#/components/schemas/Connectivity' }
+        undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
         cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
         lastContact: { $ref: '#/components/schemas/Time', description: When a colleague was last heard; absent if none ever was }
         discovery: { type: string }
@@ -724,7 +828,8 @@ components:
           type: [object, 'null']
           required: [way, revision, by, at, learned]
           properties:
-            revision: { type: [string, 'null'], description: 'What was saved last, if its release said so' }
+            revision: { type: [string, 'null'], description: 'The last save that the holder recorded in this tenure' }
+            handover: { $ref: '#/components/schemas/HandoverReport' }
             way: { type: string, examples: [released, given, takenOver, lost, succeeded, unknown] }
             by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'given: to whom it was left; else who had it instead' }
             at: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }] }
@@ -748,7 +853,7 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'What happened, said to this daemon''s editor' }
         article: { type: string, description: 'What it is about, unless that is people, several articles or this reader' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
@@ -770,13 +875,14 @@ components:
         articles: { type: array, items: { type: string }, description: 'session: what it holds or waits for' }
         unverified: { type: array, items: { type: string }, description: 'session: what of that this machine cannot vouch for now' }
         goesOn: { type: string, examples: [elsewhere, here, nowhere], description: 'moved: in a newer session until that ends; in this one again; or nowhere, for its editor released it' }
-        sessions: { type: array, items: { $ref: '#/components/schemas/SessionID' }, description: 'lost: which had it open' }
+        sessions: { type: array, items: { $ref: '#/components/schemas/SessionID' }, description: 'lost, yield: which have or had it open' }
         hosts: { type: array, items: { type: string }, description: 'cloned: where the two machines are, as far as that is known' }
         presence: { type: array, items: { $ref: '#/components/schemas/Presence' }, description: 'snapshot: all members; memberHere, memberGone: the one; refreshed: those who look different, as in their activity' }
         locks: { type: array, items: { $ref: '#/components/schemas/Lock' }, description: 'snapshot: all; refreshed: those that look different, as in who has seen them' }
         daemon: { $ref: '#/components/schemas/DaemonSummary', description: 'snapshot, and refreshed where it changed' }
         action: { $ref: '#/components/schemas/EmittedAction', description: 'action' }
         actions: { type: array, items: { $ref: '#/components/schemas/EmittedAction' }, description: 'snapshot: what is in the members'' windows, as GET /v1/actions gives it' }
+        undoUntil: { $ref: '#/components/schemas/Time', description: 'lost: until when the article can be taken back' }
         gap: { type: boolean, description: 'snapshot: the stream was to go on after an event that the daemon does not know any more' }
     DaemonSummary:
       description: 'What people should know of this daemon, as GET /v1/status has it, too'

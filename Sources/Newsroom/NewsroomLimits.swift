@@ -21,6 +21,14 @@ public enum NewsroomLimits {
     /// The JSON that an application attaches to a claim. With it, the largest claim still fits the
     /// statement size that every released version accepts.
     public static let contextBytes = 1_024
+    /// How long a holder's programs get to save before the lock moves. DESIGN section 12.
+    public static let yieldDeadline = Span.seconds(5)
+    /// Yield requests in one status entry. Further take-overs wait for the deadline.
+    public static let yieldRequests = 32
+    /// How long after a loss the editor may take the article back.
+    public static let undoWindow = Span.seconds(600)
+    /// Articles in one claim or release; each may need several of a command's reserved stamps.
+    public static let batch = 16
     /// Other members that one says its editor is, too.
     public static let devices = 8
     /// Articles that a session says are being viewed, and that a beacon tells of: what people have

@@ -28,6 +28,7 @@ public enum Run {
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
         if options.isWorkingWeek { (options.faults, options.hasHistory) = (.none, true) }
+        if options.hasWriters { (options.hasSessions, options.hasLines) = (true, true) }
         let simulation = Simulation(options)
         simulation.trace.sink = tell
         simulation.watch(with: checkers)
@@ -62,6 +63,11 @@ public enum Run {
             simulation.watch(with: [queue])
             for host in simulation.hosts { queue.begin(on: host) }
         }
+        let writers = Writers(simulation, seed: options.seed, articles: editors.articles)
+        if options.hasWriters {
+            simulation.watch(with: [writers])
+            for host in simulation.hosts { writers.begin(on: host) }
+        }
         if options.faults.contains(.identity) && Bool.random(using: &random) {
             simulation.addStrangers()
         }
@@ -75,7 +81,14 @@ public enum Run {
         editors.goHome()
         tabs.goHome()
         queue.goHome()
+        writers.goHome()
         nemesis.end()
+        comeToRest(simulation, after: nemesis)
+    }
+
+    /// The faults are over, and all must be well in time.
+    private static func comeToRest(_ simulation: Simulation, after nemesis: Nemesis) {
+        let options = simulation.options
         if nemesis.hasClones {
             // Of three copies the second speaks for the member 20 s after the first one has gone.
             simulation.run(.seconds(25))
@@ -85,6 +98,8 @@ public enum Run {
             // The one that is left goes on 20 s later.
             simulation.run(.seconds(20))
         }
+        // A take-over that waits for a yield still changes a lock.
+        if options.hasWriters { simulation.run(.seconds(6)) }
         simulation.letClocksFollow()
         // What sessions left behind is released ten seconds later, and has to travel.
         simulation.run(.seconds(options.hasSessions ? 8 : 5))
@@ -110,6 +125,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
+            UnsavedLocks(), ReportedSaves(),
         ]
     }
 }

@@ -44,6 +44,8 @@ struct Byline: AsyncParsableCommand {
             WhoCommand.self, LocksCommand.self, ClaimCommand.self, ReleaseCommand.self,
             TakeCommand.self, GiveCommand.self, UnwaitCommand.self, AskCommand.self,
             AnswerCommand.self, EditCommand.self, ViewCommand.self, CheckCommand.self,
+            UnsavedCommand.self, SavedCommand.self, UndoCommand.self, AwayCommand.self,
+            WhyCommand.self,
             WatchCommand.self, EmitCommand.self, NoticesCommand.self, DevicesCommand.self,
             HistoryCommand.self, StatusCommand.self, BoardCommand.self, DaemonCommand.self,
             ConfigCommand.self, PromptCommand.self,

@@ -33,4 +33,6 @@ enum CommandLimits {
     static let payloadShown = 160
     /// An opener of web pages that fails does so before this.
     static let opener = Duration.seconds(3)
+    /// How long a lock may take to move after a yield has begun: its deadline, and a margin.
+    static let handover = Duration.seconds(7)
 }

@@ -29,6 +29,10 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Editors wait in line, ask, answer and give, too.")
     var queue = false
 
+    @Flag(
+        name: .long, help: "Editors type, save and fail to save, too; implies --sessions --queue.")
+    var writers = false
+
     @Flag(name: .long, help: "Daemons keep journals of lock changes and compare them, too.")
     var history = false
 
@@ -39,9 +43,10 @@ struct RunOptions: ParsableArguments {
     var week = false
 
     func validate() throws {
-        if week && (sessions || queue || minutes != nil || faultKinds != .all) {
+        if week && (sessions || queue || writers || minutes != nil || faultKinds != .all) {
             throw ValidationError(
-                "--week has its own events; leave out --sessions, --queue, --minutes and --faults")
+                "--week has its own events; leave out --sessions, --queue, --writers, --minutes "
+                    + "and --faults")
         }
         if let nodes, !(2...12).contains(nodes) {
             throw ValidationError("--nodes \(nodes): a run has 2 to 12 members")
@@ -62,6 +67,7 @@ struct RunOptions: ParsableArguments {
         options.minutes = minutes
         options.hasSessions = sessions
         options.hasLines = queue
+        options.hasWriters = writers
         options.hasHistory = history
         options.isUpgraded = upgraded
         options.isWorkingWeek = week
@@ -76,6 +82,7 @@ struct RunOptions: ParsableArguments {
         if let minutes { words += ["--minutes", "\(minutes)"] }
         if sessions { words.append("--sessions") }
         if queue { words.append("--queue") }
+        if writers { words.append("--writers") }
         if history { words.append("--history") }
         if week { words.append("--week") }
         if upgraded { words.append("--upgraded") }

@@ -179,7 +179,17 @@ import Testing
             return (.action(action), "\(holder) emitted deadline")
         case .action?: return (.seen([claim.id]), "you have seen 1 of your notices")
         case .seen?: return (.amended(claim), "the lock of budget has new details")
-        case .amended?: return nil
+        case .amended?:
+            return (
+                .yield(claim, to: claim.member), "save budget now: it goes to \(holder) within 5 s"
+            )
+        case .yield?:
+            return (
+                .blocked(claim),
+                "you stay in line: Editor 1 has unsaved changes in budget on host-1; wait until "
+                    + "they are saved, or take the article over without them"
+            )
+        case .blocked?: return nil
         }
     }
 
@@ -290,7 +300,8 @@ import Testing
         case .refused(_, .cutOff)?: .refused(claim, .pendingOther)
         case .refused(_, .pendingOther)?: .refused(claim, .needsConfirmation)
         case .refused(_, .needsConfirmation)?: .refused(claim, .agentMustForce)
-        case .refused(_, .agentMustForce)?: .released(claim)
+        case .refused(_, .agentMustForce)?: .refused(claim, .unsaved)
+        case .refused(_, .unsaved)?: .released(claim)
         case .released?: .waiting(article, place: 1)
         case .waiting?: .mine(claim)
         case .mine?: .kept(for: claim.member)
@@ -322,7 +333,11 @@ import Testing
         case .noted?: .seen([])
         case .seen?: .saved(claim)
         case .saved?: .superseded
-        case .superseded?: nil
+        case .superseded?: .reported(claim)
+        case .reported?: .nothingToUndo
+        case .nothingToUndo?: .batch([])
+        case .batch?: .blocked([])
+        case .blocked?: nil
         }
     }
 
@@ -334,6 +349,7 @@ import Testing
             .give(article, claim.member), .answer(article, to: nil, nil, nil),
             .ask(article, Question(message: nil, within: .seconds(60), session: nil)),
             .saved(article, SaveReport(revision: word)),
+            .reportChanges(article, ChangeReport(.unsaved)),
         ]
         for command in commands {
             var last: Reply?

@@ -83,7 +83,12 @@ extension LabSuite {
                 }
                 lab[1].crash()
                 #expect(try await waiting.end(within: .seconds(25)).status == 0)
-                try await shown(grace, ["You waited for front-page, and it is your turn."])
+                try await shown(
+                    grace,
+                    [
+                        "You waited for front-page, and it is your turn; it is unknown "
+                            + "whether Ada on host-1 had unsaved changes."
+                    ])
             }
         }
     }

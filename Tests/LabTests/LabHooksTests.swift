@@ -149,7 +149,7 @@ extension Host {
     /// A file of the home.
     func file(_ name: String) -> URL { home.appendingPathComponent(name) }
 
-    fileprivate func hook(_ name: String, _ script: String) throws {
+    func hook(_ name: String, _ script: String) throws {
         let hooks = file("hooks")
         try FileManager.default.createDirectory(at: hooks, withIntermediateDirectories: true)
         let path = hooks.appendingPathComponent(name)

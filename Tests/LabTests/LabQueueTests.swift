@@ -312,7 +312,7 @@ extension LabSuite {
                     (["answer", Self.article, "--decline"], 3, "nobody asks you for front-page"),
                     (["answer", "never claimed", "--give"], 3, "nothing to answer"),
                     (["answer", Self.article], 64, "give one"),
-                    (["claim", "--wait", "soon", Self.article], 64, "Unexpected"),
+                    (["claim", "--wait", "soon", Self.article], 64, "a duration such as"),
                 ] as [([String], Int32, String)] {
                     let said = try lab[1].run(["byline"] + arguments)
                     #expect(said.status == status, "\(arguments): \(said)")

@@ -39,7 +39,7 @@ extension LabSuite {
     /// `byline-redux.js` in the tabs of real browsers.
     @Suite(needs(node: "redux", "ws", "react", "react-dom", programs: "chromium", "firefox-esr"))
     struct ReduxTabs {
-        @Test("React, stale tabs, permissions and 50 tabs work in Chromium")
+        @Test("React, stale tabs and permissions work in Chromium")
         func tabs() async throws { try await runNodeTests("tabs.test.mjs") }
 
         @Test("locks are right throughout the page lifecycle in Chromium")
@@ -47,5 +47,11 @@ extension LabSuite {
 
         @Test("tabs hand the stream over in Firefox")
         func firefox() async throws { try await runNodeTests("firefox.test.mjs") }
+    }
+
+    /// It takes every core, so `scripts/test` runs it after all other suites.
+    @Suite(needs(node: "redux", "ws", programs: "chromium")) struct ManyTabs {
+        @Test("50 tabs that open under CPU load all get their article")
+        func manyTabs() async throws { try await runNodeTests("many-tabs.test.mjs") }
     }
 }

@@ -69,6 +69,43 @@ extension LabSuite {
             }
         }
 
+        @Test(
+            "after a take-over in mid-sentence, the new holder loads that sentence",
+            .enabled(
+                if: FileManager.default.fileExists(atPath: library), "needs Debian's node-redux"))
+        func takeOver() async throws {
+            try await Lab.with(hosts: 2) { lab in
+                try await lab.found(["Ada", "Grace"])
+                for host in lab.hosts {
+                    try host.launch(["--allow-origin", "http://127.0.0.1:\(Self.port)"])
+                }
+                try await lab.meet()
+                let servers = try lab.hosts.map(serve)
+                defer { for server in servers { server.send(SIGTERM) } }
+                let ada = try await Browser(on: lab[1])
+                defer { ada.end() }
+                let grace = try await Browser(on: lab[2])
+                defer { grace.end() }
+                try await open(ada, on: lab[1])
+                try await open(grace, on: lab[2])
+                try await ada.press("#budget .edit")
+                try await ada.type("The council voted to", into: "textarea:read-write")
+                try await eventually("Grace sees the changes", within: .seconds(3)) {
+                    try grace.text("#budget em") == "Ada edits it, with unsaved changes"
+                }
+                try await grace.press("#budget .take")
+                try await eventually("Grace edits, and Ada reads", within: .seconds(8)) {
+                    try grace.text("#mode") == "You edit it." && ada.text("#mode") == "You read it."
+                }
+                #expect(try grace.text("#message") == "Ada on host-1 saved it as revision 1")
+                for browser in [ada, grace] {
+                    let text = try browser.finish(
+                        "arguments[0]([document.querySelector('textarea').value])")
+                    #expect(text == ["The council voted to"])
+                }
+            }
+        }
+
         private func workTogether(_ lab: Lab, with grace: Browser) async throws {
             let ada = try await Browser(on: lab[1])
             defer { ada.end() }
@@ -78,7 +115,9 @@ extension LabSuite {
                 try grace.text("#budget em") == "Ada edits it"
                     && grace.count("#budget .edit:disabled") == 1
             }
-            #expect(try ada.text("#mode") == "You edit it.")
+            try await eventually("Ada edits", within: .seconds(2)) {
+                try ada.text("#mode") == "You edit it."
+            }
             try await ada.press("#budget .flag")
             try await grace.press("#mayor .flag")
             for browser in [ada, grace] {
@@ -103,7 +142,7 @@ extension LabSuite {
 
         /// Whoever is taken over reads on.
         private func losing(_ browser: Browser, on host: Host, to other: Host) async throws {
-            try await browser.type("my text", into: "textarea")
+            try await browser.type("my text", into: "textarea:read-write")
             #expect(try other.take("budget").outcome == "held")
             try await eventually("Ada reads on", within: .seconds(2)) {
                 try browser.text("#mode") == "You read it."
@@ -143,8 +182,9 @@ extension LabSuite {
             let log = host.directory.appendingPathComponent("site.log")
             return try Command.start(
                 [
-                    "scripts/lab", "exec", "\(host.number)", "python3", "-m", "http.server",
-                    "--directory", site.path, "--bind", "127.0.0.1", "\(Self.port)",
+                    "scripts/lab", "exec", "\(host.number)", "node",
+                    "Tests/LabTests/cms/server.mjs",
+                    "\(Self.port)", site.path, host.lab[1].directory.path,
                 ], lab: host.lab.name, output: log, errors: log)
         }
     }

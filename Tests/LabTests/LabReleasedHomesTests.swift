@@ -133,7 +133,10 @@ extension LabSuite {
             let notices: [ReleasedHomes.Notice] = try host.succeed("notices", "--keep", "--json")
                 .decoded()
             #expect(members == Set(shown.members), "\(host)")
-            #expect(locks.filter { $0.article != added } == shown.locks.filter(isKnown), "\(host)")
+            // Homes since 0.3.0 also remember colleagues' locks, for seven days.
+            let old = locks.filter { $0.article != added }
+            #expect(old.filter(isKnown) == shown.locks.filter(isKnown), "\(host)")
+            #expect(old.allSatisfy(shown.locks.contains), "\(host)")
             #expect(
                 history.tenures.filter { $0.article != added } == shown.history.tenures, "\(host)")
             #expect(notices == shown.notices, "\(host)")

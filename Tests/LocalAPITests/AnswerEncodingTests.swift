@@ -31,7 +31,7 @@ import Testing
             ($0.reason, $0.answer, $0.goesOn) = (.tie, .later, .here)
             ($0.since, $0.at, $0.seconds, $0.gap) = (noon, noon, 1, true)
             ($0.notices, $0.articles, $0.unverified) = (["g"], ["h"], ["i"])
-            ($0.sessions, $0.hosts) = (["j"], ["k"])
+            ($0.sessions, $0.hosts, $0.undoUntil) = (["j"], ["k"], noon)
             ($0.line, $0.presence, $0.locks, $0.actions) = ([], [], [], [])
             $0.action = EmittedAction("a/b", emission, saying: Data("{}".utf8))
             $0.daemon = DaemonSummary(

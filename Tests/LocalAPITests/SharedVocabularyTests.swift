@@ -25,7 +25,16 @@ import Testing
                 RefusalReason.self,
                 [
                     RefusalWord.heldByOther, .pendingOther, .cutOff, .needsConfirmation,
-                    .agentMustForce,
+                    .agentMustForce, .unsaved,
+                ]))
+        #expect(
+            says(Changes.State.self, [ChangeState.unchanged, .saved, .possiblyUnsaved, .unsaved]))
+        #expect(
+            says(
+                Decision.Rule.self,
+                [
+                    DecidingRule.unopposed, .takeover, .highestTerm, .established, .lowestStamp,
+                    .lowestMember, .majority,
                 ]))
         #expect(
             says(

@@ -49,7 +49,10 @@ final class RecordDraw {
         case 28: .factSeen(facts[number(facts.count)].id)
         case 29: .forgotten(stamp())
         case 32: .adminHeard(time())
-        case 33: .inherited
+        case 33:
+            number(2) == 0
+                ? .inherited
+                : .away(number(3) == 0 ? nil : Away(note: article().text, since: time()))
         case 35...: .memory(memoryRecord())
         case 30: .forgetPromises(article())
         // Without the first one no database opens.

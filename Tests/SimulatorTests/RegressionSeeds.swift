@@ -121,17 +121,21 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
             [
                 55_001_436: "an admission was sent before it was on disk, and lost in a crash"
             ]),
+        runs(
+            .quorum, .all, writers: true,
+            [346: "a node that had just started claimed a gift for a member whom it heard"]),
     ].flatMap(\.self)
 
     private static func runs(
         _ policy: LockPolicy, _ faults: FaultKinds, nodes: Int? = nil, sessions: Bool = false,
-        lines: Bool = false, _ names: KeyValuePairs<UInt64, String>
+        lines: Bool = false, writers: Bool = false, _ names: KeyValuePairs<UInt64, String>
     ) -> [RegressionSeed] {
         names.map { seed, name in
             var options = Options(seed: seed, policy: policy, faults: faults)
             options.nodes = nodes
             options.hasSessions = sessions
             options.hasLines = lines
+            options.hasWriters = writers
             return RegressionSeed(name: name, options: options)
         }
     }

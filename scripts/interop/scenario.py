@@ -28,6 +28,7 @@ def play(policy: str, first: Version, second: Version) -> None:
             newsroom.take(colleague, article, loser=holder)
             newsroom.ask(holder, article, holder=colleague)
             newsroom.release(holder, article)
+        newsroom.hand_over(*((ada, grace) if first.name == "this tree" else (grace, ada)))
         newsroom.remove(ada, edsger)
         newsroom.remove(grace, linus)
 
@@ -85,6 +86,24 @@ class Newsroom:
         holder.byline("answer", article, "--give")
         self.expect_holder(article, asker)
         report(f"{asker} asks {holder} for {article}, and gets it")
+
+    def hand_over(self, current: Host, earlier: Host) -> None:
+        """Unsaved changes, saves and notes must not disturb a version that does not know them."""
+        article = "unsaved-story"
+        current.byline("claim", article, "second-story")
+        current.byline("away", "lunch")
+        current.byline("saved", article, "--revision", "7")
+        current.byline("unsaved", article)
+        self.expect_holder(article, current)
+        self.expect_everywhere(
+            "the revision", lambda host: (lock(host, article)["lastRevision"] or {}).get("revision"), "7")
+        self.take(earlier, article, loser=current)
+        if (state := current.json("undo")["lock"]["handover"]["state"]) != "unknown":
+            raise Failure(f"{current} is told {state} of {earlier}, which reported nothing")
+        self.expect_holder(article, current)
+        current.byline("release", article, "second-story", "--note", "done")
+        self.expect_free(article)
+        report(f"{current} has unsaved changes, and takes {article} back from {earlier}")
 
     def release(self, holder: Host, article: str) -> None:
         holder.byline("release", article)

@@ -22,7 +22,12 @@ extension Event {
     ) -> String {
         let holder = lock.map { "\($0.holder)" } ?? "someone"
         let isOwn = lock?.holder.isSelf == true
+        let isUnsaved = lock?.changes?.state.isUnsaved == true
         switch name {
+        case .orphaned where isUnsaved:
+            return "\(holder) is gone with unsaved changes in \(article); only a take-over gets it"
+        case .verified where isUnsaved:
+            return "\(article) is verified: you hold it, and no colleague has saved it meanwhile"
         case .claimed: return "\(holder) claimed \(article)"
         case .released: return "\(article) was released; it is free"
         case .orphaned: return "\(holder) is gone; anyone may claim \(article)"

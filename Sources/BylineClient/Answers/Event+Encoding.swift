@@ -40,6 +40,7 @@ extension Event {
         try write(action, .action)
         try write(actions, .actions)
         try write(gap, .gap)
+        try write(undoUntil, .undoUntil)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

@@ -17,7 +17,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var by: Holder?
     /// Whose place in the newsroom changed.
     public var member: Holder?
-    /// To whom an article was left.
+    /// To whom an article was left, or is about to go.
     public var to: Holder?
     /// Who waits for the article now, the first first.
     public var line: [Waiter]?
@@ -48,7 +48,7 @@ public struct Event: Codable, Hashable, Sendable {
     public var unverified: [String]?
     /// Where an article goes on, as that session sees it.
     public var goesOn: Whereabouts?
-    /// The sessions of this machine that had a lost article open.
+    /// The sessions of this machine that had a lost article open, or are asked to yield.
     public var sessions: [String]?
     /// Where the machines of one key are, as far as that is known.
     public var hosts: [String]?
@@ -64,13 +64,15 @@ public struct Event: Codable, Hashable, Sendable {
     public var actions: [EmittedAction]?
     /// Whether a stream could not go on where its reader wanted; in a snapshot.
     public var gap: Bool?
+    /// Until when a lost article can be taken back.
+    public var undoUntil: Timestamp?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
         case text, article, desk, lock, by, member, to, line, reason, why, since, answer, message
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
-        case locks, daemon, action, actions, gap
+        case locks, daemon, action, actions, gap, undoUntil
     }
 
     /// An event with its sentence, which may quote other members' words.
@@ -97,6 +99,6 @@ public struct Event: Codable, Hashable, Sendable {
 
     /// Whether it concerns the editor, and not only whoever is curious.
     public var isPersonal: Bool {
-        notice != nil || [.asked, .given, .moved].contains(name)
+        notice != nil || [.asked, .given, .moved, .yield, .blocked].contains(name)
     }
 }

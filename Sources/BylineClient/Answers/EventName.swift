@@ -16,6 +16,10 @@ extension EventName {
     public static var asked: Self { named() }
     /// This daemon's member asked, and has an answer.
     public static var answered: Self { named() }
+    /// A lock with unsaved changes is about to move: this member's programs must save now.
+    public static var yield: Self { named() }
+    /// This member waits for an article whose holder is gone with unsaved changes.
+    public static var blocked: Self { named() }
     /// The line for an article changed.
     public static var line: Self { named() }
     /// An article was taken over.

@@ -102,6 +102,8 @@ public struct PastTenure: Codable, Hashable, Sendable {
         public let learned: Timestamp?
         /// The last save that the holder recorded in this tenure.
         public let revision: String?
+        /// The state of the holder's text at the end, and the holder's note.
+        public var handover: HandoverReport?
 
         /// An end.
         public init(
@@ -123,6 +125,7 @@ public struct PastTenure: Codable, Hashable, Sendable {
             try container.encode(at, forKey: .at)
             try container.encode(learned, forKey: .learned)
             try container.encode(revision, forKey: .revision)
+            try container.encodeIfPresent(handover, forKey: .handover)
         }
     }
 
@@ -206,7 +209,9 @@ public struct PastTenure: Codable, Hashable, Sendable {
         }
         let until = end.at.map { " until \($0.dayAndMinute)" } ?? ""
         let revision = end.revision.map { ", revision \($0)" } ?? ""
+        let remark = end.remark.map { "; \($0)" } ?? ""
         return "\(holder) had \(article) from \(since.dayAndMinute)\(until): \(end)\(revision)"
+            + remark
     }
 
     /// Writes `null` for a missing value, except for `changes`.
@@ -228,6 +233,13 @@ public struct PastTenure: Codable, Hashable, Sendable {
 }
 
 extension PastTenure.End: CustomStringConvertible {
+    /// The hand-over's sentence, unless it adds nothing to an ordinary release or reports nothing.
+    package var remark: String? {
+        guard let handover else { return nil }
+        let isNews = way == .released ? handover.state.isUnsaved : handover.state != .unknown
+        return isNews || handover.note != nil ? handover.text : nil
+    }
+
     /// How it ended: "taken over by Grace on host-2".
     public var description: String {
         let by = by?.description ?? "someone"

@@ -4,7 +4,8 @@ public typealias LockState = Word<Lock>
 extension LockState {
     /// Its holder is at work, or not long gone.
     public static var held: Self { named() }
-    /// Its holder is gone for the grace time: anyone may claim the article.
+    /// Its holder is gone for the grace time: anyone may claim the article, unless it is
+    /// unsaved.
     public static var orphaned: Self { named() }
     /// My own lock after a suspend or restart, before a peer confirmed it.
     public static var unverified: Self { named() }
@@ -86,6 +87,12 @@ public struct Lock: Codable, Hashable, Sendable {
     public let lastRevision: Revision?
     /// The data that the holder's application attached to the claim.
     public var context: JSONValue?
+    /// Whether the holder has unsaved changes; nil if that is unknown.
+    public var changes: ChangeStatus?
+    /// How the tenure before this one ended; nil if there is nothing to report.
+    public var handover: HandoverReport?
+    /// The holder's away note.
+    public var away: AwayNote?
 
     /// A lock.
     public init(
@@ -137,5 +144,8 @@ public struct Lock: Codable, Hashable, Sendable {
         try container.encode(lastActive, forKey: .lastActive)
         try container.encode(lastRevision, forKey: .lastRevision)
         try container.encodeIfPresent(context, forKey: .context)
+        try container.encodeIfPresent(changes, forKey: .changes)
+        try container.encodeIfPresent(handover, forKey: .handover)
+        try container.encodeIfPresent(away, forKey: .away)
     }
 }

@@ -25,10 +25,12 @@ extension Outcome {
     public static var left: Self { named() }
     /// The save is recorded.
     public static var saved: Self { named() }
+    /// The report of changes is taken.
+    public static var reported: Self { named() }
 
     /// Whether the asker got what was asked for.
     public var isSuccess: Bool {
-        [.held, .released, .given, .left, .answered, .saved].contains(self)
+        [.held, .released, .given, .left, .answered, .saved, .reported].contains(self)
     }
     /// Whether the asker may get it yet.
     public var isOpen: Bool { [.pending, .waiting, .asked].contains(self) }
@@ -73,6 +75,10 @@ extension RefusalWord {
     public static var expired: Self { named() }
     /// The named claim is over, and the article was claimed again since.
     public static var superseded: Self { named() }
+    /// The holder has unsaved changes, so only a take-over gets the article.
+    public static var unsaved: Self { named() }
+    /// The asker has not lost the article in the last ten minutes.
+    public static var nothingToUndo: Self { named() }
 }
 
 /// The answer to a wish to have or to give up an article.
@@ -98,6 +104,8 @@ public struct LockAnswer: StatusReply {
     public let seconds: Int?
     /// Whether the request goes on, and another answer follows; nil where this is the last.
     public var more: Bool?
+    /// The article, where one request is about several.
+    public var article: String?
 
     /// An answer; its sentences may quote other members' words.
     public init(
@@ -123,6 +131,7 @@ public struct LockAnswer: StatusReply {
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
+        case article
     }
 
     /// Also writes ``message``, and `null` for a missing lock.
@@ -139,5 +148,6 @@ public struct LockAnswer: StatusReply {
         try container.encodeIfPresent(question, forKey: .question)
         try container.encodeIfPresent(seconds, forKey: .seconds)
         try container.encodeIfPresent(more, forKey: .more)
+        try container.encodeIfPresent(article, forKey: .article)
     }
 }

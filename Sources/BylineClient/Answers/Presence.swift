@@ -40,6 +40,10 @@ public struct Presence: Codable, Hashable, Sendable {
     public let role: String?
     /// Whether it is another machine of the asked daemon's editor, by the word of both.
     public let isOwn: Bool
+    /// Its editor's away note.
+    public var away: AwayNote?
+    /// The reported state of the articles in ``editing``, by id; nil if there is none.
+    public var changes: [String: ChangeStatus]?
 
     /// What a program holds.
     public struct AgentWork: Codable, Hashable, Sendable {
@@ -76,7 +80,7 @@ public struct Presence: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, state, editing, lastHeard, kind, activity, lastActive
-        case viewing, agents, role
+        case viewing, agents, role, away, changes
         case isSelf = "self"
         case isOwn = "own"
     }
@@ -98,5 +102,7 @@ public struct Presence: Codable, Hashable, Sendable {
         try container.encode(agents, forKey: .agents)
         try container.encodeIfPresent(role, forKey: .role)
         try container.encode(isOwn, forKey: .isOwn)
+        try container.encodeIfPresent(away, forKey: .away)
+        try container.encodeIfPresent(changes, forKey: .changes)
     }
 }

@@ -92,6 +92,8 @@ public struct Status: Codable, Hashable, Sendable {
     public var cutOffReason: CutOffReason?
     /// When it last heard a colleague; nil if it never has.
     public var lastContact: Timestamp?
+    /// The articles that this editor may take back, the latest loss first; nil before 0.4.0.
+    public var undoable: [String]?
 
     /// A status.
     public init(
@@ -126,7 +128,7 @@ public struct Status: Codable, Hashable, Sendable {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
         case version, instance, pid, port, board, warnings, counters, peerVersions
-        case connectivity, cutOffReason, lastContact
+        case connectivity, cutOffReason, undoable, lastContact
         case identity = "self"
     }
 }

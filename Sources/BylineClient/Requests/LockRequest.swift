@@ -28,7 +28,7 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var desk: String?
     /// The headline, for a claim now or later.
     public var title: String?
-    /// A word to the others, now and with the claim.
+    /// A note on the claim; for a release or a gift, a note for the next holder.
     public var note: String?
     /// The session that the claim, the waiting or the question ends with. Nil for none, or for as
     /// long as a streamed answer is read, which opens the session that it names.
@@ -81,6 +81,16 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var context: JSONValue?
     /// The session's earlier claim. The new claim is refused if anyone has held the article since.
     public var resume: String?
+    /// The state of the program's text, in a report of changes or after a save.
+    public var changes: ChangeState?
+    /// Answers a yield: the changes cannot be saved now.
+    public var cannotSave: Bool?
+    /// Rises with each report of a session, so that the daemon ignores a late one.
+    public var sequence: UInt64?
+    /// Take over without letting the holder save first.
+    public var now: Bool?
+    /// Take back an article that was lost in the last ten minutes.
+    public var undo: Bool?
 
     /// A request.
     public init(fill: (inout LockRequest) -> Void = { _ in }) { fill(&self) }
@@ -120,11 +130,18 @@ extension DaemonClient {
         try await ask(path(article, .check), request)
     }
 
-    /// `POST /v1/locks/{article}/saved`: records the request's revision without releasing.
+    /// `POST /v1/locks/{article}/saved`: records a save without releasing.
     public func saved(
         _ article: String, _ request: LockRequest
     ) async throws(ClientError) -> LockAnswer {
         try await ask("/v1/locks/\(PathSegment.encode(article))/saved", request)
+    }
+
+    /// `POST /v1/locks/{article}/changes`: reports whether a program has unsaved changes.
+    public func reportChanges(
+        _ article: String, _ request: LockRequest
+    ) async throws(ClientError) -> LockAnswer {
+        try await ask("/v1/locks/\(PathSegment.encode(article))/changes", request)
     }
 
     /// To ``LockRequest/Verb/wait`` for as long as it takes: how the request stands, and again

@@ -14,7 +14,9 @@ enum ReduxModule {
         PackageResources.http_js, PackageResources.stream_js, PackageResources.link_js,
         PackageResources.tab_locks_js, PackageResources.leader_js, PackageResources.follower_js,
         PackageResources.connector_js, PackageResources.working_copy_js,
-        PackageResources.article_js, PackageResources.save_js, PackageResources.editor_js,
+        PackageResources.changes_js, PackageResources.demand_js, PackageResources.article_js,
+        PackageResources.save_js,
+        PackageResources.editor_js,
         PackageResources.emitter_js, PackageResources.locking_js, PackageResources.store_js,
         PackageResources.client_js,
     ]

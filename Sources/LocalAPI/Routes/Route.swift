@@ -160,7 +160,7 @@ public struct Route: Sendable {
     var isForOtherPages: Bool { path.count > 1 && Self.ofOtherPages.contains(path[1]) }
 
     private static let ofOtherPages: Set<String> = [
-        "locks", "presence", "events", "sessions", "actions",
+        "locks", "presence", "events", "sessions", "actions", "batch",
     ]
 
     /// What the board needs beside the daemon's routes.

@@ -23,6 +23,7 @@ function choices(lock, isCutOff, isAlone) {
   if (own && isAlone && lock.state === "unverified") return ["claim", "release"];
   if (own) return ["give", "release"];
   const line = inLine ? "unwait" : "wait";
+  if (lock.state === "orphaned" && words.isUnsaved(lock)) return ["take", line];
   if (lock.state === "orphaned") {
     return ["claim", ...(inLine ? [line] : []), ...(isCutOff ? ["take"] : [])];
   }
@@ -138,6 +139,8 @@ export class Articles {
 class Row {
   #title = make("span", { class: "title", dir: "auto" });
   #note = make("q", { class: "note", dir: "auto" });
+  #changes = make("span", { class: "changes" });
+  #handover = make("span", { class: "detail handover", dir: "auto" });
   #desk = make("td", { role: "cell", class: "desk" });
   #who = make("span", { class: "who" });
   #state = make("span", { class: "state" });
@@ -159,7 +162,8 @@ class Row {
       "aria-label": `Revision of ${words.clean(lock.article)} that you saved` });
     const cell = (name, ...parts) => make("td", { role: "cell", class: name }, ...parts);
     this.element = make("tr", { role: "row", "data-key": keyOf(lock) },
-      cell("article", this.history.button, this.#title, this.#note), this.#desk,
+      cell("article", this.history.button, this.#title, this.#note, this.#changes, this.#handover),
+      this.#desk,
       cell("holder", this.#who, make("span", { class: "detail" }, this.#state, " ", this.#detail)),
       cell("since", this.#since, this.#seen), this.#line,
       cell("actions", this.#buttons, this.#saved, this.#outcome),
@@ -175,11 +179,17 @@ class Row {
     const shown = this.#shown;
     if (shown.lock === lock && shown.said === said && shown.cutOff === cutOff
       && shown.connectivity === connectivity && Date.now() - shown.at < agoFor) return;
+    const facts = (one) => [one?.claim, one?.state, one?.changes?.state].join();
+    if (facts(shown.lock) !== facts(lock)) this.history.refresh();
     this.#shown = { lock, said, cutOff, connectivity, at: Date.now() };
     this.lock = lock;
     setText(this.#title, words.clean(lock.title ?? ""));
     setText(this.#note, words.clean(lock.note ?? ""));
     this.#note.hidden = !lock.note;
+    setText(this.#changes, words.changes(lock));
+    this.#changes.dataset.unsaved = words.isUnsaved(lock);
+    const isNews = lock.holder.self && lock.handover && (lock.handover.note || lock.handover.state !== "unknown");
+    setText(this.#handover, isNews ? `${words.capital(lock.handover.text)}.` : "");
     setText(this.#desk, words.clean(lock.desk ?? ""));
     setText(this.#who, words.Holder(lock.holder));
     setText(this.#state, lock.state);
@@ -198,7 +208,7 @@ class Row {
 
   #details(lock) {
     const idle = lock.holder.self ? "" : words.activity(lock);
-    return [idle, words.missing(lock)].filter((part) => part).join(" · ");
+    return [words.away(lock) || idle, words.missing(lock)].filter((part) => part).join(" · ");
   }
 
   #updateSince(lock) {

@@ -17,7 +17,7 @@ export class Attention {
   #warnings = new Map();
   #handlers;
 
-  /** @param handlers `onSeen(ids)` and `onAnswer(question, answer)` */
+  /** @param handlers `onSeen(ids)`, `onUndo(notice)` and `onAnswer(question, answer)` */
   constructor(handlers) {
     this.#handlers = handlers;
     byID("see-all").addEventListener("click", () =>
@@ -56,12 +56,22 @@ export class Attention {
     const when = make("time", { class: "faint" });
     const seen = make("button", { type: "button", text: "Seen" });
     seen.addEventListener("click", () => this.#handlers.onSeen([notice.notice]));
+    const undo = make("button", { type: "button", text: "Take back", "data-verb": "undo",
+      "aria-label": `Take back ${words.clean(notice.article)}` });
+    undo.addEventListener("click", async () => {
+      undo.disabled = true;
+      await this.#handlers.onUndo(notice);
+      undo.disabled = false;
+    });
+    const buttons = make("span", { class: "buttons" }, seen);
     const text = make("p");
     const kind = notice.event === "answered" ? "answer" : "loss";
     return {
-      element: make("li", { class: kind }, text, when, seen),
+      element: make("li", { class: kind }, text, when, buttons),
       update(told) {
         setText(text, told.text);
+        if (!(Date.parse(told.undoUntil) > Date.now())) undo.remove();
+        else if (!undo.isConnected) buttons.append(undo);
         if (!told.at) return;
         setText(when, words.since(told.at));
         when.dateTime = told.at;

@@ -37,6 +37,7 @@ class Board {
   #articles = new Articles((...values) => this.#act(...values), this.#ask);
   #attention = new Attention({
     onSeen: (ids) => this.#see(ids), onAnswer: (question, answer) => this.#answer(question, answer),
+    onUndo: (notice) => this.#undo(notice),
   });
   #people = new People((one, verb) => this.#change(one, verb));
   #dialogs = new Dialogs(async (article, verb, body) => {
@@ -99,6 +100,7 @@ class Board {
     for (const text of this.#news.of(event, newsroom)) log(text);
     if (overtaking.has(event.event)) this.#unsay(event.article);
     if (event.event === "asked") setText(byID("news"), event.text);
+    if (event.event === "yield") setText(byID("alarm"), event.text);
     if (event.event === "given") this.#say(event.article, `${words.capital(event.text)}.`, "good");
   }
 
@@ -257,6 +259,13 @@ class Board {
     const cause = await this.#byline.request("POST", "/v1/notices/seen", { notices })
       .then(() => "", causeOf);
     setText(byID("attention-outcome"), words.clean(cause));
+  }
+
+  async #undo({ article, notice }) {
+    const result = await this.#perform(article, "take", { undo: true });
+    if (!result.isDone) return setText(byID("attention-outcome"), result.text);
+    this.#say(article, result.text, "good");
+    await this.#see([notice]);
   }
 
   /** Gives why it was refused, or nothing: then the question goes. */

@@ -83,7 +83,7 @@ export class Dialogs {
       message: dialog.text("message"), seconds: Number(dialog.field("seconds").value),
     }));
     this.#give = new Dialog("give-dialog", (dialog) =>
-      perform(dialog.subject.article, "give", { to: dialog.field("to").value }));
+      perform(dialog.subject.article, "give", { to: dialog.field("to").value, note: dialog.text("note") }));
     this.#take = new Dialog("take-dialog", (dialog) => this.#sendTake(dialog, perform));
     this.#member = new Dialog("member-dialog", (dialog) => change(dialog.subject.verb, {
       member: dialog.subject.one.member, reason: dialog.text("reason"), confirmed: true,
@@ -126,11 +126,13 @@ export class Dialogs {
     const isAtWork = lock.holder.kind !== "agent" && lock.state === "held"
       && lock.activity !== "idle";
     const active = lock.lastActive ? `was at work ${words.ago(lock.lastActive)}` : "may be at work";
+    const saving = lock.state === "held" ? "They get 5 s to save first." : "Those changes stay on their machine.";
+    const unsaved = words.isUnsaved(lock) ? ` ${words.capital(words.changes(lock))}. ${saving}` : "";
     this.#terms = { confirmed: isAtWork, offline: false };
     this.#take.label(isAtWork ? "Take it over all the same" : "Take over");
     this.#take.open(lock, `Take ${words.clean(lock.article)} over`,
       `${words.heldBy(lock)}${isAtWork ? `, and ${active}` : ""}. Whoever has it is told at once, `
-      + "and why.");
+      + `and why.${unsaved}`);
   }
 
   async #sendTake(dialog, perform) {

@@ -1,4 +1,4 @@
-// Who had an article before: a day as a picture, and a sentence for each time.
+// Why an article is held, and who had it before: a day as a picture, and a sentence for each time.
 
 import { draw, make, setText } from "./dom.js";
 import * as words from "./words.js";
@@ -37,9 +37,18 @@ export class History {
   async toggle() {
     this.element.hidden = !this.element.hidden;
     this.button.setAttribute("aria-expanded", String(!this.element.hidden));
+    await this.refresh();
+  }
+
+  /** Asks again, if it is open. */
+  async refresh() {
     if (this.element.hidden) return;
     try {
-      this.#show(await this.#ask(`/v1/history?article=${encodeURIComponent(this.#article)}`));
+      const id = encodeURIComponent(this.#article);
+      const [why, history] = await Promise.all([this.#ask(`/v1/locks/${id}/why`), this.#ask(`/v1/history?article=${id}`)]);
+      this.#show(history);
+      const text = why.sentences.map((sentence) => `${words.capital(sentence)}.`).join(" ");
+      this.element.prepend(make("p", { class: "why", text }));
     } catch (error) {
       this.element.replaceChildren(make("p", { class: "outcome", "data-kind": "bad",
         text: words.clean(error.message) }));

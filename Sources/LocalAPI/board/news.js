@@ -10,7 +10,7 @@ const fresh = 10_000;
 const untold = new Set(["seen", "refreshed", "overflow"]);
 
 /** These are told as they come, whatever else was missed; so is what the reader does. */
-const personal = new Set(["asked", "answered", "given", "lost", "moved", "promoted", "removed",
+const personal = new Set(["asked", "answered", "given", "lost", "yield", "blocked", "moved", "promoted", "removed",
   "rekeyed", "left", "renamed"]);
 
 export class News {

@@ -56,7 +56,7 @@ class Person {
     this.#state.dataset.state = one.state;
     const heard = one.lastHeard ? `last heard ${words.ago(one.lastHeard)}` : "never heard";
     const isSilent = !one.self && one.state !== "here";
-    const parts = [words.activity(one), isSilent && heard].filter((part) => part);
+    const parts = [words.away(one), words.activity(one), isSilent && heard].filter((part) => part);
     setText(this.#activity, parts.join(", "));
     setText(this.#work, work(one));
     this.element.dataset.state = one.state;

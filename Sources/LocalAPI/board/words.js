@@ -68,6 +68,9 @@ export function activity(one) {
   return `idle ${length(Date.now() - Date.parse(one.lastActive))}`;
 }
 
+/** 'away: "lunch"', or nothing. */
+export const away = (one) => (one.away ? `away: "${clean(one.away.note)}"` : "");
+
 /** A sentence's beginning. */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -75,6 +78,16 @@ export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 export const Holder = (who) => capital(holder(who));
 
 // MARK: Locks
+
+/** "unsaved changes", "saved 2 min ago", or nothing. */
+export function changes(lock) {
+  const { state, since: time } = lock.changes ?? {};
+  if (state === "saved") return `saved ${ago(time)}`;
+  return { unsaved: "unsaved changes", possiblyUnsaved: "possibly unsaved" }[state] ?? "";
+}
+
+/** Whether only a take-over gets the article once its holder is gone. */
+export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.changes?.state);
 
 /** "budget is held by Grace on host-2 since 14:03 (3 min ago), idle 1 h". */
 export function heldBy(lock) {
@@ -93,5 +106,6 @@ export function missing(lock) {
 }
 
 /** What became of a request: `answer` is a LockAnswer. */
-export const outcome = ({ text, warning }) =>
-  [text, warning].filter((part) => part).map((part) => `${capital(part)}.`).join(" ");
+export const outcome = ({ text, warning, outcome: result, lock }) =>
+  [text, result === "held" && lock?.handover?.text, warning].filter((part) => part)
+    .map((part) => `${capital(part)}.`).join(" ");

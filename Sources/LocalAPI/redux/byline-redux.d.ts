@@ -20,6 +20,21 @@ export interface Holder {
   kind: "person" | "agent" | string;
   agent?: string | null;
 }
+export interface AwayNote { note: string; since: string }
+/** What a holder's programs have reported about the text. */
+export interface Changes {
+  state: "unchanged" | "saved" | "possiblyUnsaved" | "unsaved" | string;
+  since: string;
+  revision?: string;
+}
+/** How the tenure before a lock ended. */
+export interface Handover {
+  from: Holder;
+  state: Changes["state"] | "unknown";
+  revision?: string;
+  note?: string;
+  text: string;
+}
 export interface Member extends Omit<Holder, "agent"> {
   state: "here" | "quiet" | "gone" | string;
   activity?: "active" | "idle" | string | null;
@@ -30,6 +45,7 @@ export interface Member extends Omit<Holder, "agent"> {
   role?: "editor" | "admin" | string;
   /** Whether it is another machine of this editor. */
   own: boolean;
+  away?: AwayNote;
 }
 export interface Lock {
   article: string;
@@ -48,6 +64,11 @@ export interface Lock {
   lastRevision?: { revision: string; by: Holder; at: string } | null;
   /** What the holder's application attached to the claim. */
   context?: unknown;
+  /** Absent means unknown. */
+  changes?: Changes;
+  handover?: Handover;
+  /** The holder's. */
+  away?: AwayNote;
   [more: string]: unknown;
 }
 export interface Waiter { who: Holder; asks: boolean; note?: string | null }
@@ -91,12 +112,12 @@ export type Revision = string | number;
 export interface Editing {
   article: string;
   /** `closed` occurs only in the action `editingChanged`. */
-  status: "claiming" | "pending" | "held" | "stale" | "lost" | "closing" | "closed";
+  status: "claiming" | "pending" | "held" | "yielding" | "stale" | "lost" | "refused" | "closing" | "closed";
   /** The id of this tab's claim. */
   claim: string | null;
   /** The revision that this tab's text was made from. */
   revision: string | null;
-  /** For `stale` and `lost`: what happened, and what the editor should do. */
+  /** For `stale`, `lost` and `refused`: what happened, and what the editor should do. */
   text: string | null;
 }
 export interface NewsroomState {
@@ -135,7 +156,7 @@ export const events: Record<
   | "articleVerified" | "claimPending" | "claimWithdrawn" | "lineChanged" | "questionAsked"
   | "questionAnswered" | "noticesSeen" | "caughtUp" | "memberHere" | "memberGone"
   | "connectionChanged" | "editingChanged" | "stateRestored" | "emitConfirmed" | "emitDelayed"
-  | "emitFailed", EventCreator>;
+  | "emitFailed" | "yieldRequested" | "waitBlocked", EventCreator>;
 export const matchers: {
   isEmitted(action: unknown): action is EmittedAction;
   isOwn(action: unknown): action is EmittedAction;
@@ -166,17 +187,23 @@ export interface EditingDetails {
   desk?: string;
   /** The revision of the text that the tab has loaded. */
   revision?: Revision;
+  /** Names the component. Only a stop with the same owner undoes this start, and repeating it counts once. */
+  owner?: string;
   /** Records `revision` as the newest. Only for a text that was loaded while this tab held the article. */
   latest?: boolean;
   /** The editor has just asked for the article, which verifies a lock while the daemon is alone. */
   confirmed?: boolean;
+  /** Takes the article over, after its holder has had time to save. Ask the editor first. */
+  take?: boolean;
+  /** Takes back an article that was lost in the last ten minutes. */
+  undo?: boolean;
 }
 /** Dispatching it gives a `Promise<Answer>`, which never fails. */
 export function startEditingArticle(article: string, details?: EditingDetails):
   StandardAction<{ article: string } & EditingDetails>;
 /** Dispatching it gives a `Promise<Answer>`, which never fails. `revision` is what the tab saved last. */
-export function stopEditingArticle(article: string, details?: { revision?: Revision }):
-  StandardAction<{ article: string; revision?: Revision }>;
+export function stopEditingArticle(article: string, details?: { revision?: Revision; owner?: string }):
+  StandardAction<{ article: string; revision?: Revision; owner?: string }>;
 
 export interface SavePermit {
   token: number;
@@ -210,6 +237,8 @@ export interface Options {
   key?: string;
   accept?: (action: EmittedAction) => boolean;
   locking?: Locking;
+  /** Called when an article with unsaved changes is about to go to `to`. It should call `save`. */
+  onYield?: (request: { article: string; to: Holder; seconds: number; text: string }) => unknown;
   /** Which emitted actions this store applies at once, before the daemon has them. */
   optimistic?: boolean | ((action: any) => boolean);
   /** Milliseconds after which a request counts as lost; 10,000 by default. */
@@ -223,6 +252,7 @@ export interface Byline<Root = any> {
     isLocked(state: Root, article: string): boolean;
     holderOf(state: Root, article: string): Holder | undefined;
     isMine(state: Root, article: string): boolean;
+    changesOf(state: Root, article: string): Changes | undefined;
     editingOf(state: Root, article: string): Editing | undefined;
     waitersOf(state: Root, article: string): Waiter[];
     whoIsHere(state: Root): Member[];
@@ -233,6 +263,8 @@ export interface Byline<Root = any> {
     matches: (action: any) => boolean, apply: (action: any) => void): Promise<void>;
   /** Runs `callback` only if this tab may save. The promise never fails: look at `isDone`. */
   save(article: string, callback: SaveCallback): Promise<Answer>;
+  /** Reports a change, or with false that there is none. It may be called on every keystroke. */
+  setUnsaved(article: string, isUnsaved?: boolean): void;
   start(): void;
   stop(): void;
   restart(): void;

@@ -14,6 +14,8 @@ export interface TestMember {
   /** Records a save; gives whether this member holds the article. */
   save(article: string, revision: Revision): boolean;
   take(article: string): void;
+  /** Asks the holder's tabs to save, as a daemon does before a take-over. */
+  requestYield(article: string): void;
   /** Gives the action's id. */
   emit(action: StandardAction): string;
   /** Neither hears others' actions nor is heard, until `heal()`. */

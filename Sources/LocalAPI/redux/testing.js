@@ -90,6 +90,13 @@ class Member {
     }
   }
 
+  /** Asks the holder's tabs to save, as a daemon does before a take-over. */
+  requestYield(article) {
+    const { member, sessions } = this.#newsroom.locks.get(article) ?? {};
+    member?.#tell("yield", `save ${article} now`,
+      { article, to: member.#holder(this), seconds: 5, sessions: [...sessions] });
+  }
+
   /** Has every member's application dispatch an action. */
   emit({ type, payload, error, meta }) {
     const stamp = ++this.#newsroom.stamp;
@@ -161,14 +168,14 @@ class Member {
   #lock(article) {
     const lock = this.#newsroom.locks.get(article);
     if (!lock) return undefined;
-    const { title, desk, context, stamp, since } = lock;
+    const { title, desk, context, changes, stamp, since } = lock;
     const saved = this.#newsroom.revisions.get(article);
     const lastRevision = saved
       ? { revision: saved.revision, by: this.#holder(saved.member), at: saved.at.toISOString() } : null;
     const count = this.#newsroom.members.length;
     return { article, title, desk, state: "held", holder: this.#holder(lock.member), term: 1, token: stamp,
       claim: `${stamp}-${lock.member.id}`, since: since.toISOString(), established: true,
-      seenBy: { count, of: count }, line: [], context, lastRevision };
+      seenBy: { count, of: count }, line: [], context, changes, lastRevision };
   }
 
   #emission({ content, meta, by, stamp, at }, window = false) {
@@ -194,9 +201,11 @@ class Member {
     if (subject === "sessions" && verb === "activity") return json(200, asked);
     if (subject === "locks" && verb === "claim") return this.#answer(name, asked);
     if (subject === "locks" && verb === "check") return this.#check(name, asked);
-    if (subject === "locks" && verb === "saved") {
-      this.#record(name, asked.revision);
-      return json(200, { outcome: "saved", lock: this.#lock(name), text: `your save of ${name} is recorded` });
+    if (subject === "locks" && verb === "saved") return this.#report(name, "saved", asked);
+    if (subject === "locks" && verb === "changes") return this.#report(name, "reported", asked);
+    if (subject === "locks" && verb === "take") {
+      if (this.#newsroom.locks.get(name)?.member !== this) this.take(name);
+      return this.#answer(name, { ...asked, resume: undefined });
     }
     return json(404, { error: "noRoute", detail: `the newsroom in memory has no ${method} ${pathname}` });
   };
@@ -222,6 +231,16 @@ class Member {
     }
     if (session) this.#newsroom.locks.get(article).sessions.add(session);
     return json(200, { outcome: "held", lock, text: `you hold ${article}` });
+  }
+
+  #report(article, outcome, { revision, changes = "saved" }) {
+    const lock = this.#newsroom.locks.get(article);
+    if (lock?.member === this && (changes !== "unchanged" || lock.changes?.state !== "saved")) {
+      lock.changes = { state: changes, since: new Date().toISOString() };
+    }
+    if (revision !== undefined) this.#record(article, revision);
+    else this.#refresh(article);
+    return json(200, { outcome, lock: this.#lock(article), text: `${article}: ${changes}` });
   }
 
   #check(article, { claim, revision }) {

@@ -101,9 +101,14 @@ struct ArticleHistory {
             guard let first = chain.first, let last = chain.last else { return nil }
             let next = chains[(place + 1)...].lazy.compactMap(\.first)
                 .first { $0.claim.id > last.claim.id }
+            var end = end(of: last, next: next)
+            // A holder that is away has written no release, so its successor's report counts.
+            let reported = end?.by?.handover.flatMap { $0.from == last.claim.id ? $0 : nil }
+            let handover = last.release.map { Handover(endOf: $0.claim) } ?? reported
+            if handover?.changes != nil || handover?.note != nil { end?.handover = handover }
             return PastTenure(
                 claim: last.claim, first: first.claim.id, learned: first.learned,
-                changes: chain.flatMap(\.changes), end: end(of: last, next: next))
+                changes: chain.flatMap(\.changes), end: end)
         }
     }
 

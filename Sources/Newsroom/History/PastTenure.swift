@@ -30,6 +30,8 @@ public struct PastTenure: Hashable, Sendable {
         public let learned: WallTime?
         /// The last save that the holder recorded in this tenure.
         public let revision: Text?
+        /// The state of the holder's text at the end, and the holder's note; nil without both.
+        public var handover: Handover?
 
         /// An end by its parts.
         public init(

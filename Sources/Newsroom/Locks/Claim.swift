@@ -83,6 +83,16 @@ public struct Claim: Hashable, Sendable, Codable {
     public var context: [UInt8]?
     /// Set once the claim is lost. Daemons before 0.4.0 leave it out.
     public var loss: Loss?
+    /// The state of the holder's text; nil if it is unknown.
+    public var changes: Changes?
+    /// The yield requests up to this stamp have ended without a save.
+    public var yielded: LamportStamp?
+    /// How the tenure before this one ended, as far as that is worth reporting.
+    public var handover: Handover?
+    /// Of a released claim: a note for the next holder.
+    public var handoverNote: Text?
+    /// True if the take-over undoes its claimant's loss.
+    public var takesBack: Bool?
 
     /// A claim by all its parts.
     public init(

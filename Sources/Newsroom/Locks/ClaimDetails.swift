@@ -28,6 +28,12 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var context: [UInt8]?
     /// The session's earlier claim. The request is refused if another tenure has begun since.
     public var resumes: StampID?
+    /// True if a take-over does not let the holder save first.
+    public var skipsYield: Bool?
+    /// True if a take-over undoes a recent loss.
+    public var takesBack: Bool?
+    /// The holder for whose yield a take-over has waited already.
+    var yieldedBy: MemberID?
     /// The article is taken from a holder who may be at work.
     var isTakeover = false
 

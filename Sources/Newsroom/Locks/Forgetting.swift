@@ -36,7 +36,7 @@ extension NewsroomState {
         let floor = version
         let live = ownClaims.filter { !dead.contains($0.article) }
         var batch = live.map { write(.claim($0), .claim($0.article), &out) }
-        batch += writtenDevices(&out)
+        batch += writtenDevices(&out) + writtenStatus(&out)
         batch += rewriteLines(&out)
         rewriteActions(&out)
         let presence = Presence(

@@ -4,21 +4,33 @@ extension NewsroomState {
     mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if answerPending(article, details, isTaking: offline && isCutOff, &out) {
-            return
+        if let refusal = obstacle(toClaiming: article, details, offline: offline, out.rules) {
+            return out.answer(refusal)
         }
+        if answerOwnPending(article, details, &out) { return }
         switch availability(of: article, for: details, offline: offline, out.rules) {
-        case .free(let names):
-            // An orphan is taken from nobody.
-            if let lock = lockTable.lock(of: article),
-                let reason = objection(to: details, taking: lock, .confirmed)
-            {
-                return out.answer(.refused(lock, reason))
-            }
-            stake(article, details, naming: names, &out)
+        case .free(let names): stake(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
-        case .held(let lock, let reason): out.answer(.refused(lock, reason))
-        case .kept(let heir): out.answer(.kept(for: heir))
+        case .held, .kept: preconditionFailure("these are obstacles")
+        }
+    }
+
+    /// The refusal that an ordinary claim would get; nil if it can be made.
+    func obstacle(
+        toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: LockRules
+    ) -> Reply? {
+        guard ownPending(article) == nil else { return nil }
+        if !(offline && isCutOff), let rival = pendingRival(of: article) {
+            return .refused(rival, isCutOff ? .cutOff : .pendingOther)
+        }
+        switch availability(of: article, for: details, offline: offline, rules) {
+        case .free:
+            // An orphan is taken from nobody.
+            guard let lock = lockTable.lock(of: article) else { return nil }
+            return objection(to: details, taking: lock, .confirmed).map { .refused(lock, $0) }
+        case .mine: return nil
+        case .held(let lock, let reason): return .refused(lock, reason)
+        case .kept(let heir): return .kept(for: heir)
         }
     }
 
@@ -26,7 +38,12 @@ extension NewsroomState {
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ insistence: Insistence,
         _ out: inout Outbox
     ) {
-        if answerPending(article, details, isTaking: true, &out) { return }
+        if answerOwnPending(article, details, &out) { return }
+        if details.takesBack == true, details.yieldedBy == nil, undoDeadline(of: article) == nil,
+            lockTable.lock(of: article)?.member != member
+        {
+            return out.answer(.nothingToUndo)
+        }
         guard let lock = lockTable.lock(of: article) else {
             let last = lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? []
             return stake(article, details, naming: last, &out)
@@ -37,19 +54,20 @@ extension NewsroomState {
             out.answer(.refused(lock, .cutOff))
         } else if let reason = objection(to: details, taking: lock, insistence) {
             out.answer(.refused(lock, reason))
-        } else {
+        } else if !awaitYield(of: lock, details, offline: offline, insistence, &out) {
             var details = details
             details.isTakeover = true
             stake(article, details, naming: [lock.id], &out)
         }
     }
 
-    mutating func release(_ article: ArticleID, _ revision: Text?, _ out: inout Outbox) {
+    mutating func release(_ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox)
+    {
         guard let lock = ownPending(article) ?? lockTable.lock(of: article) else {
             return out.answer(.free)
         }
         guard lock.member == member else { return out.answer(.refused(lock, .heldByOther)) }
-        giveUp(lock, saved: revision, isAnswered: true, &out)
+        giveUp(lock, saved: revision, note: note, isAnswered: true, &out)
         // Whoever gives up a claim that waits for acks does not wait in line either.
         leaveLine(article, &out)
     }
@@ -57,7 +75,7 @@ extension NewsroomState {
     /// Releases an own claim by its editor's word, or because its session is over: to whom it is
     /// given, else to the first in line.
     mutating func giveUp(
-        _ mine: Claim, to heir: Offer? = nil, saved name: Text? = nil,
+        _ mine: Claim, to heir: Offer? = nil, saved name: Text? = nil, note: Text? = nil,
         isAnswered: Bool = false, _ out: inout Outbox
     ) {
         // A claim that waits for acks is nobody's to leave.
@@ -70,6 +88,8 @@ extension NewsroomState {
         if let name, isLock, !isLastSave(name, under: mine) {
             mine.revision = makeRevision(name, under: mine)
         }
+        if let name, isLock { track(ChangeReport(.saved), revision: name, in: &mine) }
+        mine.handoverNote = note
         let released = withdraw(mine, leavingTo: heir, &out)
         for id in workplace.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
@@ -104,7 +124,10 @@ extension NewsroomState {
         let names = out.rules.names(self, article, named)
         workplace.own(article, in: details.session)
         closeFulfilledWish(for: article, &out)
-        let claim = makeClaim(article, all, naming: names, since: now.wall)
+        var claim = makeClaim(article, all, naming: names, since: now.wall)
+        claim.handover = last.flatMap(handover(after:))
+        if details.takesBack == true, all.isTakeover { claim.takesBack = true }
+        handovers.trackers[article] = nil
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
         verification.beginTenure(of: article, at: moment)
         workingCopies[article] = nil
@@ -179,6 +202,12 @@ extension NewsroomState {
         guard let contest = lockTable.contests[article],
             let mine = contest.contenders[member]?.claim, mine.isHeld
         else { return }
+        // The orphan that a pending claim was made for may turn out to have unsaved changes.
+        if !mine.isTakeover, out.rules.protectsUnsaved, let lock = contest.lock?.claim,
+            lock.member != member, lock.isUnsaved, contest.pending.contains(mine)
+        {
+            return lose(mine, to: lock, .outvoted, &out)
+        }
         // order-free: minima and tests of any
         switch out.rules.settle(mine, Array(contest.contenders.values)) {
         case .keep:
@@ -197,8 +226,10 @@ extension NewsroomState {
     /// Claims what this member claims already afresh: the next term, a new stamp.
     mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         let article = mine.article
-        let again = makeClaim(
+        var again = makeClaim(
             article, ClaimDetails(of: mine), naming: named, since: mine.since)
+        (again.changes, again.yielded) = (mine.changes, mine.yielded)
+        (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
         keep(again, entry, &out)
     }
@@ -235,76 +266,7 @@ extension NewsroomState {
     mutating func endTenure(of article: ArticleID) {
         verification.endTenure(of: article)
         workingCopies[article] = nil
-    }
-
-    /// Brings the tenures and the actions to deliver up to date with a member's changed keys.
-    mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox) {
-        let log = replica.namespaces[member]?.current
-        if actionWindow.note(changed, of: member, in: log) { out.authors.insert(member) }
-        if member != self.member { peerCache.note(changed, of: member) }
-        var claimed: [ArticleID] = []
-        // order-free: wishes are each on their own, claims are sorted
-        for key in changed {
-            if case .wish(let article) = key {
-                var wish: Wish?
-                if case .wish(let held) = replica.entry(member, key)?.payload.body { wish = held }
-                waitQueue.note(wish, of: member, for: article)
-                out.touched.insert(article)
-            }
-            if case .claim(let article) = key { claimed.append(article) }
-        }
-        // What others have forgotten may concern whatever is held here.
-        if member != self.member, changed.contains(.presence) {
-            out.touched.formUnion(ownClaims.filter(\.isHeld).map(\.article))
-        }
-        // In order: an own claim that waits draws when to ask again.
-        for article in claimed.sorted() {
-            var contender: Contender?
-            if let entry = replica.entry(member, .claim(article)),
-                case .claim(let claim) = entry.payload.body
-            {
-                let after = judged(claim, out.rules)
-                journal(
-                    entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
-                learnSave(from: entry, &out)
-                contender = after
-            }
-            let lock = lockTable.lock(of: article)
-            lockTable.set(member, to: contender, for: article, under: out.rules)
-            // A holder's new run may be a copy's, which knows nothing of what was claimed since.
-            // Then the first one's follows in a moment, and nobody should be told, or be given the
-            // article, in between. Whoever gives an article up says so.
-            let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
-            lockTable.follow(isOthers == true ? lock : nil, of: article, at: moment)
-            lockTable.forgetAcks(of: article)
-            indexPending(article, of: member, &out)
-            out.touched.insert(article)
-        }
-    }
-
-    mutating func reindex(_ out: inout Outbox) {
-        for article in lockTable.contests.keys.sorted() {
-            guard let contest = lockTable.contests[article] else { continue }
-            for member in contest.contenders.keys.sorted() {
-                guard let claim = contest.contenders[member]?.claim else { continue }
-                let contender = judged(claim, out.rules)
-                lockTable.set(member, to: contender, for: article, under: out.rules)
-                indexPending(article, of: member, &out)
-            }
-            lockTable.forgetAcks(of: article)
-            out.touched.insert(article)
-        }
-    }
-
-    private func judged(_ claim: Claim, _ rules: LockRules) -> Contender {
-        guard rules.needsMajority else {
-            return Contender(claim: claim, isEstablished: claim.isEstablished)
-        }
-        let isCertified =
-            claim.certificate.map { rules.establishes($0, claim.certified, facts) } ?? false
-        return Contender(
-            claim: claim, isEstablished: isCertified && claim.past == nil,
-            isPastEstablished: isCertified && claim.past != nil)
+        handovers.trackers[article] = nil
     }
 
     /// Whether a lock's holder is gone for the grace time.

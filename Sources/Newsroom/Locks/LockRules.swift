@@ -47,6 +47,10 @@ public struct LockRules: Sendable {
     package var needsToBeHeard = true
     /// Whether a node is alone on a known network whose gateway answers.
     package var usesKnownNetworks = true
+    /// Whether only a take-over gets an article from an absent holder with unsaved changes.
+    package var protectsUnsaved = true
+    /// Whether a yield that nobody answers counts as a save.
+    package var takesSilenceForSave = false
     /// Whether a vacant article is kept for whom it was left to.
     package var keepsOffers = true
     /// Whether a member takes an article once it is its turn.

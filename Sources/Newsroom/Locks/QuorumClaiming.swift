@@ -2,18 +2,13 @@ internal import Replication
 
 /// Claiming under the policy `quorum`: a claim is pending until a majority has acknowledged it.
 extension NewsroomState {
-    /// Answers a claim of an article that this member claims already, or that another member waits
-    /// for: whoever asked first is not pushed out by whoever asks later, unless by `isTaking`.
-    mutating func answerPending(
-        _ article: ArticleID, _ details: ClaimDetails, isTaking: Bool, _ out: inout Outbox
+    /// Answers a request for an article whose own claim waits for acks; false if there is none.
+    mutating func answerOwnPending(
+        _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
     ) -> Bool {
-        if let mine = ownPending(article) {
-            open(article, in: details.session, &out)
-            out.answer(.pending(mine))
-            return true
-        }
-        guard !isTaking, let first = pendingRival(of: article) else { return false }
-        out.answer(.refused(first, isCutOff ? .cutOff : .pendingOther))
+        guard let mine = ownPending(article) else { return false }
+        open(article, in: details.session, &out)
+        out.answer(.pending(mine))
         return true
     }
 
@@ -48,7 +43,8 @@ extension NewsroomState {
         }
         // order-free: sorted
         names += contest.contenders.values.map(\.claim)
-            .filter { $0.isHeld && isOrphaned($0) }.map(\.id).sorted(by: >)
+            .filter { $0.isHeld && isOrphaned($0) && !($0.isUnsaved && $0 == contest.lock?.claim) }
+            .map(\.id).sorted(by: >)
         var seen: Set<StampID> = []
         return names.filter { seen.insert($0).inserted }
     }
@@ -101,7 +97,7 @@ extension NewsroomState {
             guard var attempt = lockTable.attempts[article], moment >= attempt.next,
                 let mine = ownPending(article)
             else { continue }
-            // Whoever was taken for gone may be here with its certified claim.
+            // A holder that was taken for gone may be here with its certified claim.
             if !mine.isTakeover, let holder = lockTable.lock(of: article), holder.member != member,
                 isHere(holder.member)
             {

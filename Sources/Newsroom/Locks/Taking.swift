@@ -22,9 +22,14 @@ extension NewsroomState {
     func objection(
         to details: ClaimDetails, taking lock: Claim, _ insistence: Insistence
     ) -> RefusalReason? {
+        let isAutomatic = details.agent != nil || isAgent(member)
+        // Only a person decides to leave a colleague's unsaved changes behind.
+        if isAutomatic, lock.isUnsaved, !isAgents(lock), !isReachable(lock.member) {
+            return .unsaved
+        }
         // What nobody is at is anybody's, and programs can be interrupted.
         guard !isOrphaned(lock), !isAgents(lock), !goesOn(from: lock, details) else { return nil }
-        if details.agent != nil || isAgent(member) {
+        if isAutomatic {
             return insistence < .forced ? .agentMustForce : nil
         }
         // It may have gone to somebody else while whoever asks made up its mind.

@@ -18,7 +18,7 @@ public struct Acquisition: Hashable, Sendable {
 
     private enum Stage: Hashable {
         case new, claimed, pending
-        case inLine(Int)
+        case inLine(Int, isBlocked: Bool)
     }
 
     private let article: ArticleID
@@ -82,7 +82,9 @@ public struct Acquisition: Hashable, Sendable {
         if isLate { return timeOut(reporting: heard, in: state) }
         if wait != nil {
             let place = state.place(of: state.member, for: article) ?? 1
-            return change(to: .inLine(place), telling: .waiting(article, place: place))
+            let isBlocked = state.lockTable.lock(of: article).map(state.isUnsavedOrphan) ?? false
+            return change(
+                to: .inLine(place, isBlocked: isBlocked), telling: .waiting(article, place: place))
         }
         if stage == .pending, let step = enter() { return step }
         if case .inLine = stage { return .end(.leftLine) }
@@ -130,6 +132,7 @@ extension NewsroomState {
     /// Why a member that neither claims an article nor is in line for it does not have it.
     fileprivate func obstacle(to article: ArticleID) -> Reply {
         if let lock = lockTable.lock(of: article) {
+            if isUnsavedOrphan(lock) { return .refused(lock, .unsaved) }
             return .refused(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
         if let rival = pendingRival(of: article) { return .refused(rival, .pendingOther) }

@@ -14,6 +14,7 @@ extension NewsroomState {
         case .mine(let lock): return out.answer(.mine(lock))
         case .kept(let heir): return out.answer(.kept(for: heir))
         case .held(let held, .cutOff): return out.answer(.refused(held, .cutOff))
+        case .held(let held, .unsaved): return out.answer(.refused(held, .unsaved))
         case .held(let held, _): lock = held
         }
         guard waitQueue.hasRoom(forWish: article) else {
@@ -80,7 +81,7 @@ extension NewsroomState {
         guard asker != nil || named.count == 1 else {
             return out.answer(.askedByMany(named.map(\.member)))
         }
-        guard let word else { return give(article, to: wish.member, &out) }
+        guard let word else { return give(article, to: wish.member, note: message, &out) }
         guard waitQueue.hasRoom(forAnswerTo: wish) else {
             return out.answer(.full(limit: NewsroomLimits.wishes))
         }
@@ -158,7 +159,8 @@ extension NewsroomState {
         for (wish, question) in waitQueue.overdue(at: moment) {
             guard detector.peers[wish.member].map({ $0.status != .gone }) ?? false,
                 !isAbsent(wish.member), hasAllWrites(of: wish.member),
-                let lock = lockTable.lock(of: wish.article), lock.member == member
+                let lock = lockTable.lock(of: wish.article), lock.member == member,
+                handovers.yields[wish.article] == nil
             else { continue }
             if moment - question.since > question.ask.lifetime {
                 // The asker should have withdrawn by now. If it still asks, the time starts again.
@@ -169,11 +171,31 @@ extension NewsroomState {
             {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
                 say(.busy, nil, to: wish, question.ask, &out)
+            } else if lock.isUnsaved {
+                guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
+                beginYield(of: lock, to: wish.member, then: .unansweredAsk(wish), &out)
             } else {
-                let offer = Offer(to: wish.member, wish: wish.lamport)
-                lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
+                surrender(lock, to: wish, &out)
             }
         }
+    }
+
+    /// Ends an unanswered ask after its yield: the article goes to the asker only if it is saved.
+    mutating func concludeAsk(_ wish: Wish, _ out: inout Outbox) {
+        guard let lock = lockTable.lock(of: wish.article), lock.member == member,
+            let ask = wish.ask,
+            openAsks(about: wish.article).contains(wish), detector.isVerified, canVouch
+        else { return }
+        if lock.changes?.state.isUnsaved == false {
+            surrender(lock, to: wish, &out)
+        } else if waitQueue.hasRoom(forAnswerTo: wish) {
+            say(.busy, nil, to: wish, ask, &out)
+        }
+    }
+
+    private mutating func surrender(_ lock: Claim, to wish: Wish, _ out: inout Outbox) {
+        let offer = Offer(to: wish.member, wish: wish.lamport)
+        lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 
     /// Whether this node has every write that a member's latest beacon announces. An asker that

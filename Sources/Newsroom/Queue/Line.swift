@@ -40,7 +40,10 @@ extension NewsroomState {
     /// Whether an offer still means somebody: a member, not gone, whose wish was not given up. Of
     /// a wish that has not come here yet nothing is known, and the offer's word counts.
     private func stands(_ offer: Offer, _ article: ArticleID) -> Bool {
-        guard roster.includes(offer.member), !isAbsent(offer.member) else { return false }
+        // Just after a restart, a member can be heard before its entries are synced.
+        guard roster.includes(offer.member), !isAbsent(offer.member) || isHere(offer.member) else {
+            return false
+        }
         guard let stamp = offer.wish, let entry = replica.entry(offer.member, .wish(article)) else {
             return true
         }
@@ -73,12 +76,13 @@ extension NewsroomState {
             return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
         }
         if lock.member == member { return .mine(lock) }
-        if offline && isOutOfReach(lock.member) { return .free(naming: [lock.id]) }
-        if let details, goesOn(from: lock, details) { return .free(naming: [lock.id]) }
-        guard isOrphaned(lock) else {
+        let isDirect =
+            offline && isOutOfReach(lock.member) || details.map { goesOn(from: lock, $0) } == true
+        guard isDirect || isOrphaned(lock) else {
             return .held(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
-        if let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
+        if lock.isUnsaved, rules.protectsUnsaved { return .held(lock, .unsaved) }
+        if !isDirect, let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
         return .free(naming: [lock.id])
     }
 }

@@ -89,8 +89,11 @@ extension NewsroomState {
         push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
     }
 
-    /// Hands an article over: the release itself says to whom.
-    mutating func give(_ article: ArticleID, to heir: MemberID, _ out: inout Outbox) {
+    /// Hands an article over: the release itself says to whom. Unsaved changes get a yield first.
+    mutating func give(
+        _ article: ArticleID, to heir: MemberID, note: Text?, hasYielded: Bool = false,
+        _ out: inout Outbox
+    ) {
         guard let lock = ownLock(of: article, &out) else { return }
         guard heir != member else { return out.answer(.mine(lock)) }
         guard roster.includes(heir) else { return out.answer(.noMember) }
@@ -102,7 +105,11 @@ extension NewsroomState {
         guard offer.wish != nil || openGifts(to: heir) < NewsroomLimits.openGifts else {
             return out.answer(.enoughGifts(to: heir))
         }
-        giveUp(lock, to: offer, isAnswered: true, &out)
+        guard hasYielded || !lock.isUnsaved else {
+            return beginYield(
+                of: lock, to: heir, then: .gift(out.request, to: heir, note: note), &out)
+        }
+        giveUp(lock, to: offer, note: note, isAnswered: true, &out)
     }
 
     /// Takes what this member waits for once it is its turn, and what it was given.
@@ -189,7 +196,7 @@ extension NewsroomState {
         }
         guard let vacancy = waitQueue.vacancies[article] else { return }
         if isGiven(vacancy, under: out.rules), vacancy.claim?.member == member {
-            takeBack(vacancy, of: article, &out)
+            withdrawGift(vacancy, of: article, &out)
         }
         // Who just started or woke up does not know yet who has the article.
         guard out.rules.takesTurns, detector.isVerified, !isCutOff,
@@ -214,7 +221,7 @@ extension NewsroomState {
     }
 
     /// Nobody took what this member gave: it is free for all, also for who hears of it later.
-    private mutating func takeBack(
+    private mutating func withdrawGift(
         _ vacancy: Vacancy, of article: ArticleID, _ out: inout Outbox
     ) {
         guard moment - vacancy.since >= NewsroomLimits.offerTurn,
@@ -222,9 +229,7 @@ extension NewsroomState {
             !mine.isHeld
         else { return }
         mine.offer = nil
-        publish(
-            [write(.claim(mine), .claim(article), &out)],
-            recording: [.ownClaim(mine, written: now.wall)], &out)
+        amend(mine, &out)
         followVacancy(of: article)
     }
 
@@ -232,7 +237,7 @@ extension NewsroomState {
         let deciding = lockTable.contests[article]?.deciding?.claim
         let isVacant =
             lockTable.vanished[article] == nil
-            && deciding.map { !$0.isHeld || isOrphaned($0) } ?? true
+            && deciding.map { !$0.isHeld || isOrphaned($0) && !$0.isUnsaved } ?? true
         waitQueue.follow(article, isVacant: isVacant, after: deciding, at: moment)
     }
 

@@ -2,18 +2,24 @@ internal import Replication
 
 /// A program's report that it has saved an article.
 public struct SaveReport: Hashable, Sendable, Codable {
-    /// The new revision.
-    public let revision: Text
+    /// The new revision; nil if the save has no name.
+    public let revision: Text?
     /// The revision that the text was made from; nil for the one that the holder named last.
     public let base: Text?
     /// The claim that permitted the save; nil for the one that this member holds.
     public let claim: StampID?
+    /// The state of the program's text after the save, which is unsaved if the editor typed on.
+    public let changes: ChangeReport
 
     /// Creates a report.
-    public init(revision: Text, base: Text? = nil, claim: StampID? = nil) {
+    public init(
+        revision: Text?, base: Text? = nil, claim: StampID? = nil,
+        changes: ChangeReport = ChangeReport(.saved)
+    ) {
         self.revision = revision
         self.base = base
         self.claim = claim
+        self.changes = changes
     }
 }
 
@@ -31,24 +37,33 @@ extension NewsroomState {
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
         guard report.claim ?? mine.id == mine.id else { return out.answer(.superseded) }
-        if !isRepeated(report, of: article) {
+        let before = mine
+        if let name = report.revision, name != lastRevision(of: article)?.name {
+            guard !isOvertaken(name, from: report.base, of: article) else {
+                return out.answer(.saved(mine))
+            }
             let base = report.base ?? (mine.isHeld ? nil : mine.revision?.name)
-            mine.revision = makeRevision(report.revision, from: base, under: mine)
-            amend(mine, &out)
+            mine.revision = makeRevision(name, from: base, under: mine)
             if mine.isHeld {
-                workingCopies[article] = WorkingCopy(
-                    name: report.revision, comparedWith: mine.revision)
+                workingCopies[article] = WorkingCopy(name: name, comparedWith: mine.revision)
             }
         }
+        if mine.isHeld, hasOpen(article, report.changes.session) {
+            noteSaving(of: article)
+            let saved = ChangeReport(
+                .saved, session: report.changes.session, sequence: report.changes.sequence)
+            track(saved, revision: report.revision, in: &mine)
+            if report.changes.state.isUnsaved { track(report.changes, in: &mine) }
+        }
+        if mine != before { amend(mine, &out) }
         out.answer(.saved(mine))
     }
 
-    /// Whether a report is a retry, or was overtaken by a later one. A text that was reverted to an
-    /// earlier revision differs in that its base is the last revision.
-    private func isRepeated(_ report: SaveReport, of article: ArticleID) -> Bool {
-        let last = lastRevision(of: article)?.name
-        guard last != report.revision else { return true }
-        return report.base ?? last != last && revisions.knows(report.revision, of: article)
+    /// Whether a later report came first. A text that was reverted to an earlier revision differs
+    /// in that its base is the last revision.
+    private func isOvertaken(_ name: Text, from base: Text?, of article: ArticleID) -> Bool {
+        guard let base, base != lastRevision(of: article)?.name else { return false }
+        return revisions.knows(name, of: article)
     }
 
     /// Whether the article's last revision has this name and was saved under this claim.

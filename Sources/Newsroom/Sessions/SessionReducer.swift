@@ -33,12 +33,16 @@ extension NewsroomState {
     ) -> Bool {
         guard let sessions = workplace.claimOwners[article]?.sessions, sessions.contains(id)
         else { return false }
-        guard let owners = workplace.leave(article, by: id, endingIf: out.rules.endsClaim) else {
-            if let mine = lockTable.claim(of: article, by: member), mine.isHeld {
+        let owners = workplace.leave(article, by: id, endingIf: out.rules.endsClaim)
+        if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
+            let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
+            if owners == nil {
                 giveUp(mine, &out)
+            } else if hasChanged {
+                amend(mine, &out)
             }
-            return true
         }
+        guard let owners else { return true }
         out.write([.claimOwners(article, owners)])
         if id == sessions.last, let heir = owners.sessions.last {
             out.add(.notify(.moved(article, of: heir, to: .here)))
@@ -53,8 +57,8 @@ extension NewsroomState {
 
     /// Answers a claim of an article that this member holds. A new context replaces the old one.
     mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
-        var lock = lock
         open(lock.article, in: details.session, &out)
+        var lock = lockTable.lock(of: lock.article) ?? lock
         if let context = details.context, context != lock.context {
             lock.context = context
             amend(lock, &out)
@@ -80,6 +84,12 @@ extension NewsroomState {
     mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
         guard let shared = workplace.share(article, with: id) else { return }
         out.write([.claimOwners(article, shared.owners)])
+        // The new session has not reported on its text yet.
+        if var mine = lockTable.claim(of: article, by: member), mine.changes != nil,
+            track(&mine, { _ in })
+        {
+            amend(mine, &out)
+        }
         if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
     }
 }

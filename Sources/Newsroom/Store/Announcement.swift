@@ -22,8 +22,12 @@ public enum Announcement: Hashable, Sendable {
     case line(ArticleID)
     /// Somebody took the article over from the holder of the second claim.
     case taken(Claim, from: Claim)
-    /// The holder stays, but the lock's revision or context has changed.
+    /// The holder stays, but the lock's revision, context or changes are new.
     case amended(Claim)
+    /// This member's programs must save now, because the lock is about to go to that member.
+    case yield(Claim, to: MemberID)
+    /// This member waits for an article whose holder is gone with unsaved changes.
+    case blocked(Claim)
     /// A claim waits for the acks of a majority (policy `quorum`).
     case pending(Claim)
     /// A claim that waited was given up before it was certified.

@@ -79,9 +79,16 @@ extension NewsroomState {
             // It has told who has the article now, if that is still so.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
         } else if before.claim.member == after.member {
-            if isOrphaned && !before.isOrphaned { out.add(.notify(.orphaned(after))) }
+            if isOrphaned && !before.isOrphaned {
+                out.add(.notify(.orphaned(after)))
+                if after.isUnsaved, waitQueue.waits[after.article] != nil {
+                    out.add(.notify(.blocked(after)))
+                }
+            }
             if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
-            if before.claim.revision != after.revision || before.claim.context != after.context {
+            if before.claim.revision != after.revision || before.claim.context != after.context
+                || before.claim.changes != after.changes
+            {
                 out.add(.notify(.amended(after)))
             }
         } else if after.supersedes.contains(before.claim.id) && !before.isOrphaned

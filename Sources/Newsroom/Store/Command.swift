@@ -15,8 +15,16 @@ public enum Command: Hashable, Sendable, Codable {
     case claim(ArticleID, ClaimDetails, offline: Bool)
     /// Take it over from whoever holds it.
     case take(ArticleID, ClaimDetails, offline: Bool, Insistence = .asking)
-    /// Give up what this member holds, saying what was saved of it last.
-    case release(ArticleID, revision: Text? = nil)
+    /// Give up what this member holds, with the last revision and a note for the next holder.
+    case release(ArticleID, revision: Text? = nil, note: Text? = nil)
+    /// Claim all of these articles, or none.
+    case claimAll([ArticleID], ClaimDetails, offline: Bool)
+    /// Release all of these articles, or none.
+    case releaseAll([ArticleID], note: Text?)
+    /// Report whether a program has unsaved changes.
+    case reportChanges(ArticleID, ChangeReport)
+    /// Set this editor's away note, or clear it.
+    case setAway(Text?)
     /// Record a save without releasing the article.
     case saved(ArticleID, SaveReport)
     /// Claim an article, or stand in line for it; a lasting claim outlasts its session.
@@ -24,7 +32,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Leave the line for an article.
     case unwait(ArticleID)
     /// Hand an article that this member holds over to another.
-    case give(ArticleID, MemberID)
+    case give(ArticleID, MemberID, note: Text? = nil)
     /// Ask the holder of an article for it.
     case ask(ArticleID, Question)
     /// Answer the one who asks for an article, or this one of them; without a word, give it.
@@ -95,12 +103,19 @@ extension Command {
             Requirements(
                 article: article, session: question.session, role: .member, machine: .single,
                 isWork: true)
-        case .release(let article, _), .unwait(let article), .give(let article, _),
-            .answer(let article, _, _, _), .saved(let article, _):
+        case .claimAll(_, let details, _):
+            Requirements(
+                session: details.session, role: .member, machine: .single,
+                isWork: details.agent == nil)
+        case .releaseAll: Requirements(role: .member, machine: .speaker, isWork: true)
+        case .saved(let article, _), .reportChanges(let article, _):
+            Requirements(article: article, role: .member, machine: .speaker)
+        case .release(let article, _, _), .unwait(let article), .give(let article, _, _),
+            .answer(let article, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Whoever leaves takes the other of two machines with one key along.
         case .leave: Requirements(role: .member, machine: .single, isWork: true)
-        case .emit, .vouch, .rename: Requirements(role: .member, machine: .speaker)
+        case .emit, .vouch, .rename, .setAway: Requirements(role: .member, machine: .speaker)
         case .invite, .withdraw, .grant, .remove, .rekey: Requirements(role: .admin, isWork: true)
         case .adopt, .openSession, .report, .endSession, .see: Requirements(role: .anyone)
         }
@@ -120,7 +135,8 @@ extension Command {
         switch self {
         case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
         case .claim, .take, .release, .wait, .unwait, .give, .ask, .answer, .emit, .openSession,
-            .report, .endSession, .vouch, .see, .saved:
+            .report, .endSession, .vouch, .see, .saved, .claimAll, .releaseAll, .reportChanges,
+            .setAway:
             false
         }
     }
@@ -140,17 +156,47 @@ extension NewsroomState {
             if isSuperseded(details, of: article) { return out.answer(.superseded) }
             renewOwnClaim(of: article, attributed(details), &out)
         }
+        let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
+        carryOut(command, &out)
+        if claimed.contains(where: { lockTable.claim(of: $0, by: member)?.isHeld == true }) {
+            setAway(nil, &out)
+        }
+    }
+
+    /// The articles whose claim shows that the editor is back. A program that claims for itself, or
+    /// repeats a claim after reconnecting, shows nothing.
+    private func articlesClaimedByHand(in command: Command) -> [ArticleID] {
+        var (articles, details) = (
+            command.requirements.article.map { [$0] } ?? [], command.claimDetails
+        )
+        if case .claimAll(let all, let common, _) = command { (articles, details) = (all, common) }
+        guard let details = details.map(attributed), details.agent == nil, details.resumes == nil
+        else { return [] }
+        return articles.filter {
+            details.session == nil || lockTable.claim(of: $0, by: member)?.isHeld != true
+        }
+    }
+
+    private mutating func carryOut(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):
             claim(article, attributed(details), offline: offline, &out)
         case .take(let article, let details, let offline, let insistence):
             take(article, attributed(details), offline: offline, insistence, &out)
-        case .release(let article, let revision): release(article, revision, &out)
+        case .release(let article, let revision, let note):
+            release(article, revision, note: note, &out)
+        case .claimAll(let articles, let details, let offline):
+            claimAll(articles, attributed(details), offline: offline, &out)
+        case .releaseAll(let articles, let note): releaseAll(articles, note: note, &out)
+        case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
+        case .setAway(let note):
+            setAway(note, &out)
+            out.answer(.noted)
         case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
             wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): unwait(article, &out)
-        case .give(let article, let heir): give(article, to: heir, &out)
+        case .give(let article, let heir, let note): give(article, to: heir, note: note, &out)
         case .ask(let article, let question): ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             answer(article, to: asker, word, message, &out)
@@ -190,89 +236,4 @@ extension NewsroomState {
             }
         return isBarred ? .cloned : nil
     }
-}
-
-/// What became of a command.
-public enum Reply: Hashable, Sendable {
-    /// This member holds the article.
-    case held(Claim)
-    /// This member's claim waits for the acks of a majority (policy `quorum`).
-    case pending(Claim)
-    /// Somebody else does; nothing changed.
-    case refused(Claim, RefusalReason)
-    /// This member gave it up; the claim says to whom, if somebody was first in line for it.
-    case released(Claim)
-    /// The save under this claim is recorded.
-    case saved(Claim)
-    /// The named claim is over, and a later one was made; nothing changed.
-    case superseded
-    /// This member has this place in the line for the article, from 1.
-    case waiting(ArticleID, place: Int)
-    /// This member holds the article already; nothing changed.
-    case mine(Claim)
-    /// Nobody holds the article, and it is that member's turn; nothing changed.
-    case kept(for: MemberID)
-    /// This member left the line.
-    case leftLine
-    /// This member was not in line; nothing changed.
-    case notWaiting
-    /// The member to whom the article was to be given is not here; nothing changed.
-    case absent(MemberID)
-    /// There is no such member; nothing changed.
-    case noMember
-    /// That member has as many articles that this one gave as it may; nothing changed.
-    case enoughGifts(to: MemberID)
-    /// The holder of this claim is asked for the article.
-    case asked(Claim)
-    /// The holder answered what this member asked.
-    case heard(HeardAnswer)
-    /// That member has its answer; the claim stays this member's.
-    case answered(Claim, to: MemberID)
-    /// Nobody, or not that member, asks for this member's article; nothing changed.
-    case notAsked(Claim)
-    /// Several members ask for the article: which is meant? Nothing changed.
-    case askedByMany([MemberID])
-    /// Nobody held it; nothing changed.
-    case free
-    /// The fact is on disk and in effect.
-    case adopted
-    /// There is no such invite; nothing changed.
-    case noInvite
-    /// The action is on disk, and being said.
-    case emitted(StampID)
-    /// The token to exceed is further ahead than peers accept; nothing changed.
-    case tokenTooHigh(limit: LamportStamp)
-    /// A cap was reached; nothing changed.
-    case full(limit: Int)
-    /// This member may not: it is none any more, no admin, or not senior to whom it means.
-    case forbidden
-    /// The session is open and holds these articles, or ended and held them.
-    case session([ArticleID])
-    /// Two machines run with this member's key; nothing changed.
-    case cloned
-    /// There is no such session open; nothing changed.
-    case noSession
-    /// The other members that this editor is, too, by this member's word.
-    case devices([MemberID])
-    /// The report was taken in.
-    case noted
-    /// These notices, unseen until now, are on disk as seen.
-    case seen([StampID])
-    /// The disk took nothing. What was asked for is done all the same, and is written once there is
-    /// room; or nothing was changed.
-    case diskRefused(isDone: Bool)
-}
-
-/// Why a claim or release was refused.
-public enum RefusalReason: String, Hashable, Sendable, CaseIterable {
-    /// Somebody else holds the article.
-    case heldByOther
-    /// This node is cut off, or alone without knowing that the holder has left.
-    case cutOff
-    /// Somebody else's claim waits for the acks of a majority.
-    case pendingOther
-    /// Somebody holds it who is here, and may be at work on it.
-    case needsConfirmation
-    /// A program asks for what a person holds.
-    case agentMustForce
 }

@@ -65,6 +65,10 @@ public struct NewsroomState: Hashable, Sendable {
     var revisions = RevisionLedger()
     /// The revisions that this member's editor works from.
     var workingCopies: [ArticleID: WorkingCopy] = [:]
+    /// Unsaved changes in this member's articles, and the locks that are about to move.
+    var handovers = Handovers()
+    /// This editor's away note.
+    var ownAway: Away?
     /// The runs of this member's key, and the keys that two machines run with.
     public internal(set) var cloneWatch = CloneWatch()
     /// The members that signed two writes of one version.

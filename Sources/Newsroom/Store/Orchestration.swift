@@ -23,6 +23,7 @@ extension NewsroomState {
         vote(&out)
         // After the vote, which may change whose majority counts.
         updateConnectivity(&out)
+        tendHandovers(&out)
         // Before the announcements: what this member takes in its turn is never told as free.
         tendLines(&out)
         announce(&out)
@@ -148,6 +149,7 @@ extension NewsroomState {
         let kept = keepClaims(boot, &out)
         quotas.restore(kept)
         workplace.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
+        restoreChanges(of: kept)
         if let last = actionWindow.restore(boot, at: now) {
             out.write([.forgetOwnActions(through: last)])
         }
@@ -190,6 +192,7 @@ extension NewsroomState {
             lastAlive: boot.lastAlive ?? .unknown,
             notedLosses: boot.seenLosses + boot.notices.map(\.claim))
         adminHeard = boot.adminHeard
+        ownAway = boot.away
         lockTable.restore(boot)
         let memory = boot.memory
         monitor.networks.restore(memory.knownNetworks, isEnabled: boot.trustsKnownNetworks)

@@ -15,7 +15,7 @@ extension NewsroomState {
             batch.append(write(.claim(claim), .claim(claim.article), &out))
             if !claim.isHeld { lockTable.release(claim.article, at: moment) }
         }
-        batch += writtenDevices(&out)
+        batch += writtenDevices(&out) + writtenStatus(&out)
         batch += rewriteLines(&out)
         let presence = Presence(
             base: version.next, forgotten: lockTable.forgotten, software: software)

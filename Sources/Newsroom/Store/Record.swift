@@ -105,6 +105,8 @@ public enum Record: Hashable, Sendable, Codable {
     case adminHeard(WallTime)
     /// This member has taken up what it was left.
     case inherited
+    /// This editor's away note, or that she has none.
+    case away(Away?)
     /// A change of what is remembered of the newsroom.
     case memory(MemoryRecord)
 }
@@ -157,6 +159,8 @@ public struct Boot: Hashable, Sendable, Codable {
     public var adminHeard: WallTime?
     /// Whether this member has taken up what it was left, if it took another one's place.
     public var hasInherited = false
+    /// This editor's away note.
+    public var away: Away?
     /// Where this daemon listens for TCP links.
     public var port: UInt16 = 0
     /// This daemon's version, which it announces to its peers.

@@ -10,6 +10,8 @@ public enum EntryKey: Hashable, Sendable, Codable {
     case action(ActionSlot)
     /// The member's word on which other members its editor is, too.
     case devices
+    /// The member's away note and yield requests.
+    case status
     /// The member's place in the line for an article.
     case wish(ArticleID)
     /// The member's answer to a member who asks for an article.
@@ -32,6 +34,8 @@ public indirect enum EntryBody: Hashable, Sendable, Codable {
     case expiredAction
     /// The members that its editor is, too, in order.
     case devices([MemberID])
+    /// The member's away note and yield requests.
+    case status(MemberStatus)
     /// A wish for an article.
     case wish(Wish)
     /// A wish that was fulfilled or given up.

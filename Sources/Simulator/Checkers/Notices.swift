@@ -132,15 +132,20 @@ final class Notices: Checker {
 
     /// The disk took nothing, and the editor was told so; what the daemon had claimed may stand.
     private func failed(_ command: Command, _ host: Host) {
-        if case .unwait = command { return }
-        if let article = command.requirements.article {
-            doubts[host.index, default: []].insert(article)
+        switch command {
+        case .unwait: return
+        case .claimAll(let articles, _, _), .releaseAll(let articles, _):
+            doubts[host.index, default: []].formUnion(articles)
+        default:
+            doubts[host.index, default: []].formUnion(
+                [command.requirements.article].compactMap(\.self))
         }
     }
 
     private func answered(_ reply: Reply, _ host: Host) {
         switch reply {
         case .held(let claim), .pending(let claim): began(claim, host)
+        case .batch(let items): for item in items { answered(item.reply, host) }
         case .released(let claim):
             if let place = place(of: claim.id, claim.article, host),
                 spells[host.index]?[place].since == claim.since
@@ -219,7 +224,7 @@ final class Notices: Checker {
         case .unverified, .verified, .moved, .orphaned, .restored, .cloned,
             .memberHere, .memberGone, .caughtUp, .action, .line, .asked, .answered,
             .given, .membership, .renamed, .inviteOverused, .forked, .revisionForked, .seen,
-            .amended:
+            .amended, .yield, .blocked:
             return
         }
     }

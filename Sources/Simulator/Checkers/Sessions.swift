@@ -100,6 +100,13 @@ final class Sessions: Checker {
         case (.wait(_, let details, let isLasting), .held(let claim)),
             (.wait(_, let details, let isLasting), .pending(let claim)):
             claimed(claim, isNew: isNew(claim), in: isLasting ? nil : details.session, host)
+        case (.claimAll(_, let details, let offline), .batch(let items)):
+            for item in items {
+                let single = Command.claim(item.article, details, offline: offline)
+                answered(single, item.reply, host, isNew: isNew)
+            }
+        case (.releaseAll, .batch(let items)):
+            for item in items { runs[host.index]?.owned[item.article] = nil }
         case (_, .released(let claim)): runs[host.index]?.owned[claim.article] = nil
         default: return
         }

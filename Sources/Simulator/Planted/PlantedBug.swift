@@ -29,6 +29,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
     // Who may save, and what.
     case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
+    // Unsaved changes.
+    case unsavedOrphanClaimed, silenceTakenForSave
     // Whose turn it is.
     case offerIgnored, turnForgotten, turnTakenTooSoon
     // What belongs to a session.
@@ -46,6 +48,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     }
     /// Whether it shows only where programs come and go.
     var needsSessions: Bool { self == .newestSessionAlone }
+    /// Whether it shows only where editors report changes.
+    var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .silenceTakenForSave }
     /// Whether it is sought in a working week.
     public var needsWorkingWeek: Bool {
         [.hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored].contains(self)
@@ -113,6 +117,14 @@ extension PlantedBug {
                 summary: "an article is free once its newest session has ended",
                 invariant: .sessions, faults: .none)
         case .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored: weekRow
+        case .unsavedOrphanClaimed:
+            Row(
+                summary: "an ordinary claim takes an orphan with unsaved changes",
+                invariant: .unsavedLocks, faults: .process)
+        case .silenceTakenForSave:
+            Row(
+                summary: "a yield that nobody answers counts as a save", invariant: .reportedSaves,
+                faults: .none)
         default: otherRow
         }
     }

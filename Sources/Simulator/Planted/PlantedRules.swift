@@ -41,6 +41,8 @@ extension PlantedBug {
         case .giftsUnbounded: rules.boundsGifts = false
         case .hearingTakenForBeingHeard: rules.needsToBeHeard = false
         case .knownNetworksIgnored: rules.usesKnownNetworks = false
+        case .unsavedOrphanClaimed: rules.protectsUnsaved = false
+        case .silenceTakenForSave: rules.takesSilenceForSave = true
         case .offerIgnored: rules.keepsOffers = false
         case .turnForgotten: rules.takesTurns = false
         case .turnTakenTooSoon: rules.hearsBeforeItsTurn = false

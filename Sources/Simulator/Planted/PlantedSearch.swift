@@ -12,6 +12,7 @@ public enum PlantedSearch {
             options.bug = bug
             options.hasLines = bug.needsLines
             options.hasSessions = bug.needsSessions
+            options.hasWriters = bug.needsWriters
             options.isWorkingWeek = bug.needsWorkingWeek
             guard let violation = Run.play(options).violation,
                 violation.invariant == bug.invariant

@@ -54,6 +54,7 @@ package struct Disk: Equatable {
         case .ceiling(let stamp): stored.ceiling = max(stored.ceiling, stamp)
         case .alive(let time): stored.lastAlive = time
         case .adminHeard(let time): stored.adminHeard = time
+        case .away(let away): stored.away = away
         case .inherited: stored.hasInherited = true
         case .memory(let change): memory.apply(change)
         case .fact(let fact):

@@ -20,6 +20,8 @@ public struct Options: Sendable {
     public var hasSessions = false
     /// Whether editors wait in line, ask, answer and give, too. A seed is another run with them.
     public var hasLines = false
+    /// Whether editors type, save and fail to save, too. It needs sessions and lines.
+    public var hasWriters = false
     /// Whether daemons keep journals and compare them, too. A seed is another run with them.
     public var hasHistory = false
     /// Whether the first members joined under format 1. A seed is another run then.
@@ -92,6 +94,10 @@ public enum Invariant: String, Sendable, CaseIterable {
     case savePermission = "I12"
     /// The last revision that a node knows never goes back to an earlier one.
     case lastRevision = "I13"
+    /// Only a take-over supersedes a lock that is known to be unsaved.
+    case unsavedLocks = "I14"
+    /// "Saved" is reported only for a save that happened.
+    case reportedSaves = "saves"
     /// On a healthy network an editor is not kept from saving her article.
     case usefulness = "usefulness"
     /// Once faults stop, all comes to rest in time.

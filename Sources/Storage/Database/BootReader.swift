@@ -19,6 +19,10 @@ struct BootReader {
         boot.lastAlive = try meta.time("last_alive")
         boot.adminHeard = try meta.time("admin_heard")
         boot.hasInherited = try meta.number("inherited", as: Int.self) == 1
+        if let since = try meta.time("away_since") {
+            let note = try? Text(meta.string("away_note"), limit: NewsroomLimits.noteBytes)
+            boot.away = note.map { Away(note: $0, since: since) }
+        }
         boot.ownClaims = try ownClaims()
         boot.claimOwners = try claimOwners()
         boot.ownDevices = try rows("own_devices", "ORDER BY member").map {

@@ -28,6 +28,10 @@ struct RecordWriter {
             try run("UPDATE meta SET last_alive = ?", [time.millisecondsSinceEpoch])
         case .adminHeard(let time):
             try run("UPDATE meta SET admin_heard = ?", [time.millisecondsSinceEpoch])
+        case .away(let away):
+            try run(
+                "UPDATE meta SET away_note = ?, away_since = ?",
+                [away?.note.description, away?.since.millisecondsSinceEpoch])
         case .inherited: try run("UPDATE meta SET inherited = 1", [])
         case .fact(let fact):
             try run(

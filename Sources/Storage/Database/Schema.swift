@@ -20,6 +20,7 @@ enum Schema {
         Migration(name: "inherited", sql: inherited),
         Migration(name: "wait deadlines", sql: waitDeadlines),
         Migration(name: "memory", sql: memory),
+        Migration(name: "away note", sql: awayNote),
     ]
 
     // Articles are blobs of UTF-8, as they are compared byte by byte. In `peers` the key rises
@@ -201,6 +202,11 @@ enum Schema {
             CHECK (colleagues_present IN (0, 1));
         ALTER TABLE meta ADD COLUMN saves_imported INTEGER NOT NULL DEFAULT 0
             CHECK (saves_imported IN (0, 1));
+        """
+
+    private static let awayNote = """
+        ALTER TABLE meta ADD COLUMN away_note TEXT;
+        ALTER TABLE meta ADD COLUMN away_since INTEGER;
         """
 
     private static let devices = """

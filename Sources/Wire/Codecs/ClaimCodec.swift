@@ -46,6 +46,11 @@ public enum ClaimCodec {
             $0.takeover = claim.isTakeover
             $0.established = claim.isEstablished
             $0.context = Data(claim.context ?? [])
+            if let changes = claim.changes { $0.changes = changes.field }
+            $0.yielded = claim.yielded?.value ?? 0
+            if let handover = claim.handover { $0.handover = handover.field }
+            $0.handoverNote = claim.handoverNote?.description ?? ""
+            $0.takesBack = claim.takesBack == true
             if let loss = claim.loss {
                 $0.loss.reason = loss.reason?.rawValue ?? ""
                 $0.loss.at = loss.at.millisecondsSinceEpoch
@@ -77,7 +82,20 @@ public enum ClaimCodec {
             revision: field.hasRevision ? try Revision(field: field.revision) : nil,
             isTakeover: field.takeover)
         claim.isEstablished = field.established
-        // The claim counts even if a later version allows a larger context.
+        readDetails(of: field, into: &claim)
+        return claim
+    }
+
+    /// The fields that earlier versions relay unchecked. The claim counts even if one is invalid.
+    private static func readDetails(of field: Byline_V1_Claim, into claim: inout Claim) {
+        if field.hasChanges { claim.changes = Changes(field: field.changes) }
+        if field.yielded > 0 { claim.yielded = LamportStamp(clamping: field.yielded) }
+        if field.hasHandover { claim.handover = Handover(field: field.handover) }
+        if !field.handoverNote.isEmpty {
+            claim.handoverNote = try? Text(
+                field: field.handoverNote, limit: NewsroomLimits.noteBytes)
+        }
+        if field.takesBack { claim.takesBack = true }
         if (1...NewsroomLimits.contextBytes).contains(field.context.count) {
             claim.context = Array(field.context)
         }
@@ -88,7 +106,6 @@ public enum ClaimCodec {
                 at: WallTime(millisecondsSinceEpoch: field.loss.at),
                 winnerSince: since == 0 ? nil : WallTime(millisecondsSinceEpoch: since))
         }
-        return claim
     }
 
     /// Only what is given up is left to somebody. Stamps count from 1, so that 0 means none.

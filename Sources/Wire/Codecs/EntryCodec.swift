@@ -9,6 +9,7 @@ enum EntryCodec {
         static let claim = UInt8(ascii: "c")
         static let action = UInt8(ascii: "a")
         static let devices = UInt8(ascii: "d")
+        static let status = UInt8(ascii: "s")
         static let wish = UInt8(ascii: "w")
         static let answer = UInt8(ascii: "n")
     }
@@ -38,6 +39,8 @@ enum EntryCodec {
                 $0.action = Byline_V1_Action()
             case .devices(let members):
                 $0.devices.members = members.map(\.key.field)
+            case .status(let status):
+                $0.status = status.field
             case .wish(let wish):
                 $0.wish = WishCodec.field(wish)
             case .withdrawnWish:
@@ -83,6 +86,7 @@ enum EntryCodec {
         case .action(let slot):
             [Kind.action, UInt8(slot.number >> 8), UInt8(truncatingIfNeeded: slot.number)]
         case .devices: [Kind.devices]
+        case .status: [Kind.status]
         case .wish(let article): [Kind.wish] + article.text.utf8
         case .answer(let article, let asker):
             [Kind.answer] + asker.key.bytes + article.text.utf8
@@ -100,6 +104,7 @@ enum EntryCodec {
             switch bytes[0] {
             case Kind.presence where bytes.count == 1: .presence
             case Kind.devices where bytes.count == 1: .devices
+            case Kind.status where bytes.count == 1: .status
             case Kind.claim: article(from: 1).map { .claim($0) }
             case Kind.wish: article(from: 1).map { .wish($0) }
             case Kind.action where bytes.count == 3:
@@ -136,6 +141,8 @@ enum EntryCodec {
         case .devices(let devices):
             guard devices.members.count <= NewsroomLimits.devices else { throw .tooMany }
             (key, body) = (.devices, .devices(try devices.members.map(MemberID.init(field:))))
+        case .status(let status):
+            (key, body) = (.status, .status(MemberStatus(field: status, written: field.lamport)))
         case .wish(let wish):
             let article = try ArticleID(
                 field: String(decoding: bytes.dropFirst(), as: UTF8.self))
@@ -152,6 +159,8 @@ enum EntryCodec {
             (key, body) = (try self.key(of: bytes), .unknown)
             // A known key needs a body, even if only a later version can read it.
             if case .other = key { break }
+            // Earlier versions accept this key without one.
+            if key == .status { break }
             guard field.hasUnknownFields else { throw .malformed }
         }
         guard self.bytes(of: key) == bytes else { throw .malformed }

@@ -271,7 +271,8 @@ nonisolated struct Byline_V1_Entry: Sendable {
 
   /// One byte of kind: 'p' presence; 'c' claim, then the article's UTF-8; 'a' application action,
   /// then its place in the author's window, from 0 to 999, as 2 bytes, big endian; 'w' wish, then
-  /// the article's UTF-8; 'n' answer, then the asker's key and the article's UTF-8; 'd' devices.
+  /// the article's UTF-8; 'n' answer, then the asker's key and the article's UTF-8; 'd' devices;
+  /// 's' status.
   var key: Data = Data()
 
   /// unset where this version does not know the kind
@@ -325,6 +326,14 @@ nonisolated struct Byline_V1_Entry: Sendable {
     set {body = .devices(newValue)}
   }
 
+  var status: Byline_V1_Status {
+    get {
+      if case .status(let v)? = body {return v}
+      return Byline_V1_Status()
+    }
+    set {body = .status(newValue)}
+  }
+
   /// What counts of the run after this write: whoever holds as many entries with that sum, and none
   /// newer, holds all of them.
   var live: UInt64 = 0
@@ -342,6 +351,7 @@ nonisolated struct Byline_V1_Entry: Sendable {
     case wish(Byline_V1_Wish)
     case answer(Byline_V1_Answer)
     case devices(Byline_V1_Devices)
+    case status(Byline_V1_Status)
 
   }
 
@@ -362,6 +372,48 @@ nonisolated struct Byline_V1_Devices: Sendable {
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
+}
+
+nonisolated struct Byline_V1_Status: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// empty: the editor is not away
+  var awayNote: String = String()
+
+  /// milliseconds since 1970, for people
+  var awaySince: Int64 = 0
+
+  var yieldRequests: [Byline_V1_YieldRequest] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+}
+
+/// Asks the holder of a claim to save, because the author is about to take the article over.
+nonisolated struct Byline_V1_YieldRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var claim: Byline_V1_ClaimId {
+    get {_claim ?? Byline_V1_ClaimId()}
+    set {_claim = newValue}
+  }
+  /// Returns true if `claim` has been explicitly set.
+  var hasClaim: Bool {self._claim != nil}
+  /// Clears the value of `claim`. Subsequent reads from it will return its default value.
+  mutating func clearClaim() {self._claim = nil}
+
+  var lamport: UInt64 = 0
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
 nonisolated struct Byline_V1_Presence: Sendable {
@@ -535,11 +587,109 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `loss`. Subsequent reads from it will return its default value.
   mutating func clearLoss() {_uniqueStorage()._loss = nil}
 
+  /// unset: unknown
+  var changes: Byline_V1_Changes {
+    get {_storage._changes ?? Byline_V1_Changes()}
+    set {_uniqueStorage()._changes = newValue}
+  }
+  /// Returns true if `changes` has been explicitly set.
+  var hasChanges: Bool {_storage._changes != nil}
+  /// Clears the value of `changes`. Subsequent reads from it will return its default value.
+  mutating func clearChanges() {_uniqueStorage()._changes = nil}
+
+  /// yield requests up to this stamp have ended without a save
+  var yielded: UInt64 {
+    get {_storage._yielded}
+    set {_uniqueStorage()._yielded = newValue}
+  }
+
+  /// how the tenure before this one ended
+  var handover: Byline_V1_Handover {
+    get {_storage._handover ?? Byline_V1_Handover()}
+    set {_uniqueStorage()._handover = newValue}
+  }
+  /// Returns true if `handover` has been explicitly set.
+  var hasHandover: Bool {_storage._handover != nil}
+  /// Clears the value of `handover`. Subsequent reads from it will return its default value.
+  mutating func clearHandover() {_uniqueStorage()._handover = nil}
+
+  /// of a released one: for the next holder
+  var handoverNote: String {
+    get {_storage._handoverNote}
+    set {_uniqueStorage()._handoverNote = newValue}
+  }
+
+  /// the take-over undoes a loss
+  var takesBack: Bool {
+    get {_storage._takesBack}
+    set {_uniqueStorage()._takesBack = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// What the holder's programs have reported about the article's text.
+nonisolated struct Byline_V1_Changes: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// "unchanged", "saved", "possiblyUnsaved" or "unsaved"
+  var state: String = String()
+
+  /// milliseconds since 1970, for people
+  var since: Int64 = 0
+
+  /// of "saved"; empty: the save has no name
+  var revision: String = String()
+
+  /// who has unsaved changes; only the holder's daemon reads these
+  var byScript: Bool = false
+
+  var bySession: Bool = false
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+}
+
+nonisolated struct Byline_V1_Handover: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var from: Byline_V1_ClaimId {
+    get {_from ?? Byline_V1_ClaimId()}
+    set {_from = newValue}
+  }
+  /// Returns true if `from` has been explicitly set.
+  var hasFrom: Bool {self._from != nil}
+  /// Clears the value of `from`. Subsequent reads from it will return its default value.
+  mutating func clearFrom() {self._from = nil}
+
+  /// unset: unknown
+  var changes: Byline_V1_Changes {
+    get {_changes ?? Byline_V1_Changes()}
+    set {_changes = newValue}
+  }
+  /// Returns true if `changes` has been explicitly set.
+  var hasChanges: Bool {self._changes != nil}
+  /// Clears the value of `changes`. Subsequent reads from it will return its default value.
+  mutating func clearChanges() {self._changes = nil}
+
+  /// empty: none
+  var note: String = String()
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _from: Byline_V1_ClaimId? = nil
+  fileprivate var _changes: Byline_V1_Changes? = nil
 }
 
 nonisolated struct Byline_V1_Loss: Sendable {
@@ -2164,7 +2314,7 @@ nonisolated extension Byline_V1_Instance: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension Byline_V1_Entry: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Entry"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}instance\0\u{1}version\0\u{1}lamport\0\u{1}key\0\u{1}presence\0\u{1}claim\0\u{1}action\0\u{1}live\0\u{3}live_sum\0\u{2}\u{b}wish\0\u{1}answer\0\u{2}\u{4}devices\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}instance\0\u{1}version\0\u{1}lamport\0\u{1}key\0\u{1}presence\0\u{1}claim\0\u{1}action\0\u{1}live\0\u{3}live_sum\0\u{2}\u{b}wish\0\u{1}answer\0\u{2}\u{4}devices\0\u{1}status\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2256,6 +2406,19 @@ nonisolated extension Byline_V1_Entry: SwiftProtobuf.Message, SwiftProtobuf._Mes
           self.body = .devices(v)
         }
       }()
+      case 26: try {
+        var v: Byline_V1_Status?
+        var hadOneofValue = false
+        if let current = self.body {
+          hadOneofValue = true
+          if case .status(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.body = .status(v)
+        }
+      }()
       default: break
       }
     }
@@ -2312,6 +2475,10 @@ nonisolated extension Byline_V1_Entry: SwiftProtobuf.Message, SwiftProtobuf._Mes
       guard case .devices(let v)? = self.body else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 25)
     }()
+    case .status?: try {
+      guard case .status(let v)? = self.body else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 26)
+    }()
     default: break
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -2355,6 +2522,85 @@ nonisolated extension Byline_V1_Devices: SwiftProtobuf.Message, SwiftProtobuf._M
 
   static func ==(lhs: Byline_V1_Devices, rhs: Byline_V1_Devices) -> Bool {
     if lhs.members != rhs.members {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Status: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Status"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}away_note\0\u{3}away_since\0\u{3}yield_requests\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.awayNote) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.awaySince) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.yieldRequests) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.awayNote.isEmpty {
+      try visitor.visitSingularStringField(value: self.awayNote, fieldNumber: 1)
+    }
+    if self.awaySince != 0 {
+      try visitor.visitSingularInt64Field(value: self.awaySince, fieldNumber: 2)
+    }
+    if !self.yieldRequests.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.yieldRequests, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Status, rhs: Byline_V1_Status) -> Bool {
+    if lhs.awayNote != rhs.awayNote {return false}
+    if lhs.awaySince != rhs.awaySince {return false}
+    if lhs.yieldRequests != rhs.yieldRequests {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_YieldRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".YieldRequest"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}claim\0\u{1}lamport\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._claim) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.lamport) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._claim {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if self.lamport != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lamport, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_YieldRequest, rhs: Byline_V1_YieldRequest) -> Bool {
+    if lhs._claim != rhs._claim {return false}
+    if lhs.lamport != rhs.lamport {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2442,7 +2688,7 @@ nonisolated extension Byline_V1_ClaimId: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Claim"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}term\0\u{1}lamport\0\u{1}supersedes\0\u{1}released\0\u{1}certificate\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}since\0\u{3}past_term\0\u{3}past_lamport\0\u{4}\u{8}offered_to\0\u{3}offered_wish\0\u{2}\u{4}reason\0\u{1}agent\0\u{1}revision\0\u{1}takeover\0\u{1}established\0\u{1}context\0\u{1}loss\0\u{1}changes\0\u{1}yielded\0\u{1}handover\0\u{3}handover_note\0\u{3}takes_back\0")
 
   fileprivate class _StorageClass {
     var _article: String = String()
@@ -2466,6 +2712,11 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
     var _established: Bool = false
     var _context: Data = Data()
     var _loss: Byline_V1_Loss? = nil
+    var _changes: Byline_V1_Changes? = nil
+    var _yielded: UInt64 = 0
+    var _handover: Byline_V1_Handover? = nil
+    var _handoverNote: String = String()
+    var _takesBack: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -2497,6 +2748,11 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       _established = source._established
       _context = source._context
       _loss = source._loss
+      _changes = source._changes
+      _yielded = source._yielded
+      _handover = source._handover
+      _handoverNote = source._handoverNote
+      _takesBack = source._takesBack
     }
   }
 
@@ -2536,6 +2792,11 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         case 29: try { try decoder.decodeSingularBoolField(value: &_storage._established) }()
         case 30: try { try decoder.decodeSingularBytesField(value: &_storage._context) }()
         case 31: try { try decoder.decodeSingularMessageField(value: &_storage._loss) }()
+        case 32: try { try decoder.decodeSingularMessageField(value: &_storage._changes) }()
+        case 33: try { try decoder.decodeSingularUInt64Field(value: &_storage._yielded) }()
+        case 34: try { try decoder.decodeSingularMessageField(value: &_storage._handover) }()
+        case 35: try { try decoder.decodeSingularStringField(value: &_storage._handoverNote) }()
+        case 36: try { try decoder.decodeSingularBoolField(value: &_storage._takesBack) }()
         default: break
         }
       }
@@ -2611,6 +2872,21 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
       try { if let v = _storage._loss {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
       } }()
+      try { if let v = _storage._changes {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 32)
+      } }()
+      if _storage._yielded != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._yielded, fieldNumber: 33)
+      }
+      try { if let v = _storage._handover {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 34)
+      } }()
+      if !_storage._handoverNote.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._handoverNote, fieldNumber: 35)
+      }
+      if _storage._takesBack != false {
+        try visitor.visitSingularBoolField(value: _storage._takesBack, fieldNumber: 36)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -2641,10 +2917,109 @@ nonisolated extension Byline_V1_Claim: SwiftProtobuf.Message, SwiftProtobuf._Mes
         if _storage._established != rhs_storage._established {return false}
         if _storage._context != rhs_storage._context {return false}
         if _storage._loss != rhs_storage._loss {return false}
+        if _storage._changes != rhs_storage._changes {return false}
+        if _storage._yielded != rhs_storage._yielded {return false}
+        if _storage._handover != rhs_storage._handover {return false}
+        if _storage._handoverNote != rhs_storage._handoverNote {return false}
+        if _storage._takesBack != rhs_storage._takesBack {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Changes: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Changes"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}since\0\u{1}revision\0\u{3}by_script\0\u{3}by_session\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.state) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.since) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.revision) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.byScript) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.bySession) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.state.isEmpty {
+      try visitor.visitSingularStringField(value: self.state, fieldNumber: 1)
+    }
+    if self.since != 0 {
+      try visitor.visitSingularInt64Field(value: self.since, fieldNumber: 2)
+    }
+    if !self.revision.isEmpty {
+      try visitor.visitSingularStringField(value: self.revision, fieldNumber: 3)
+    }
+    if self.byScript != false {
+      try visitor.visitSingularBoolField(value: self.byScript, fieldNumber: 4)
+    }
+    if self.bySession != false {
+      try visitor.visitSingularBoolField(value: self.bySession, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Changes, rhs: Byline_V1_Changes) -> Bool {
+    if lhs.state != rhs.state {return false}
+    if lhs.since != rhs.since {return false}
+    if lhs.revision != rhs.revision {return false}
+    if lhs.byScript != rhs.byScript {return false}
+    if lhs.bySession != rhs.bySession {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Handover: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Handover"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}from\0\u{1}changes\0\u{1}note\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._from) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._changes) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.note) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._from {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    try { if let v = self._changes {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.note.isEmpty {
+      try visitor.visitSingularStringField(value: self.note, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Handover, rhs: Byline_V1_Handover) -> Bool {
+    if lhs._from != rhs._from {return false}
+    if lhs._changes != rhs._changes {return false}
+    if lhs.note != rhs.note {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

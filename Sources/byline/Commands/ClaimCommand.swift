@@ -7,8 +7,11 @@ struct ClaimCommand: AsyncParsableCommand {
         abstract: "Hold an article, so that the others see that you edit it.",
         discussion: """
             You can claim a free article, and one whose holder is gone. If someone else holds it, \
-            you are told who, and the exit status is 3; see `byline take`. Claiming your own \
-            article again keeps its token, and verifies it when you are alone in the office.
+            you are told who, and the exit status is 3; see `byline take`. The same holds if \
+            the holder is gone with unsaved changes. Claiming your own article again keeps its \
+            token, and verifies it when you are alone in the office.
+
+            If you name several articles, you get all or none, and each one in the way is named.
 
             With --wait you get in line instead, and are told your place: whoever has waited \
             longest gets the article when it is released, or when its holder is gone. You leave \
@@ -20,12 +23,13 @@ struct ClaimCommand: AsyncParsableCommand {
             the exit status is 4, and the claim stays: see `byline locks`, and `byline release` to \
             give it up.
 
-            You are told the last saved revision, if a holder named one with `byline release \
-            --revision`. With --revision you are warned if your copy is another. You are also \
+            You are told the last saved revision, if a holder recorded one, and the last holder's \
+            note. With --revision you are warned if your copy is another. You are also \
             warned if a colleague holds a similar id, such as Front-Page for front-page.
 
             EXAMPLES
               byline claim budget-2025
+              byline claim budget-2025 budget-chart budget-photo
               byline claim budget-2025 --wait
               byline claim budget-2025 --wait 30m
               byline claim budget-2025 --revision 41
@@ -33,6 +37,10 @@ struct ClaimCommand: AsyncParsableCommand {
             """)
 
     @OptionGroup var argument: ArticleArgument
+
+    @Argument(
+        help: ArgumentHelp("More articles; 16 in all.", valueName: "more"), completion: .articles)
+    var more: [String] = []
 
     @OptionGroup var claim: ClaimOptions
 
@@ -52,7 +60,31 @@ struct ClaimCommand: AsyncParsableCommand {
 
     @OptionGroup var daemon: DaemonOptions
 
+    func validate() throws {
+        let single: KeyValuePairs = [
+            "--wait": wait != nil, "--title": claim.title != nil, "--above": above != nil,
+            "--revision": claim.revision.revision != nil,
+        ]
+        guard !more.isEmpty, let option = single.first(where: \.value)?.key else { return }
+        throw ValidationError(
+            "\(option) is for one article, and several are named; claim them one by one"
+                + (wait == nil ? "" : ", and write a duration such as 90s, 30m or 1.5h"))
+    }
+
+    private func claimAll() async throws {
+        let articles = try ([argument.article] + more).map(ArticleName.normalized)
+        let request = BatchRequest(articles) {
+            ($0.desk, $0.note, $0.offline) = (claim.desk, claim.note, claim.offline)
+            $0.agent = claim.agent.name
+        }
+        try await daemon.home.ask { client in
+            try await client.claimAll(request).settled(
+                within: Length.acks.duration, through: client)
+        }.print(json: daemon.json)
+    }
+
     func run() async throws {
+        guard more.isEmpty else { return try await claimAll() }
         let article = try argument.normalized
         var request = claim.request
         request.above = above

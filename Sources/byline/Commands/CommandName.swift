@@ -35,7 +35,7 @@ enum CommandName {
         "create": "init", "found": "init", "reply": "answer", "request": "ask", "web": "board",
         "quit": "leave", "add": "invite", "kick": "remove",
         "start": "daemon", "stop": "daemon", "restart": "daemon", "logs": "daemon",
-        "settings": "config", "options": "config",
+        "save": "saved", "explain": "why", "settings": "config", "options": "config",
         "ban": "remove", "grant": "promote", "renew": "rekey", "rotate": "rekey",
     ]
 }

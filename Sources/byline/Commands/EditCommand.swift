@@ -25,11 +25,16 @@ struct EditCommand: AsyncParsableCommand {
             it ends; --on-unverified stop lets COMMAND do nothing meanwhile, until the lock is \
             verified or lost, or you press Ctrl-C.
 
+            With --on-yield, colleagues see the article as possibly unsaved. Before it moves to \
+            one of them, the shell runs CMD, which has 5 s to save and must exit with 0 only if \
+            it did. CMD may name the revision with `byline saved "$BYLINE_ARTICLE" --revision R`.
+
             EXAMPLES
               byline edit budget-2025 -- vim budget.md
               byline edit budget-2025 -n -E 0 -- make publish
               byline edit budget-2025 -w 2m --on-loss term -- ./layout
               byline edit budget-2025 --on-unverified stop --on-loss term -- ./publish
+              byline edit budget-2025 --on-yield ./save-now -- ./editor
 
             EXIT STATUS
               n    what COMMAND ended with, or 128 + the number of the signal that ended it
@@ -87,6 +92,11 @@ struct EditCommand: AsyncParsableCommand {
             "While the lock is unverified: warn, or stop (SIGSTOP, and SIGCONT when that ends).",
             valueName: "warn|stop"))
     var onUnverified = OnUnverified.warn
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("A shell command that saves before the lock moves.", valueName: "cmd"))
+    var onYield: String?
 
     @OptionGroup var home: HomeOption
 

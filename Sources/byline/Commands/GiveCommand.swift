@@ -6,8 +6,8 @@ struct GiveCommand: AsyncParsableCommand {
         commandName: "give",
         abstract: "Hand an article that you hold over to a colleague.",
         usage: """
-            byline give <article> <member> [--home <dir>] [--json]
-            byline give --all <member> [--home <dir>] [--json]
+            byline give <article> <member> [--note <note>] [--home <dir>] [--json]
+            byline give --all <member> [--note <note>] [--home <dir>] [--json]
             """,
         discussion: """
             Nobody else can get it in between, not even the first in line. MEMBER is an editor's \
@@ -15,9 +15,11 @@ struct GiveCommand: AsyncParsableCommand {
             is 3 if the member is not here or you don't hold the article, and 1 if there is no \
             such member.
 
+            If the article has unsaved changes, your programs first get 5 s to save them.
+
             EXAMPLES
               byline give budget-2025 Grace
-              byline give --all Grace
+              byline give --all Grace --note "back on Monday"
             """)
 
     @Argument(help: ArticleArgument.help, completion: .articles)
@@ -28,6 +30,9 @@ struct GiveCommand: AsyncParsableCommand {
 
     @Flag(name: .long, help: EveryArticle.help)
     var all = false
+
+    @Option(name: .long, help: "A note for the recipient; at most 256 bytes.")
+    var note: String?
 
     @OptionGroup var daemon: DaemonOptions
 
@@ -44,8 +49,10 @@ struct GiveCommand: AsyncParsableCommand {
         if all {
             let heir = article
             return try await EveryArticle.perform(
-                .give, LockRequest { $0.to = heir }, through: daemon)
+                .give, LockRequest { ($0.to, $0.note) = (heir, note) }, through: daemon)
         }
-        try await daemon.perform(.give, ArticleName.normalized(article)) { $0.to = member }
+        try await daemon.perform(.give, ArticleName.normalized(article)) {
+            ($0.to, $0.note) = (member, note)
+        }
     }
 }

@@ -7,7 +7,8 @@ struct LocksCommand: AsyncParsableCommand {
         abstract: "See which articles are held, by whom, and since when.",
         discussion: """
             An article that is not listed is free. `orphaned` says that its holder is gone: anyone \
-            may claim it. A holder who did nothing for two minutes is `idle`. `unverified` says \
+            may claim it, unless it has unsaved changes. A \
+            holder who did nothing for two minutes is `idle`. `unverified` says \
             that your daemon cannot tell whether you still hold it. `pending` (policy quorum) is \
             nobody's yet: the claim waits for the acks of a majority. Of your own articles you see \
             how many colleagues have confirmed that it is yours.
@@ -50,7 +51,9 @@ struct LocksCommand: AsyncParsableCommand {
 
     /// "Grace on host-2, idle 1 h".
     private static func holder(_ lock: Lock, now: Timestamp) -> String {
-        guard lock.activity == .idle else { return "\(lock.holder)" }
+        guard lock.activity == .idle, lock.away == nil else {
+            return "\(lock.holder)\(Wording.away(lock.away))"
+        }
         let idle = Wording.activity(lock.activity, since: lock.lastActive, now: now)
         return "\(lock.holder), \(idle)"
     }

@@ -11,6 +11,9 @@ struct TakeCommand: AsyncParsableCommand {
             something in the last two minutes, you are asked to confirm. Without a terminal to ask \
             on, the exit status is 3. --yes confirms in advance.
 
+            If the holder has unsaved changes, the holder's programs first get up to 5 s to save \
+            them, unless you give --now. You are told whether they did.
+
             An agent (--agent) takes an article from a person only with --force. You take an \
             article from an agent without being asked.
 
@@ -27,6 +30,9 @@ struct TakeCommand: AsyncParsableCommand {
 
     @Flag(name: .long, help: "Don't ask, though the holder may be at work.")
     var yes = false
+
+    @Flag(name: .long, help: "Don't wait for the holder to save.")
+    var now = false
 
     @Flag(name: .long, help: "Let an agent take it from a person.")
     var force = false
@@ -66,14 +72,22 @@ struct TakeCommand: AsyncParsableCommand {
     /// Asks the daemon, and again as long as it wants to know whether that is meant: the article
     /// may have gone to somebody else meanwhile.
     private func taken(_ article: String, through client: DaemonClient) async throws -> LockAnswer {
-        var answer = try await client.perform(.take, article, request(from: nil))
+        var answer = try await take(article, from: nil, through: client)
         while answer.refusal == .needsConfirmation, let lock = answer.lock,
             isatty(STDIN_FILENO) == 1
         {
             try Self.confirm(lock)
-            answer = try await client.perform(.take, article, request(from: lock.holder.member))
+            answer = try await take(article, from: lock.holder.member, through: client)
         }
         return answer
+    }
+
+    private func take(
+        _ article: String, from holder: String?, through client: DaemonClient
+    ) async throws -> LockAnswer {
+        try await Progress.during("waiting up to 5 s for the holder to save") {
+            try await client.perform(.take, article, request(from: holder))
+        }
     }
 
     private func request(from holder: String?) -> LockRequest {
@@ -84,6 +98,7 @@ struct TakeCommand: AsyncParsableCommand {
             $0.confirmed = yes || holder != nil
             $0.from = holder
             $0.force = force
+            $0.now = now ? true : nil
             $0.agent = agent.name
             $0.revision = revision.revision
         }

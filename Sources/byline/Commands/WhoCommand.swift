@@ -31,13 +31,15 @@ struct WhoCommand: AsyncParsableCommand {
         let ordered = members.sorted { (Self.place($0), $0.editor) < (Self.place($1), $1.editor) }
         let rows = ordered.map { member in
             [
-                Cell(Wording.editor(member.editor, isSelf: member.isSelf, member.kind), .strong),
+                Cell(
+                    Wording.editor(member.editor, isSelf: member.isSelf, member.kind)
+                        + Wording.away(member.away), .strong),
                 Cell(member.device),
                 Cell(member.state.rawValue, Self.style(member.state)),
                 Cell(
                     Wording.activity(member.activity, since: member.lastActive, now: now),
                     member.activity == .active ? .good : .faint),
-                Cell(Wording.articles(Self.editing(member))),
+                Cell(Wording.articles(Self.editing(member, now: now))),
                 Cell(Wording.articles(member.viewing)),
                 Cell(Self.heard(member, now: now), .faint),
             ]
@@ -57,11 +59,13 @@ struct WhoCommand: AsyncParsableCommand {
         }
     }
 
-    /// "budget-2025", or "budget-2025 (linter)" where a program holds it.
-    private static func editing(_ member: Presence) -> [String] {
+    /// "budget-2025", or with remarks, as in "budget-2025 (linter, unsaved changes)".
+    private static func editing(_ member: Presence, now: Timestamp) -> [String] {
         member.editing.map { article in
             let agent = member.agents.first { $0.editing.contains(article) }?.agent
-            return agent.map { "\(article) (\($0))" } ?? article
+            let changes = member.changes?[article].flatMap { Wording.changes($0, now: now) }
+            let remarks = [agent, changes].compactMap(\.self).joined(separator: ", ")
+            return remarks.isEmpty ? article : "\(article) (\(remarks))"
         }
     }
 

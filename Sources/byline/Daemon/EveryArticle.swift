@@ -13,10 +13,11 @@ enum EveryArticle {
         through daemon: DaemonOptions
     ) async throws {
         let answers = try await daemon.home.ask { client in
-            var answers: [Answer] = []
+            var answers: [LockAnswer] = []
             for article in try await client.locks().filter(\.holder.isSelf).map(\.article) {
-                let answer = try await client.perform(verb, article, request)
-                answers.append(Answer(article: article, answer: answer))
+                var answer = try await client.perform(verb, article, request)
+                answer.article = article
+                answers.append(answer)
             }
             return answers
         }
@@ -25,27 +26,7 @@ enum EveryArticle {
         } else if answers.isEmpty {
             try Output.lines(["You hold no article."])
         }
-        for answer in answers.map(\.answer) {
-            if !answer.outcome.isSuccess {
-                Output.error("byline: \(Hints.text(answer))")
-            } else if !daemon.json {
-                try Output.lines([answer.text.asSentence], orElse: LockAnswer.remedy)
-            }
-        }
-        guard answers.allSatisfy(\.answer.outcome.isSuccess) else { throw Failure(.notHeld, nil) }
-    }
-
-    /// An answer with its article, in JSON beside the other fields.
-    private struct Answer: Encodable {
-        let article: String
-        let answer: LockAnswer
-
-        private enum CodingKeys: String, CodingKey { case article }
-
-        func encode(to encoder: any Encoder) throws {
-            try answer.encode(to: encoder)
-            var container = encoder.container(keyedBy: CodingKeys.self)
-            try container.encode(article, forKey: .article)
-        }
+        for answer in answers { try answer.report(isSilent: daemon.json) }
+        guard answers.allSatisfy(\.outcome.isSuccess) else { throw Failure(.notHeld, nil) }
     }
 }

@@ -69,7 +69,9 @@ struct Waiting: Sendable {
         } each: { answer in
             guard answer.more == true else { return answer }
             // Acks take milliseconds: only an editor who waits in line wants progress messages.
-            if request.acksOnly != true { Output.error("byline: \(answer.text)") }
+            if request.acksOnly != true {
+                Output.error("byline: \(answer.text.withLocalTime(of: answer.lock))")
+            }
             return nil
         }
     }

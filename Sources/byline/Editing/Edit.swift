@@ -24,9 +24,14 @@ extension EditCommand {
             setenv("BYLINE_HOLDER", lock.holder.editor, 1)
             setenv(DetachedEditor.marker, "\(getpid())", 1)
             let editor = DetachedEditor(command: target.command, id: "\(getpid())")
+            if let handover = lock.handover { Output.error("byline: \(handover.text)") }
+            let responder = onYield.map {
+                YieldResponder(command: $0, article: article, session: session, client: client)
+            }
+            await responder?.markPossiblyUnsaved()
             let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
-                    lock: lock, options: self, child: child, client: client)
+                    lock: lock, options: self, child: child, client: client, responder: responder)
                 async let monitoring: Void = monitor.keep(hearing: news)
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring

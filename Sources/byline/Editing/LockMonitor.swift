@@ -8,12 +8,23 @@ struct LockMonitor: Sendable {
     let options: EditCommand
     let child: ChildProcess
     let client: DaemonClient
+    let responder: YieldResponder?
 
     private var article: String { lock.article }
     private var command: String { options.target.command[0] }
 
     /// Watches until the lock is lost, or the task is cancelled.
     func keep(hearing news: AsyncStream<SessionNews>) async {
+        let (yields, yielding) = AsyncStream<Event>.makeStream(bufferingPolicy: .bufferingNewest(1))
+        async let responding: Void? = responder?.respond(to: yields)
+        await watch(news) { event in
+            if responder == nil { say(event.text) } else { yielding.yield(event) }
+        }
+        yielding.finish()
+        await responding
+    }
+
+    private func watch(_ news: AsyncStream<SessionNews>, onYield: (Event) -> Void) async {
         var isHeld = false
         var isInDoubt = false
         func doubt(_ why: String) {
@@ -42,6 +53,7 @@ struct LockMonitor: Sendable {
                 if isHeld && event.articles?.contains(article) != true {
                     return await lose(await lostMeanwhile())
                 }
+                if isHeld { await responder?.markPossiblyUnsaved() }
                 if event.unverified?.contains(article) == true {
                     doubt(Self.cutOff)
                 } else {
@@ -51,6 +63,7 @@ struct LockMonitor: Sendable {
                 switch event.name {
                 case .unverified where isHeld: doubt(event.why ?? Self.cutOff)
                 case .verified where isHeld: trust()
+                case .yield where isHeld: onYield(event)
                 case .moved where isHeld && event.goesOn != .nowhere: say(event.text)
                 case .moved where isHeld: return await lose(event.text)
                 case .lost:

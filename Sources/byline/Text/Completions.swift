@@ -12,8 +12,8 @@ extension CompletionKind {
         let locks: [Lock] = ask("/v1/locks", words)
         let isMine: Bool? =
             switch command {
-            case "release", "give", "answer": true
-            case "ask", "take", "unwait": false
+            case "release", "give", "answer", "saved", "unsaved": true
+            case "ask", "take", "unwait", "undo": false
             default: nil
             }
         return locks.filter { isMine == nil || $0.holder.isSelf == isMine }.map {

@@ -6,7 +6,7 @@ enum Hints {
     private static let events: [EventName: String] = [
         .asked: "`byline answer`", .cloned: "`byline invite`",
         .forked: "`byline rekey`", .inviteOverused: "`byline members`",
-        .revisionForked: "`byline history`",
+        .revisionForked: "`byline history`", .blocked: "`byline take`",
     ]
 
     private static let refusals: [RefusalWord: String] = [
@@ -19,10 +19,13 @@ enum Hints {
         .notHeld: "`byline locks`",
         .notInLine: "`byline claim --wait`",
         .notAsked: "`byline give`",
+        .unsaved: "`byline take`",
+        .nothingToUndo: "`byline history`",
         .absent: "`byline who`",
     ]
 
     static func text(_ event: Event) -> String {
+        if event.undoUntil != nil { return add("`byline undo`", to: event.localText) }
         guard let payload = event.action?.verbatimContent.payload,
             let json = try? Output.compact(payload)
         else { return add(events[event.name], to: event.localText) }
@@ -31,7 +34,7 @@ enum Hints {
     }
 
     static func text(_ answer: LockAnswer) -> String {
-        add(answer.refusal.flatMap { refusals[$0] }, to: answer.text)
+        add(answer.refusal.flatMap { refusals[$0] }, to: answer.text.withLocalTime(of: answer.lock))
     }
 
     private static func add(_ commands: String?, to text: String) -> String {

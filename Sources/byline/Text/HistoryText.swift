@@ -2,7 +2,8 @@ internal import BylineClient
 
 /// The history as people and spreadsheets read it.
 enum HistoryText {
-    /// A table. On a terminal, long names are cut so that it fits 80 columns.
+    /// A table, and below it the hand-overs that report something. On a terminal, long names
+    /// are cut so that the table fits 80 columns.
     static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool) throws(Failure) {
         let rows = tenures.map { tenure in
             let what =
@@ -17,6 +18,12 @@ enum HistoryText {
         }
         let what = ofOneArticle ? "LEARNED" : "ARTICLE"
         try Output.table(["FROM", "UNTIL", what, "EDITOR", "HOW IT ENDED"], rows)
+        let remarks = tenures.compactMap { tenure in
+            tenure.end?.remark.map {
+                "\(tenure.article), until \(until(tenure)): \($0)".withoutControls
+            }
+        }
+        if !remarks.isEmpty { try Output.lines([""] + remarks) }
     }
 
     private static func fitted(_ text: String, to cells: Int) -> String {

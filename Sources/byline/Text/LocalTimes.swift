@@ -6,8 +6,11 @@ internal import BylineClient
 extension Event {
     /// The event's sentence with its time in this process's time zone.
     var localText: String {
+        if name == .blocked { return text.withLocalTime(of: lock) }
         guard name == .lost, reason == .takenOver, let since else { return text }
-        return text.replacingTime(after: text.firstRange(of: " took it over at "), with: since)
+        let words =
+            text.firstRange(of: " took it over at ") ?? text.firstRange(of: " took it back at ")
+        return text.replacingTime(after: words, with: since)
     }
 }
 
@@ -20,6 +23,13 @@ extension LockAnswer {
 }
 
 extension String {
+    /// A sentence about a lock's unsaved changes, with its time in this process's time zone.
+    func withLocalTime(of lock: Lock?) -> String {
+        guard let lock, let since = lock.changes?.since else { return self }
+        let words = " unsaved changes in \(lock.article) on \(lock.holder.device) since "
+        return replacingTime(after: firstRange(of: words), with: since)
+    }
+
     /// Replaces the time after `words`, written as "14:03" or "2025-11-23 14:03", if there is one.
     fileprivate func replacingTime(after words: Range<Index>?, with time: Timestamp) -> String {
         guard let start = words?.upperBound else { return self }

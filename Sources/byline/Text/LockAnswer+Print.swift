@@ -15,6 +15,23 @@ extension LockAnswer {
         guard outcome.isSuccess else {
             throw Failure(outcome == .pending ? .pending : .notHeld, Hints.text(self))
         }
-        if !json { try Output.lines([localText.asSentence], orElse: remedy) }
+        if !json { try Output.lines(lines, orElse: remedy) }
+    }
+
+    /// Prints the answer about one of several articles: a success on standard output unless
+    /// `isSilent`, and anything else on standard error.
+    func report(isSilent: Bool) throws {
+        if let warning { Output.error("byline: warning: \(warning)") }
+        if !outcome.isSuccess {
+            Output.error("byline: \(Hints.text(self))")
+        } else if !isSilent {
+            try Output.lines(lines, orElse: Self.remedy)
+        }
+    }
+
+    /// The result, and for a new holder how the last tenure ended.
+    private var lines: [String] {
+        let handover = outcome == .held ? lock?.handover?.text : nil
+        return [localText, handover].compactMap { $0?.asSentence }
     }
 }

@@ -39,12 +39,26 @@ enum Wording {
         return names.dropLast().joined(separator: ", ") + " and \(last)"
     }
 
-    /// Desk, title and note, as far as there are any.
+    /// "unsaved changes" or "saved 2 min ago"; nil for an unchanged text.
+    static func changes(_ changes: ChangeStatus, now: Timestamp) -> String? {
+        switch changes.state {
+        case .unsaved: "unsaved changes"
+        case .possiblyUnsaved: "possibly unsaved"
+        case .saved: "saved \(Clock.ago(changes.since, now: now))"
+        default: nil
+        }
+    }
+
+    /// ` (away: "lunch")`, or nothing.
+    static func away(_ away: AwayNote?) -> String { away.map { " (away: \"\($0.note)\")" } ?? "" }
+
+    /// Unsaved changes, desk, title and note, as far as there are any.
     static func about(_ lock: Lock) -> String {
         let note = lock.note.map { "\"\($0)\"" }
         let names = lock.line.map { "\($0.who)" + ($0.asks ? " (asks)" : "") }
         let line = names.isEmpty ? nil : "in line: \(names.joined(separator: ", "))"
-        let parts = [lock.desk, lock.title, note, missing(lock), line].compactMap { $0 }
+        let changes = lock.changes.flatMap { self.changes($0, now: Clock.now()) }
+        let parts = [changes, lock.desk, lock.title, note, missing(lock), line].compactMap { $0 }
         return parts.joined(separator: ", ")
     }
 
@@ -67,7 +81,8 @@ enum Wording {
             lock.activity == .idle
             ? ", \(activity(lock.activity, since: lock.lastActive, now: now))" : ""
         let verb = lock.state == .pending ? "claimed" : "held"
-        return "\(lock.article) is \(verb) by \(lock.holder)"
+        let changes = lock.changes.flatMap { self.changes($0, now: now) }.map { " (\($0))" } ?? ""
+        return "\(lock.article)\(changes) is \(verb) by \(lock.holder)\(away(lock.away))"
             + " since \(Clock.since(lock.since, now: now))\(idle)\(note)"
     }
 }

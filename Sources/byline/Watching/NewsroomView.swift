@@ -62,7 +62,9 @@ struct NewsroomView {
             let idle =
                 member.activity == .idle
                 ? " (\(Wording.activity(.idle, since: member.lastActive, now: now)))" : ""
-            let name = Wording.editor(member.editor, isSelf: member.isSelf, member.kind) + idle
+            let name =
+                Wording.editor(member.editor, isSelf: member.isSelf, member.kind)
+                + Wording.away(member.away) + idle
             let text = name.withoutControls.cut(toCells: columns)
             let line = lines[lines.count - 1]
             if line.isEmpty {

@@ -79,8 +79,7 @@ extension LocalNewsroom {
             }
         case .orphaned(let view):
             return answer(.orphaned, view) {
-                "\($0.holder) is gone, and anyone may claim \($0.article); claim it before you "
-                    + "save it"
+                "\($0.holder) is gone; claim \($0.article), or take it over, before you save it"
             }
         case .free:
             return CheckAnswer(

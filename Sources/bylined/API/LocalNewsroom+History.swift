@@ -91,12 +91,16 @@ struct HistoryAnswer {
             token: claim.id.lamport.value, since: views.timestamp(tenure.since),
             learned: views.timestamp(tenure.learned),
             end: tenure.end.map { end in
-                BylineClient.PastTenure.End(
+                var shown = BylineClient.PastTenure.End(
                     way: .init(end.way),
                     by: end.by.map { views.holder(of: $0) }
                         ?? end.heir.map { views.holder($0) },
                     at: end.at.map(views.timestamp), learned: end.learned.map(views.timestamp),
                     revision: end.revision?.description)
+                let unknown = Handover(from: claim.id, changes: nil, note: nil)
+                let wasMoved = end.way == .takenOver || end.way == .given
+                shown.handover = (end.handover ?? (wasMoved ? unknown : nil)).map(views.report)
+                return shown
             }, changes: withEvidence ? tenure.changes.map { change($0, in: tenure, views) } : nil)
     }
 

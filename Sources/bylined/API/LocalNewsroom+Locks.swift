@@ -18,19 +18,21 @@ extension LocalNewsroom {
             Route(.take, take),
             Route(immediate: .release) { article, request, respond in
                 perform(
-                    .release(try id(article), revision: try revision(request.revision)), respond)
+                    .release(
+                        try id(article), revision: try revision(request.revision),
+                        note: try note(request.note)), respond)
             },
             Route(.check, check),
-            Route(.post, "/v1/locks/{article}/saved") {
-                try await saved($0.article, $0.decode(LockRequest.self))
-            },
             Route(.wait, wait, streaming: keepWaiting),
             Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
             Route(.give) { article, request in
                 guard let heir = request.to else {
                     throw APIError.badRequest("`to` is missing; say who is to have the article")
                 }
-                return try await perform(.give(try id(article), try await member(called: heir)))
+                return try await perform(
+                    .give(
+                        try id(article), try await member(called: heir),
+                        note: try note(request.note)))
             },
             Route(.ask, ask), Route(.answer, answer),
         ]
@@ -43,23 +45,13 @@ extension LocalNewsroom {
         (details.desk, details.title) = (nil, nil)
         details.reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
         if let holder = request.from { details.from = try await member(called: holder) }
+        (details.skipsYield, details.takesBack) = (request.now, request.undo)
+        let isConfirmed = request.confirmed == true || request.undo == true
         let insistence: Insistence =
-            request.force == true ? .forced : request.confirmed == true ? .confirmed : .asking
+            request.force == true ? .forced : isConfirmed ? .confirmed : .asking
         return try await perform(
             .take(try id(article), details, offline: request.offline == true, insistence),
             having: try revision(request.revision))
-    }
-
-    private func saved(
-        _ article: String, _ request: LockRequest
-    ) async throws(APIError) -> LockAnswer {
-        guard let revision = try revision(request.revision) else {
-            throw .badRequest("the revision is missing; name what was saved", field: "revision")
-        }
-        let report = SaveReport(
-            revision: revision, base: try text("base", request.base, NewsroomLimits.revisionBytes),
-            claim: try claimID(request.claim, field: "claim"))
-        return try await perform(.saved(try id(article), report))
     }
 
     private func ask(

@@ -117,7 +117,7 @@ extension LocalNewsroom {
             startingWith: [opened] + losses.compactMap { views.event(.lost($0)) }
         ) { event in
             switch event.name {
-            case .lost: event.sessions?.contains(session) == true
+            case .lost, .yield: event.sessions?.contains(session) == true
             case .moved: event.session == session
             case .unverified, .verified: true
             default: false

@@ -27,7 +27,7 @@ struct LocalNewsroom: Sendable {
     /// All that it answers, beside the board's own routes.
     var routes: [Route] {
         readingRoutes + lockRoutes + sessionRoutes + actionRoutes + memberRoutes + peopleRoutes
-            + inviteRoutes + [metricsRoute]
+            + inviteRoutes + handoverRoutes + [metricsRoute]
     }
 
     private var readingRoutes: [Route] {
@@ -98,6 +98,7 @@ struct LocalNewsroom: Sendable {
         status.connectivity = views.connectivity
         status.cutOffReason = state.connectivity.cutOffReason.map { .init($0) }
         status.lastContact = views.lastContact
+        status.undoable = state.undoableArticles.map(\.description)
         return status
     }
 
@@ -181,7 +182,7 @@ struct LocalNewsroom: Sendable {
         var details = ClaimDetails(
             desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
             title: try text("title", request.title, NewsroomLimits.titleBytes),
-            note: try text("note", request.note, NewsroomLimits.noteBytes),
+            note: try note(request.note),
             session: try sessionID(request.session),
             agent: try text("agent", request.agent, NewsroomLimits.agentBytes))
         details.revision = try revision(request.revision)

@@ -41,6 +41,7 @@ struct Refresher: Service {
         private let isUnverified: Bool
         /// An earlier holder's save may be recorded late.
         private let saved: WallTime?
+        private let handover: Handover?
         private let seenBy: SeenBy?
         private let pending: [PendingView]
 
@@ -50,6 +51,7 @@ struct Refresher: Service {
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
             isUnverified = lock.flatMap { state.doubt(about: $0.claim) } != nil
             saved = state.lastRevision(of: article)?.at
+            handover = lock.flatMap { state.handover(before: $0.claim) }
             let own = claim?.member == state.member ? state.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
             }
@@ -134,7 +136,7 @@ extension BylineClient.Presence {
         guard let last else { return false }
         return state == last.state && activity == last.activity && viewing == last.viewing
             && editor == last.editor && device == last.device && role == last.role
-            && isOwn == last.isOwn
+            && isOwn == last.isOwn && away?.note == last.away?.note
             && lastActive.isNear(last.lastActive)
     }
 }

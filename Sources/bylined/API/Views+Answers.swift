@@ -15,14 +15,15 @@ extension Views {
         case .pending(let claim): return pending(claim, having: revision)
         case .released(let claim): return released(claim, by: command)
         case .saved(let claim):
+            let rest =
+                claim.isHeld && claim.changes?.state == .unsaved
+                ? "; it still has unsaved changes" : ""
             return LockAnswer(
-                .saved, "your save of \(article) is recorded", lock: lock(of: claim.article))
-        case .superseded:
+                .saved, "your save of \(article) is recorded\(rest)", lock: lock(of: claim.article))
+        case .reported(let claim):
             return LockAnswer(
-                .refused,
-                "your claim of \(article) has ended, and the article may have changed since; "
-                    + "keep a copy of your text, and reload the article",
-                lock: lock(for: command), refusal: .superseded)
+                .reported, "you have \(claim.isUnsaved ? "" : "no ")unsaved changes in \(article)",
+                lock: lock(for: command))
         case .refused(let claim, let reason): return refused(command, for: claim, reason)
         case .waiting(_, let place): return waiting(for: command, article, at: place)
         case .leftLine:
@@ -42,7 +43,8 @@ extension Views {
             let asker = holder(asker)
             return LockAnswer(.answered, "you answered \(asker)", lock: lock(claim), next: asker)
         case .free: return LockAnswer(.free, free(article, command), lock: nil)
-        case .mine, .kept, .notWaiting, .absent, .noMember, .enoughGifts, .notAsked, .askedByMany:
+        case .mine, .kept, .notWaiting, .absent, .noMember, .enoughGifts, .notAsked, .askedByMany,
+            .superseded, .nothingToUndo:
             return refused(command, article, reply)
         case .noSession: throw .noSession(command.requirements.session?.description ?? "")
         case .forbidden:
@@ -62,7 +64,7 @@ extension Views {
             throw .limit(
                 "the token to exceed is too far ahead of this machine's clock, which can move to "
                     + "\(limit.value) at most and that far once a minute; check the number")
-        case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices,
+        case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices, .batch, .blocked,
             .diskRefused:
             throw .internal("the answer is of another command; look at the log")
         }
@@ -108,16 +110,20 @@ extension Views {
     private func released(_ claim: Claim, by command: Command) -> LockAnswer {
         let (article, lock) = (claim.article, lock(of: claim.article))
         let next = claim.offer.map { holder($0.member) }
+        let unsaved =
+            claim.changes?.state == .unsaved
+            ? "; your unsaved changes are only on this machine" : ""
         switch command {
         case .give, .answer:
             let heir = next.map { " to \($0)" } ?? ""
-            return LockAnswer(.given, "you gave \(article)\(heir)", lock: lock, next: next)
+            return LockAnswer(
+                .given, "you gave \(article)\(heir)\(unsaved)", lock: lock, next: next)
         default:
             let text =
                 lock.map { "you withdrew your claim of \(article), which \($0.holder) has" }
                 ?? "you released \(article); "
                 + (next.map { "\($0) is next in line" } ?? "it is free")
-            return LockAnswer(.released, text, lock: lock, next: next)
+            return LockAnswer(.released, text + unsaved, lock: lock, next: next)
         }
     }
 
@@ -125,6 +131,7 @@ extension Views {
         switch command {
         case .release: return "nobody holds \(article), so there is nothing to release"
         case .saved: return "nobody holds \(article); claim it before you record a save"
+        case .reportChanges: return "nobody holds \(article); claim it before you report changes"
         case .answer: return "nobody holds \(article), so there is nothing to answer"
         case .give: return "nobody holds \(article); claim it, and then give it"
         default:
@@ -141,7 +148,12 @@ extension Views {
     ) -> LockAnswer {
         let lock = lock(for: command)
         let ahead = lock?.line.prefix(place - 1).last.map { ", after \($0.who)" } ?? ""
-        let holder = lock.map { "; \($0.holder) \($0.state == .pending ? "claims" : "holds") it" }
+        let holder =
+            command.requirements.article.flatMap { state.lock(of: $0)?.claim }.map {
+                state.isUnsavedOrphan($0)
+                    ? "; " + blockage(by: $0)
+                    : "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
+            } ?? lock.map { "; \($0.holder) claims it" }
         return LockAnswer(
             .waiting, "you are number \(place) in line for \(article)\(ahead)\(holder ?? "")",
             lock: lock, place: place)
@@ -166,11 +178,13 @@ extension Views {
     private func refused(
         _ command: Command, for claim: Claim, _ reason: RefusalReason
     ) -> LockAnswer {
-        let (holder, article) = (holder(of: claim), "\(claim.article)")
+        let holder = "\(holder(of: claim))\(awayRemark(claim.member))"
+        let article = "\(claim.article)"
         var word = RefusalWord(reason)
         let text: String
         switch (reason, command) {
         case (.cutOff, _): text = offlineRefusal(of: claim)
+        case (.unsaved, _): text = blockage(by: claim)
         case (.pendingOther, _):
             text = "\(holder) claimed \(article), and waits for acks; wait, or take it over"
         case (.needsConfirmation, _):
@@ -182,7 +196,7 @@ extension Views {
                 "\(holder), and no program, holds \(article); wait in line for it, or force the "
                 + "take-over"
         case (.heldByOther, .release), (.heldByOther, .answer), (.heldByOther, .give),
-            (.heldByOther, .saved):
+            (.heldByOther, .saved), (.heldByOther, .reportChanges):
             word = .notHeld
             text = "\(holder) holds \(article), not you"
         case (.heldByOther, _):
@@ -203,6 +217,15 @@ extension Views {
                 isGift
                 ? "name somebody else to give it to" : "there is nobody to ask, so work on it"
             return refusal(.heldBySelf, "you hold \(article) yourself; \(remedy)")
+        case .superseded:
+            return refusal(
+                .superseded,
+                "your claim of \(article) has ended, and the article may have changed since; "
+                    + "keep a copy of your text, and reload the article")
+        case .nothingToUndo:
+            return refusal(
+                .nothingToUndo,
+                "you have not lost \(article) in the last 10 minutes; claim it, or take it over")
         case .kept(let heir):
             let heir = holder(heir)
             let text =

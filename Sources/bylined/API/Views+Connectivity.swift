@@ -85,7 +85,7 @@ extension Views {
     }
 
     /// An age instead of a clock time, because the reader may be in another time zone.
-    private func ago(_ time: WallTime) -> String {
+    func ago(_ time: WallTime) -> String {
         let now = state.now.wall.millisecondsSinceEpoch
         let seconds = Int(max(0, now &- time.millisecondsSinceEpoch) / 1_000)
         let days = seconds / 86_400

@@ -21,6 +21,8 @@ extension Views {
             return Event(.refreshed, "the lock of \(claim.article) has new details") {
                 $0.locks = locks(of: claim.article)
             }
+        case .yield(let claim, let heir): return yield(claim, to: heir)
+        case .blocked(let claim): return blocked(by: claim)
         case .unverified(let claim): return unverified(claim)
         case .revisionForked(let fork): return notice(of: fork)
         case .verified(let claim): return change(.verified, claim)
@@ -32,7 +34,9 @@ extension Views {
                     .pending, of: "\(claim.article)", desk: claim.desk?.description, lock: lock($0))
             }
         case .taken(let claim, _):
-            let text = "\(holder(of: claim)) took \(claim.article) over\(saying(claim.reason))"
+            let text =
+                "\(holder(of: claim)) took \(claim.article) \(direction(of: claim))"
+                + saying(claim.reason)
             return event(.taken, text, of: claim)
         case .offered(let claim, let heir):
             let heir = holder(heir)
@@ -43,7 +47,7 @@ extension Views {
             let text =
                 giver.map { "\($0) left \(claim.article) to you" }
                 ?? "you waited for \(claim.article), and it is your turn"
-            return event(.given, text, of: claim) { $0.by = giver }
+            return event(.given, text + handoverRemark(claim), of: claim) { $0.by = giver }
         case .asked(let wish): return question(wish)
         case .answered(let heard): return answer(heard)
         case .line(let article): return line(article)
@@ -204,6 +208,10 @@ extension Views {
         var seconds: Int?
         switch answer.word {
         case .declined: (word, text) = (.decline, "\(holder) declines to give \(article)\(said)")
+        case .busy where state.lock(of: answer.article)?.claim.isUnsaved == true:
+            (word, text) = (
+                .busy, "\(holder) has unsaved changes in \(article), and keeps it\(said)"
+            )
         case .busy:
             (word, text) = (.busy, "\(holder) is at work on \(article), and keeps it\(said)")
         case .later(let span):
@@ -230,7 +238,12 @@ extension Views {
         let winner = notice.winner
         let who = winner.map(holder(of:)) ?? heir(of: notice)
         let since = winner.map { timestamp(state.localTime($0.since, of: $0.member)) }
-        return Event(.lost, text(of: notice, to: who, since: since), of: "\(notice.article)") {
+        let text = text(of: notice, to: who, since: since) + aftermath(of: notice)
+        let own = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
+        return Event(.lost, text, of: "\(notice.article)") {
+            if own?.id == notice.claim {
+                $0.undoUntil = state.undoDeadline(of: notice.article).map(timestamp)
+            }
             $0.lock = lock(of: notice.article)
             $0.by = who
             $0.reason = .init(notice.reason)
@@ -251,7 +264,9 @@ extension Views {
         case .tie: return lost + "\(who) had claimed it first"
         case .takenOver:
             let at = since.map { " at \($0.minute(now: timestamp(state.now.wall)))" } ?? ""
-            return lost + "\(who) took it over\(at)\(saying(notice.winner?.reason))"
+            return lost
+                + "\(who) took it \(direction(of: notice.winner))\(at)"
+                + saying(notice.winner?.reason)
         case .away: return lost + "\(who) claimed it while you were away"
         case .outvoted: return "your claim of \(article) gave way to that of \(who)"
         case .unanswered: return lost + "nobody here answered \(who), who asked for it"
@@ -291,6 +306,10 @@ extension Views {
     }
 
     // MARK: Words
+
+    private func direction(of takeover: Claim?) -> String {
+        takeover?.takesBack == true ? "back" : "over"
+    }
 
     func saying(_ reason: Text?) -> String { reason.map { ", saying \"\($0)\"" } ?? "" }
 

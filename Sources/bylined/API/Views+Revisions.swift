@@ -22,7 +22,7 @@ extension Views {
         case .current: return nil
         case .superseded(let last): return saved(last)
         case .unknown(let last):
-            return saved(last) + ", or if yours is newer, release the article with your revision"
+            return saved(last) + ", or if yours is newer, record it as saved"
         case .possiblyNewer(let last):
             return
                 "this machine has never seen revision \(copy) of \(article), which may have been "

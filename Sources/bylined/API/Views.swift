@@ -97,6 +97,9 @@ struct Views {
             reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
             lastActive: state.lastActive(claim.member).map(timestamp),
             lastRevision: state.lastRevision(of: claim.article).map(revision), line: line)
+        lock.changes = claim.changes.map { changes($0, of: claim.member) }
+        lock.handover = state.handover(before: claim).map(report)
+        lock.away = away(claim.member)
         lock.context = claim.context.flatMap {
             try? APICoding.decode(JSONValue.self, from: Data($0))
         }
@@ -147,13 +150,20 @@ struct Views {
     ) -> BylineClient.Presence {
         let editing = editing ?? view.editing
         let member = view.member.id
-        return BylineClient.Presence(
+        var presence = BylineClient.Presence(
             holder(member), state: .init(view.status), editing: editing.map(\.description),
             lastHeard: view.heard.map(timestamp),
             activity: activity(view.activity),
             lastActive: state.lastActive(member).map(timestamp),
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
+        presence.away = away(member)
+        let reports = editing.compactMap { article in
+            state.lockTable.contests[article]?.lock?.claim.changes
+                .map { ("\(article)", changes($0, of: member)) }
+        }
+        if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }
+        return presence
     }
 
     /// The programs among those who hold these articles, by name.

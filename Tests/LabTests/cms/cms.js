@@ -8,7 +8,7 @@ const daemon = "http://127.0.0.1:7948";
 const code = location.hash.slice(1);
 history.replaceState(null, "", location.pathname);
 if (code) sessionStorage.setItem("token", await redeem(daemon, code));
-const byline = createByline({ url: daemon, token: sessionStorage.getItem("token") });
+const byline = createByline({ url: daemon, token: sessionStorage.getItem("token"), onYield: save });
 
 const articles = ["budget", "mayor", "weather"];
 
@@ -25,10 +25,24 @@ const store = createStore(
   combineReducers({ byline: byline.reducer, flags: converge(flags), opened }),
   applyMiddleware(byline.middleware));
 
-/** Opens an article for editing, or, where a colleague has it, for reading. */
-async function open(article) {
-  const { isDone } = await store.dispatch(startEditingArticle(article, { title: `About ${article}` }));
-  store.dispatch({ type: "cms/opened", payload: { article, isReading: !isDone } });
+/** Opens an article for editing, or, where a colleague has it, for reading. It is loaded after the claim. */
+async function open(article, take = false) {
+  const { lock } = await store.dispatch(startEditingArticle(article, { title: `About ${article}`, take }));
+  const { text } = await (await fetch(`/articles/${article}`)).json();
+  byID("page").querySelector("textarea").value = text;
+  byID("message").textContent = lock?.holder.self && lock.handover?.text || "";
+  byline.setUnsaved(article, false);
+  store.dispatch({ type: "cms/opened", payload: { article } });
+}
+
+async function save({ article }) {
+  const { text } = await byline.save(article, async ({ token, claim }) => {
+    const body = JSON.stringify({ text: byID("page").querySelector("textarea").value, token, claim });
+    const response = await fetch(`/articles/${article}`, { method: "PUT", body });
+    if (!response.ok) throw new Error("the CMS has a newer text");
+    return (await response.json()).revision;
+  });
+  byID("message").textContent = text;
 }
 
 async function close() {
@@ -42,7 +56,7 @@ const byID = (id) => document.getElementById(id);
 const rows = articles.map((article) => {
   const row = document.createElement("li");
   row.id = article;
-  const [name, mark, edit, flagged] = ["span", "em", "button", "button"].map((tag) => {
+  const [name, mark, edit, take, flagged] = ["span", "em", "button", "button", "button"].map((tag) => {
     const one = document.createElement(tag);
     row.append(one, " ");
     return one;
@@ -51,20 +65,27 @@ const rows = articles.map((article) => {
   edit.textContent = "Edit";
   edit.className = "edit";
   edit.onclick = () => open(article);
+  take.textContent = "Take over";
+  take.className = "take";
+  take.onclick = () => open(article, true);
   flagged.className = "flag";
   flagged.onclick = () => store.dispatch(flag(article));
   byID("articles").append(row);
-  return { article, mark, edit, flagged };
+  return { article, mark, edit, take, flagged };
 });
 byID("close").onclick = close;
+byID("save").onclick = () => save(store.getState().opened);
+byID("page").querySelector("textarea").oninput = () => byline.setUnsaved(store.getState().opened.article);
 
 function render() {
   const state = store.getState();
-  const { isLocked, holderOf } = byline.selectors;
+  const { changesOf, isLocked, holderOf } = byline.selectors;
   byID("status").textContent = state.byline.connection.status;
-  for (const { article, mark, edit, flagged } of rows) {
+  for (const { article, mark, edit, take, flagged } of rows) {
     const by = state.flags.present[article];
-    mark.textContent = isLocked(state, article) ? `${holderOf(state, article).editor} edits it` : "";
+    const unsaved = changesOf(state, article)?.state === "unsaved" ? ", with unsaved changes" : "";
+    mark.textContent = isLocked(state, article) ? `${holderOf(state, article).editor} edits it${unsaved}` : "";
+    take.hidden = !isLocked(state, article);
     edit.disabled = isLocked(state, article);
     flagged.textContent = by ? `Flagged by ${by}` : "Flag";
   }
@@ -72,7 +93,7 @@ function render() {
   byID("page").hidden = !opened;
   if (!opened) return;
   // Whoever loses an article reads on, with all that was written.
-  const isMine = !opened.isReading && !isLocked(state, opened.article);
+  const isMine = byline.selectors.isMine(state, opened.article);
   byID("page").querySelector("h2").textContent = opened.article;
   byID("mode").textContent = isMine ? "You edit it." : "You read it.";
   byID("page").querySelector("textarea").readOnly = !isMine;

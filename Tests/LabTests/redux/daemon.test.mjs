@@ -20,6 +20,7 @@ test("with real daemons", async (context) => {
     await run("a save that ends after a take-over makes the new holder's copy stale", lateSave);
     await run("a revision that Byline has not seen can be declared the newest", unknownRevision);
     await run("a release on the command line is not undone", releaseElsewhere);
+    await run("a tab that cannot save ends the yield, and takes the article back", failedYield);
     await run("the original app's actions follow the locks", originalActions);
   } finally {
     await ada.stop();
@@ -100,6 +101,19 @@ async function releaseElsewhere() {
   await ada.ask("release", "released");
   await eventually("the tab gives up", () => store.getState().byline.editing.entities.released.status === "lost");
   await isFree("released");
+}
+
+async function failedYield() {
+  const onYield = ({ article }) => store.byline.save(article, () => Promise.reject(new Error("the CMS is down")));
+  const store = await openStore(ada, {}, { onYield });
+  await store.dispatch(startEditingArticle("failing"));
+  store.byline.setUnsaved("failing");
+  const isUnsaved = async () => (await grace.get("/v1/locks/failing")).changes.state === "unsaved";
+  await eventually("Grace sees the changes", isUnsaved);
+  assert.equal((await grace.take("failing")).lock.handover.state, "unsaved");
+  await eventually("the tab has lost it", () => store.getState().byline.editing.entities.failing.status === "lost");
+  assert.equal((await store.dispatch(startEditingArticle("failing", { undo: true }))).outcome, "held");
+  await eventually("the changes are reported again", isUnsaved);
 }
 
 async function originalActions() {

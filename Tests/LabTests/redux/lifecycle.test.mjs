@@ -25,6 +25,7 @@ test("in Chromium", async (context) => {
   try {
     await serveSite();
     await run("a frozen leader hands over, and keeps its article", frozenLeader);
+    await run("the only tab keeps its article while it is frozen", frozenAlone);
     await run("a stalled leader is replaced, and its stream keeps no closed tab's article", stalledLeader);
     await run("a page from the back/forward cache resumes only what nobody has held since", cachedPage);
     await run("a reload keeps the lock, and a crash ends it", reloadAndCrash);
@@ -51,6 +52,16 @@ async function frozenLeader(open) {
   const history = await leader.run(() => app.history);
   const sinceFreeze = history.slice(history.findLastIndex(({ status }) => status !== "live"));
   assert.ok(sinceFreeze.every(({ mine }) => !mine.includes("frozen-b")), "the lost article never shows as its own");
+}
+
+async function frozenAlone(open) {
+  const tab = await open();
+  const { lock } = await tab.start("alone");
+  await tab.freeze();
+  await sleep(beyondGrace);
+  assert.equal((await grace.get("/v1/locks/alone")).claim, lock.claim);
+  await tab.thaw();
+  await tab.until("the thawed tab has its article", () => app.isMine("alone"));
 }
 
 async function stalledLeader(open) {

@@ -97,6 +97,8 @@ async function play(seed) {
         return `r${step}`;
       }));
     },
+    type: (tab, article) => tab.byline.setUnsaved(article),
+    discard: (tab, article) => tab.byline.setUnsaved(article, false),
     startClient: (tab) => tab.byline.start(),
     stopClient: (tab) => tab.byline.stop(),
     restartClient: (tab) => tab.byline.restart(),
@@ -113,6 +115,7 @@ async function play(seed) {
     faults.areOn = false;
     for (const tab of tabs) tab.byline.start();
     await Promise.all(tabs.flatMap((tab) => tab.promises));
+    for (const tab of tabs) for (const article of tab.articles) tab.byline.setUnsaved(article, article.endsWith("a"));
     // Late requests arrive.
     await sleep(1500);
     await checkAtRest(seed, tabs, saved);
@@ -133,7 +136,10 @@ async function checkAtRest(seed, tabs, saved) {
         assert.equal(tab.editing(article)?.status, isWanted ? "held" : undefined, article);
       }
     }
-    for (const { article, lastRevision } of locks) assert.equal(lastRevision?.revision, saved.get(article), article);
+    for (const { article, lastRevision, changes } of locks) {
+      assert.equal(lastRevision?.revision, saved.get(article), article);
+      assert.equal(changes?.state === "unsaved", article.endsWith("a"), `the changes of ${article}`);
+    }
     return true;
   }, 25);
 }

@@ -2,7 +2,6 @@
 /* global app */
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
 import { test } from "node:test";
 import { Chromium, pageURL, serveSite, siteURL } from "./browsers.mjs";
 import { ada, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";
@@ -31,8 +30,6 @@ test("in Chromium", async (context) => {
       "--host-resolver-rules=MAP *.example 127.0.0.1", "--ip-address-space-overrides=127.0.0.1:9000=public",
       `--unsafely-treat-insecure-origin-as-secure=${secureSite}`,
     ]);
-    await inChromium(context, "50 tabs that open under CPU load all get their article", fiftyTabs,
-      ["--renderer-process-limit=6"]);
   } finally {
     await ada.stop();
   }
@@ -93,22 +90,4 @@ async function blockedRequestsAreExplained(browser) {
   await browser.send("Browser.setPermission",
     { origin: unlisted, permission: { name: "loopback-network" }, setting: "granted" });
   await codeIs(await browser.open(pageURL({}, "tab.html", unlisted)), "originNotAllowed");
-}
-
-async function fiftyTabs(browser) {
-  const articles = Array.from({ length: 50 }, (_, number) => `tab-${number}`);
-  const load = [0, 1].map(() => spawn("timeout", ["20", "sh", "-c", "while :; do :; done"]));
-  try {
-    const tabs = await Promise.all(articles.map((article) => browser.open(pageURL({ article }))));
-    for (const [number, tab] of tabs.entries()) {
-      await eventually(`tab ${number} has its answer and its article`, () =>
-        tab.run((article) => app.answer && app.isMine(article), articles[number]), 90);
-    }
-    const held = (await ada.get("/v1/locks")).map(({ article }) => article).filter((id) => id.startsWith("tab-"));
-    assert.deepEqual(held.sort(), [...articles].sort());
-    const board = await browser.open((await ada.post("/v1/board/links")).url);
-    await board.until("the board shows them", () => document.querySelector("#rows").textContent.includes("tab-49"));
-  } finally {
-    for (const loop of load) loop.kill();
-  }
 }

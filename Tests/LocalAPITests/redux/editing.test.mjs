@@ -6,6 +6,7 @@ import { createByline, startEditingArticle as start, stopEditingArticle as stop 
   from "../../../Sources/LocalAPI/redux/byline-redux.js";
 import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
 import { breakable } from "./breakable.mjs";
+import { FakeLockManager } from "./fake-locks.mjs";
 import { endAll, eventually, openStore, redux } from "./support.mjs";
 
 afterEach(endAll);
@@ -202,4 +203,122 @@ test("a timeout has a text as its code", async () => {
 test("a start without a usable id fails with a clear text", async () => {
   const { tab } = await open();
   for (const id of [undefined, "", {}]) assert.match((await tab.dispatch(start(id))).text, /must be a string or a number/);
+});
+
+test("typing sends one report, and a save during which the editor typed leaves the text unsaved", async () => {
+  const member = createTestNewsroom().join("Ada");
+  let reports = 0;
+  const fetch = (path, options) => {
+    if (path.endsWith("/changes")) reports += 1;
+    return member.fetch(path, options);
+  };
+  const tab = await openStore({ fetch });
+  const stateIn = () => tab.byline.selectors.changesOf(tab.getState(), "budget")?.state;
+  await tab.dispatch(start("budget"));
+  assert.equal(stateIn(), undefined);
+  for (let key = 0; key < 100; key += 1) tab.byline.setUnsaved("budget");
+  await eventually("it is unsaved", () => stateIn() === "unsaved");
+  await tab.byline.save("budget", () => {
+    tab.byline.setUnsaved("budget");
+    return 1;
+  });
+  await eventually("the save is known", () => lockIn(tab).lastRevision);
+  assert.equal(stateIn(), "unsaved");
+  await tab.byline.save("budget", () => 2);
+  await eventually("it is saved", () => stateIn() === "saved");
+  assert.equal(reports, 1);
+});
+
+test("a yield stops the typing, and calls onYield only for unsaved changes", async () => {
+  const requests = [];
+  const onYield = ({ article, to }) => {
+    requests.push([to.editor, isMine(tab), statusIn(tab)]);
+    return tab.byline.save(article, () => 2);
+  };
+  const { tab, grace } = await open({ onYield });
+  await tab.dispatch(start("budget"));
+  tab.byline.setUnsaved("budget");
+  grace.requestYield("budget");
+  await eventually("it is saved", () => lockIn(tab).changes?.state === "saved");
+  grace.requestYield("budget");
+  grace.take("budget");
+  await eventually("it is lost", () => statusIn(tab) === "lost");
+  assert.deepEqual(requests, [["Grace", false, "yielding"]]);
+  assert.ok((await tab.dispatch(start("budget", { undo: true }))).isDone);
+  assert.ok(isMine(tab));
+});
+
+test("a component that was refused does not free the article under another", async () => {
+  const { tab, grace } = await open();
+  grace.claim("budget");
+  await tab.dispatch(start("budget", { owner: "title" }));
+  grace.release("budget");
+  await tab.dispatch(start("budget", { owner: "body" }));
+  await tab.dispatch(stop("budget", { owner: "title" }));
+  assert.ok(isMine(tab));
+  await tab.dispatch(stop("budget", { owner: "body" }));
+  assert.ok(grace.claim("budget"));
+});
+
+test("a refused tab does not show the article as its own when another tab gets it", async () => {
+  const { tab, ada, grace } = await open();
+  grace.claim("budget");
+  await tab.dispatch(start("budget", { revision: 1 }));
+  grace.release("budget", { revision: 42 });
+  await (await openStore(ada)).dispatch(start("budget"));
+  await eventually("the first tab sees the lock", () => lockIn(tab)?.holder.self);
+  assert.deepEqual([statusIn(tab), isMine(tab)], ["refused", false]);
+  await tab.dispatch(stop("budget"));
+  await eventually("a stop forgets the refusal", () => statusIn(tab) === undefined);
+});
+
+test("of two tabs that save at once, the second is refused", async () => {
+  const [locks, ada] = [new FakeLockManager(), createTestNewsroom().join("Ada")];
+  const tabs = [await openStore(ada, {}, { locks: locks.client() }), await openStore(ada, {}, { locks: locks.client() })];
+  for (const tab of tabs) await tab.dispatch(start("budget", { revision: 1 }));
+  const answers = await Promise.all(tabs.map((tab, number) => tab.byline.save("budget", () => 2 + number)));
+  assert.deepEqual(answers.map(({ outcome }) => outcome), ["saved", "staleCopy"]);
+});
+
+test("a yield does not make a tab without changes save", async () => {
+  let calls = 0;
+  const { tab, grace } = await open({ onYield: () => { calls += 1; } });
+  await tab.dispatch(start("budget"));
+  grace.requestYield("budget");
+  await eventually("it yields", () => statusIn(tab) === "yielding");
+  assert.equal(calls, 0);
+});
+
+test("typing right after a save was asked for stays unsaved, and a reload clears it", async () => {
+  const { tab } = await open();
+  await tab.dispatch(start("budget", { revision: 1 }));
+  tab.byline.setUnsaved("budget");
+  const saved = tab.byline.save("budget", () => 2);
+  tab.byline.setUnsaved("budget");
+  await saved;
+  await eventually("it is saved and unsaved", () => lockIn(tab).lastRevision && lockIn(tab).changes.state === "unsaved");
+  await Promise.all([stop("budget"), start("budget", { revision: 3, latest: true })].map(tab.dispatch));
+  await eventually("nothing is unsaved", () => lockIn(tab).changes.state !== "unsaved");
+});
+
+test("a stop with the revision that was loaded does not undo a save", async () => {
+  const { tab } = await open();
+  await tab.dispatch(start("budget", { revision: 1 }));
+  await tab.byline.save("budget", () => 2);
+  await tab.dispatch(stop("budget", { revision: 1 }));
+  assert.equal((await tab.dispatch(start("budget"))).lock.lastRevision.revision, "2");
+});
+
+test("an invalid second start keeps the article, and a stopped take-over takes nothing", async () => {
+  const newsroom = createTestNewsroom();
+  const [ada, grace] = [newsroom.join("Ada"), newsroom.join("Grace")];
+  const fetch = async (path, options) => (options.body?.includes("too long")
+    ? new Response(JSON.stringify({ detail: "the title is too long" }), { status: 400 }) : ada.fetch(path, options));
+  const tab = await openStore({ fetch });
+  await tab.dispatch(start("budget"));
+  assert.equal((await tab.dispatch(start("budget", { title: "too long" }))).outcome, "failed");
+  assert.ok(isMine(tab));
+  grace.claim("mayor");
+  const answers = await Promise.all([start("mayor", { take: true }), stop("mayor"), start("mayor")].map(tab.dispatch));
+  assert.equal(answers[2].outcome, "refused");
 });

@@ -12,7 +12,7 @@ const eventNames = {
   orphaned: "articleOrphaned", restored: "articleRestored", moved: "articleMoved",
   unverified: "articleUnverified", verified: "articleVerified", pending: "claimPending",
   withdrawn: "claimWithdrawn", line: "lineChanged", asked: "questionAsked",
-  answered: "questionAnswered", seen: "noticesSeen",
+  answered: "questionAnswered", seen: "noticesSeen", yield: "yieldRequested", blocked: "waitBlocked",
 };
 
 /**
@@ -52,10 +52,12 @@ export const startEditingArticle = (article, { title, desk, ...rest } = {}) =>
 /**
  * Undoes one start.
  * @param {string} article
- * @param {{revision?: Revision}} [details]
+ * @param {{revision?: Revision, owner?: string}} [details]
  */
-export const stopEditingArticle = (article, { revision } = {}) =>
-  requests.stop({ article, ...(revision !== undefined && { revision }) });
+export const stopEditingArticle = (article, details) => requests.stop({
+  article, ...(details?.revision !== undefined && { revision: details.revision }),
+  ...(details?.owner !== undefined && { owner: details.owner }),
+});
 
 /** Matchers for listener middleware. */
 export const matchers = {

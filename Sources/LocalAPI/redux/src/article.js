@@ -5,6 +5,8 @@
 // that arrives late cannot affect a later opening.
 
 import { Waiters, randomID, retryPause, sleep } from "./async.js";
+import { UnsavedChanges } from "./changes.js";
+import { Demand } from "./demand.js";
 import { Refused, causeOf, codeOf } from "./errors.js";
 import { WorkingCopy, revisionName } from "./working-copy.js";
 
@@ -48,12 +50,16 @@ export class Article {
    */
   loss = null;
   copy = new WorkingCopy();
+  changes = new UnsavedChanges();
   #context;
-  /** Starts that have not been stopped. */
-  #count = 0;
+  #demand = new Demand();
+  /**
+   * Why the last start was refused.
+   * @type {string | null}
+   */
+  #refusal = null;
   /** Saves in progress, which keep the article open. */
   #saves = 0;
-  #isStopped = false;
   /** @type {EditingDetails & {context?: unknown}} */
   #details = {};
   #mustClaim = false;
@@ -89,14 +95,14 @@ export class Article {
     this.#context = context;
   }
 
-  get isOpen() { return this.#count > 0; }
+  get isOpen() { return this.#demand.isOpen; }
 
   get #isWanted() { return this.isOpen || this.#saves > 0 && this.session !== null; }
 
   /** Whether nothing is left to do or to remember. */
   get isFinished() {
     return !this.#isRunning && !this.#isWanted && this.#saves === 0 && this.copy.unrecorded.length === 0
-      && (this.#isStopped || !this.loss);
+      && !this.#demand.isSuspended;
   }
 
   /** @returns {Editing} */
@@ -105,9 +111,11 @@ export class Article {
     const state = { article, claim, revision: copy.base ?? null, text: null };
     if (this.isFinished) return { ...state, status: "closed" };
     if (this.loss && !this.isOpen) return { ...state, status: "lost", text: this.loss };
+    if (this.#demand.isSuspended) return { ...state, status: "refused", text: this.#refusal };
     if (!this.#isWanted) return { ...state, status: "closing" };
     if (this.#lock?.state === "pending") return { ...state, status: "pending" };
     if (!claim || !copy.isChecked) return { ...state, status: "claiming" };
+    if (this.changes.isYielding) return { ...state, status: "yielding" };
     return { ...state, status: copy.staleness ? "stale" : "held", text: copy.staleness };
   }
 
@@ -120,12 +128,14 @@ export class Article {
   // MARK: What the app asks for
 
   /** @param {EditingDetails & {context?: unknown}} details */
-  start({ revision, ...details }) {
+  start({ revision, owner, ...details }) {
+    // A take-over is wanted only for as long as its start waits.
+    if (this.#starts.isEmpty || !this.isOpen) this.#details = { ...this.#details, take: false, undo: false };
     const given = Object.entries(details).filter(([, value]) => value !== undefined);
     this.#details = { ...this.#details, ...Object.fromEntries(given) };
-    this.copy.load(revisionName(revision));
-    this.#count += 1;
-    [this.#isStopped, this.#mustClaim] = [false, true];
+    if (this.copy.load(revisionName(revision)) && this.changes.state) this.changes.set(false);
+    this.#demand.start(owner);
+    this.#mustClaim = true;
     const answer = this.#starts.add(this.#patience, () =>
       notDone("failed", `${this.cause}. ${this.id} is claimed as soon as possible, until you stop editing it`));
     this.#retryNow();
@@ -133,18 +143,18 @@ export class Article {
   }
 
   /**
-   * @param {unknown} revision what the app saved last
+   * @param {{revision?: unknown, owner?: string}} details `revision` is what the app saved last
    * @returns {Promise<Answer>}
    */
-  async stop(revision) {
+  async stop({ revision, owner }) {
     const name = revisionName(revision);
     const { claim, session, copy } = this;
-    if (claim && name !== undefined && name !== copy.base) {
+    if (claim && name !== undefined && copy.isNew(name)) {
       copy.noteSave({ revision: name, base: copy.base, claim, session });
+      this.changes.noteSave(this.changes.edits);
     }
     const wasOpen = this.isOpen;
-    this.#count = Math.max(0, this.#count - 1);
-    this.#isStopped = true;
+    this.#demand.stop(owner);
     const answer = wasOpen && this.#stops.add(this.#patience, () =>
       notDone("failed", `${this.cause}. ${this.id} is released as soon as possible`));
     this.#retryNow();
@@ -222,10 +232,10 @@ export class Article {
   #giveUp(answer) {
     if (this.#grant) {
       this.loss = answer.text ?? "";
-      this.copy.forgetLoaded();
-      this.#isStopped = !this.isOpen;
+      this.copy.expectReload();
     }
-    this.#count = 0;
+    this.#refusal = answer.text ?? null;
+    this.#demand.suspend();
     this.#closeSession();
     this.#context.onChange(this);
     this.#starts.resolve(answer);
@@ -290,6 +300,9 @@ export class Article {
       return () => this.#requestClaim(session);
     }
     if (this.copy.unrecorded.length > 0) return () => this.#recordSave();
+    // During a save, the save itself reports that nothing is left.
+    const mayReport = this.#grant && (this.#saves === 0 || this.changes.state === "unsaved");
+    if (mayReport && this.changes.needsReport(this.#scope)) return () => this.#reportChanges();
     if (!this.#isWanted) this.#closeSession();
     const lock = this.#lock;
     if (!lock || lock.state === "pending" || this.#needsClaim) return null;
@@ -301,25 +314,28 @@ export class Article {
   /** @param {string} session */
   async #requestClaim(session) {
     const { interruptions } = this.#context.link;
-    const { latest, ...details } = this.#details;
+    const { latest, take, undo, ...details } = this.#details;
+    // Nobody's article is taken over after the editor has stopped waiting for that.
+    const takeover = (take || undo) && !this.#starts.isEmpty && { confirmed: true, undo };
     // A reconnection must not replace the context that another tab has attached since.
     if (this.#starts.isEmpty && this.#grant && this.#seen.claim === this.claim) delete details.context;
     const resume = this.#grant?.lock.claim;
     const given = this.#details;
     [this.#mustClaim, this.#seen.hasChanged] = [false, false];
     try {
-      const answer = await this.ask("claim", { ...details, revision: this.copy.base, session, resume });
+      const answer = await this.ask(takeover ? "take" : "claim",
+        { ...details, ...takeover, revision: this.copy.base, session, resume });
       if (session !== this.session) return;
       if (!answer.isDone) return this.#giveUp(answer);
       if (!answer.lock) throw new Error("the claim ended while it was answered");
       [this.#grant, this.claim, this.loss] = [answer, answer.lock.claim, null];
       this.#interruptions = interruptions;
       if (latest && this.copy.base) this.copy.noteSave({ revision: this.copy.base, claim: this.claim, session });
-      // `latest` and `confirmed` hold for one request, not for every reconnection.
-      if (given === this.#details) this.#details = { ...given, latest: undefined, confirmed: undefined };
+      // The other details hold for one request, not for every reconnection.
+      if (given === this.#details) this.#details = { title: given.title, desk: given.desk, context: given.context };
     } catch (error) {
       if (session !== this.session) return;
-      if (isPermanent(error)) return this.#giveUp(notDone("failed", causeOf(error)));
+      if (isPermanent(error)) return this.#reject(notDone("failed", causeOf(error)));
       this.#mustClaim = true;
       // The session is closed briefly whenever the stream is reopened. If that lasts, it was ended.
       if (codeOf(error) === "noSession" && this.#failures >= 2) this.session = randomID();
@@ -328,12 +344,26 @@ export class Article {
     if (this.#seen.claim !== this.claim && !this.#starts.isEmpty) await this.#shown.add(eventTimeout, () => false);
   }
 
+  /**
+   * Fails an invalid start. An article that the tab holds already stays held.
+   * @param {Answer} answer
+   */
+  #reject(answer) {
+    if (!this.#grant || this.#starts.isEmpty) return this.#giveUp(answer);
+    [this.#details, this.#seen.hasChanged] = [{}, true];
+    this.#starts.resolve(answer);
+  }
+
   async #recordSave() {
     const report = this.copy.unrecorded[0];
     const isCurrent = report.session === this.session;
     try {
       const { revision, base } = report;
-      const answer = await this.ask("saved", { revision, base, claim: isCurrent ? this.claim : report.claim });
+      const save = { revision, base, claim: isCurrent ? this.claim : report.claim, session: report.session };
+      const isLast = this.copy.unrecorded.length === 1;
+      const answer = await this.changes.report(isCurrent && isLast ? this.#scope : "", ({ changes, sequence }) =>
+        this.ask("saved", { ...save, sequence, changes: changes === "unsaved" || !isLast ? "unsaved" : "saved" }));
+      if (answer.outcome !== "saved") this.changes.forgetReport();
       if (answer.outcome === "pending" && isCurrent && this.#isWanted) throw new Error(answer.text);
       // The claim may have got a new id during the save.
       if (!answer.isDone && isCurrent && this.#isWanted && !report.wasRefused) {
@@ -348,10 +378,19 @@ export class Article {
     this.copy.unrecorded.shift();
   }
 
+  get #scope() { return `${this.session} ${this.claim} ${this.#interruptions}`; }
+
+  /** A refusal needs no handling: a claim that is renewed has another scope. */
+  async #reportChanges() {
+    await this.changes.report(this.#scope, (report) => this.ask("changes", { ...report, session: this.session })
+      .catch((error) => { if (!isPermanent(error)) throw error; }));
+  }
+
   /** @param {Lock} lock */
   async #compare(lock) {
     const { base } = this.copy;
-    const answer = await this.ask("check", { claim: this.claim, revision: base });
+    const answer = await this.ask("check", { claim: this.claim, revision: base })
+      .catch((error) => (isPermanent(error) ? notDone("failed", causeOf(error)) : Promise.reject(error)));
     if (base === this.copy.base) this.copy.applyCheck(answer);
     this.copy.noteComparison(lock, base);
   }
@@ -361,6 +400,7 @@ export class Article {
     const { session } = this;
     const stops = this.#stops;
     [this.session, this.#grant, this.#details, this.#stops] = [null, null, {}, new Waiters()];
+    this.changes.endYield();
     // A save that was made elsewhere can still be recorded under a lost claim.
     if (!this.loss) this.claim = null;
     let released = [];

@@ -24,7 +24,7 @@ import { StoreBridge, createPlainStore } from "./store.js";
  * @returns {Byline}
  */
 export function createByline({
-  url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions,
+  url = "", token = "", key = "byline", timeout = 10_000, optimistic = false, locking: lockingOptions, onYield,
   // Members may emit any action, but not in the name of Redux.
   accept = (action) => !action.type.startsWith("@@"),
   fetch = globalThis.fetch.bind(globalThis), locks = globalThis.navigator?.locks,
@@ -47,7 +47,7 @@ export function createByline({
     },
   });
   const connector = new Connector({ http, link, url, locks, Channel, page });
-  const editor = new Editor({ http, link, connector, store });
+  const editor = new Editor({ http, link, connector, store, onYield });
   const locking = lockingOptions && new LockingActions(lockingOptions, editor, store);
   const emitter = new Emitter({
     // A page without the option `locking` broadcasts starts for which it has no lock.
@@ -62,6 +62,7 @@ export function createByline({
     listen: (listener) => store.listen(listener),
     whileCached: (entry, matches, apply) => followWhileCached(store, entry, matches, apply),
     save: (article, callback) => editor.save(article, callback),
+    setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
     createStore: () => createPlainStore((state, action) => ({ [key]: reducer(state?.[key], action) }), middleware),
     start() {
@@ -101,10 +102,10 @@ function createMiddleware({ store, editor, emitter, locking }) {
       if (locking?.isStartOrStop(action) && !byline?.by) return locking.request(action);
       if (byline?.emit) return emitter.emit(action);
       if (requests.start.match(action)) {
-        const { article, title, desk, revision, latest, confirmed } = action.payload;
-        return editor.start(article, { title, desk, revision, latest, confirmed });
+        const { article, title, desk, revision, latest, confirmed, take, undo, owner } = action.payload;
+        return editor.start(article, { title, desk, revision, latest, confirmed, take, undo, owner });
       }
-      if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload.revision);
+      if (requests.stop.match(action)) return editor.stop(action.payload.article, action.payload);
       if (String(action?.type).startsWith("byline/")) return next(action);
       const before = store.slice;
       const result = next(action);

@@ -89,6 +89,20 @@ export class Connector {
     this.#holdSessions();
   }
 
+  /**
+   * Runs `body` while no other tab runs one of this name.
+   * @template Value
+   * @param {string} name
+   * @param {number} milliseconds how long to wait for the other tab
+   * @param {() => Promise<Value>} body must not reject
+   * @returns {Promise<Value | null>} null if the time ran out
+   */
+  async exclusively(name, milliseconds, body) {
+    const { manager, name: prefix } = this.#context.locks;
+    const signal = AbortSignal.timeout(milliseconds);
+    return manager ? manager.request(`${prefix} ${name}`, { signal }, body).catch(() => null) : body();
+  }
+
   #holdSessions() {
     const sessions = this.#isAttached ? this.#sessions : [];
     this.#context.locks.holdSessions(sessions, () => this.#broadcast({ kind: "sessions" }));

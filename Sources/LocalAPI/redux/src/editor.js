@@ -2,11 +2,12 @@
 
 import { events } from "./actions.js";
 import { Article, notDone } from "./article.js";
+import { safely } from "./async.js";
 import { findEntity, memberKey } from "./reducer.js";
 import { notOpen, saveArticle } from "./save.js";
 import { articleID } from "./selectors.js";
 
-/** @import { Answer, EditingDetails, NewsroomEvent, SaveCallback } from "../byline-redux.js" */
+/** @import { Answer, EditingDetails, NewsroomEvent, Options, SaveCallback } from "../byline-redux.js" */
 /** @import { Connector } from "./connector.js" */
 /** @import { HTTPClient } from "./http.js" */
 /** @import { Link } from "./link.js" */
@@ -26,7 +27,7 @@ export class Editor {
   #lastActivity = 0;
   #parts;
 
-  /** @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge}} parts */
+  /** @param {{http: HTTPClient, link: Link, connector: Connector, store: StoreBridge, onYield: Options["onYield"]}} parts */
   constructor(parts) { this.#parts = parts; }
 
   /**
@@ -53,12 +54,12 @@ export class Editor {
 
   /**
    * @param {unknown} name
-   * @param {unknown} [revision]
+   * @param {{revision?: unknown, owner?: string}} details
    * @returns {Promise<Answer>}
    */
-  async stop(name, revision) {
+  async stop(name, details) {
     const id = articleID(name);
-    return this.#articles.get(id)?.stop(revision) ?? notDone("free", `this tab does not have ${id} open`);
+    return this.#articles.get(id)?.stop(details) ?? notDone("free", `this tab does not have ${id} open`);
   }
 
   /**
@@ -70,18 +71,55 @@ export class Editor {
     const article = this.#articles.get(articleID(name));
     if (!article || !article.isOpen && !article.loss) return notOpen(articleID(name));
     const previous = this.#lastSaves.get(article);
+    // The app may have read its text already.
+    const { edits } = article.changes;
+    const { connector, http } = this.#parts;
     const saved = article.whileSaving(async () => {
       await previous;
-      return saveArticle(article, callback);
+      return await connector.exclusively(`save ${article.id}`, http.timeout, () => saveArticle(article, callback, edits))
+        ?? notDone("failed", `another tab is still saving ${article.id}; try again`);
     });
     this.#lastSaves.set(article, saved);
     return saved;
   }
 
+  /**
+   * @param {unknown} name
+   * @param {boolean} isUnsaved
+   */
+  setUnsaved(name, isUnsaved) {
+    const article = this.#articles.get(articleID(name));
+    if (article?.changes.set(isUnsaved)) article.reconcile();
+  }
+
   /** @param {NewsroomEvent} event which the store already has */
   hear(event) {
-    if (event.article !== undefined) this.#articles.get(event.article)?.hear(event);
+    const article = event.article === undefined ? undefined : this.#articles.get(event.article);
+    article?.hear(event);
+    if (article && event.event === "yield" && event.sessions.includes(article.session)) this.#yield(article, event);
     this.reconcile();
+  }
+
+  /**
+   * Stops the editor's typing, and lets the app save before the lock moves.
+   * @param {Article} article
+   * @param {NewsroomEvent} event
+   */
+  async #yield(article, { to, seconds, text }) {
+    const { changes } = article;
+    changes.beginYield(seconds, () => article.reconcile());
+    article.reconcile();
+    // A tab without changes must not save its old text over another tab's.
+    if (changes.state !== "unsaved") return;
+    try {
+      await this.#parts.onYield?.({ article: article.id, to, seconds, text });
+    } catch (error) {
+      safely(() => { throw error; });
+    }
+    // The callback need not return its save.
+    await this.#lastSaves.get(article);
+    changes.giveUpSaving();
+    article.reconcile();
   }
 
   reconcile() {
@@ -89,7 +127,10 @@ export class Editor {
   }
 
   expire() {
-    for (const article of this.#articles.values()) article.expire();
+    for (const article of this.#articles.values()) {
+      article.changes.endYield();
+      article.expire();
+    }
   }
 
   /** Reports that the editor types or clicks, which the daemon cannot see otherwise. */

@@ -15,6 +15,8 @@ export class Emitter {
   /** @type {Outgoing[]} */
   #outbox = [];
   #isSending = false;
+  /** @type {Outgoing | undefined} */
+  #current;
   /**
    * The highest stamp delivered of each member. A restarted daemon sends its actions again.
    * @type {Map<string, number>}
@@ -78,13 +80,14 @@ export class Emitter {
   async flush() {
     if (this.#isSending) return;
     this.#isSending = true;
-    for (let next; this.#parts.link.isLive && (next = this.#outbox.shift());) await this.#send(next);
+    while (this.#parts.link.isLive && (this.#current = this.#outbox.shift())) await this.#send(this.#current);
     this.#isSending = false;
     this.#early.clear();
   }
 
   /** Ends all waiting, because the client was stopped. The actions stay queued. */
   expire() {
+    this.#current?.caller.expire();
     for (const caller of [...this.#outbox.map((one) => one.caller), ...this.#awaited.values()]) caller.expire();
   }
 

@@ -5,7 +5,7 @@
 
 import { safely } from "./async.js";
 import { findEntity } from "./reducer.js";
-import { articleID } from "./selectors.js";
+import { articleID, isActive } from "./selectors.js";
 
 /** @import { Answer, Holder, Lock, Locking } from "../byline-redux.js" */
 /** @import { Editor } from "./editor.js" */
@@ -66,7 +66,7 @@ export class LockingActions {
   async request(action) {
     const article = this.#options.article(action);
     const details = this.#options.details?.(action) ?? {};
-    if (action.type === this.#options.stop) return this.#editor.stop(article, details.revision);
+    if (action.type === this.#options.stop) return this.#editor.stop(article, details);
     const context = { type: action.type, payload: action.payload };
     const bytes = new TextEncoder().encode(JSON.stringify(context)).length;
     // The lock matters more than the payload.
@@ -165,6 +165,3 @@ export class LockingActions {
    */
   #dispatch(type, payload, by) { this.#store.deliver({ type, payload, meta: { byline: { by } } }); }
 }
-
-/** An orphaned lock is free for anyone, so it counts as ended. */
-const isActive = (/** @type {Lock} */ lock) => lock.state !== "orphaned";

@@ -51,9 +51,9 @@ function omit(item, field) {
   return copy;
 }
 
-// Each fact is stored once: the waiters in `line`, and who edits what in `locks`.
+// Each fact is stored once: the waiters in `line`, and who edits and has saved what in `locks`.
 const withoutLine = (/** @type {Lock} */ lock) => omit(lock, "line");
-const withoutEditing = (/** @type {Member} */ member) => omit(member, "editing");
+const withoutEditing = (/** @type {Member} */ member) => omit(omit(member, "editing"), "changes");
 
 /** These events carry the article's lock, or none if the article is free. */
 const lockEvents = new Set(["claimed", "released", "taken", "offered", "given", "orphaned",

@@ -15,16 +15,17 @@ const callbackTimeout = 60_000;
 /**
  * @param {Article} article
  * @param {SaveCallback} callback
+ * @param {number} edits the count of changes when the app asked for the save
  * @returns {Promise<Answer>}
  */
-export async function saveArticle(article, callback) {
+export async function saveArticle(article, callback, edits) {
   const permit = await checkSave(article).catch((error) => notDone("failed", causeOf(error)));
   if (!permit.isDone || !permit.lock) return permit;
   const { token, claim } = permit.lock;
   const { session, copy } = article;
   const { base } = copy;
   const controller = new AbortController();
-  /** @type {Waiters<Answer | {report: SaveReport | null}>} */
+  /** @type {Waiters<Answer | {report: SaveReport}>} */
   const caller = new Waiters();
   const finished = caller.add(callbackTimeout, () => {
     controller.abort();
@@ -32,9 +33,9 @@ export async function saveArticle(article, callback) {
   });
   // A callback that ends after the timeout still has its revision recorded.
   (async () => callback({ token, claim, revision: base ?? null, signal: controller.signal }))().then((value) => {
-    const revision = revisionName(value);
-    const report = revision === undefined ? null : { revision, base, claim, session };
-    if (report) copy.noteSave(report);
+    const report = { revision: revisionName(value), base, claim, session };
+    copy.noteSave(report);
+    article.changes.noteSave(edits);
     article.reconcile();
     caller.resolve({ report });
   }, (error) => {
@@ -43,11 +44,11 @@ export async function saveArticle(article, callback) {
   const result = await finished;
   if ("isDone" in result) return result;
   const { report } = result;
-  const isRecorded = !report || await article.settle() || !copy.unrecorded.includes(report);
-  const failure = isRecorded ? report?.failure : article.cause;
-  const warning = failure ? `colleagues do not know of this revision: ${failure}` : article.loss ?? permit.warning;
+  const isRecorded = await article.settle() || !copy.unrecorded.includes(report);
+  const failure = isRecorded ? report.failure : article.cause;
+  const warning = failure ? `colleagues do not know of this save: ${failure}` : article.loss ?? permit.warning;
   return {
-    isDone: true, outcome: "saved", text: `${article.id} is saved`, revision: report?.revision ?? null,
+    isDone: true, outcome: "saved", text: `${article.id} is saved`, revision: report.revision ?? null,
     ...(warning ? { warning } : {}),
   };
 }

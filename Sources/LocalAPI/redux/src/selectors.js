@@ -11,6 +11,13 @@ import { findEntity, noEntities } from "./reducer.js";
 export const articleID = (article) => String(article).normalize("NFC");
 
 /**
+ * Whether a lock keeps others out. An orphaned one is free for anyone, unless it has unsaved changes.
+ * @param {Lock} lock
+ */
+export const isActive = ({ state, changes }) =>
+  state !== "orphaned" || changes?.state === "unsaved" || changes?.state === "possiblyUnsaved";
+
+/**
  * @param {(root: any) => NewsroomState} sliceOf finds Byline's slice in the root state
  * @returns {Byline["selectors"]}
  */
@@ -24,10 +31,11 @@ export function createSelectors(sliceOf) {
 
   return {
     editingOf,
+    changesOf: (root, article) => lockOf(root, article)?.changes,
     holderOf: (root, article) => lockOf(root, article)?.holder,
     isLocked(root, article) {
       const lock = lockOf(root, article);
-      return lock !== undefined && !lock.holder.self && lock.state !== "orphaned";
+      return lock !== undefined && !lock.holder.self && isActive(lock);
     },
     isMine(root, article) {
       const [lock, editing] = [lockOf(root, article), editingOf(root, article)];

@@ -4,7 +4,7 @@
 
 /**
  * @typedef {object} SaveReport
- * @property {string} revision
+ * @property {string} [revision] undefined for a save without a name
  * @property {string | null} [base]
  * @property {string | null} claim the claim that permitted the save
  * @property {string | null} session the session that had this claim
@@ -37,22 +37,32 @@ export class WorkingCopy {
   unrecorded = [];
   /** @type {string | undefined} */
   #loaded;
+  #expectsReload = false;
   #compared = "";
 
   /**
    * Takes the revision of a start. A repeated one is ignored: a component that mounts again still has
    * the revision that it loaded, although this tab has saved since.
    * @param {string | undefined} revision
+   * @returns {boolean} whether the app has replaced its text
    */
   load(revision) {
-    if (revision === undefined || revision === this.#loaded && !this.staleness) return;
-    this.#loaded = revision;
-    if (revision === this.base) return;
-    [this.base, this.staleness, this.isChecked] = [revision, null, false];
+    if (revision === undefined || revision === this.#loaded && !this.staleness && !this.#expectsReload) return false;
+    const before = this.base;
+    [this.#loaded, this.#expectsReload] = [revision, false];
+    if (revision === before) return false;
+    [this.base, this.staleness, this.isChecked, this.#compared] = [revision, null, false, ""];
+    return before !== undefined;
   }
 
-  /** After a loss, any revision that the app names is news. */
-  forgetLoaded() { this.#loaded = undefined; }
+  /**
+   * Whether a stop's revision is a save, and not the one that the text was loaded or last saved with.
+   * @param {string} revision
+   */
+  isNew(revision) { return revision !== this.base && revision !== this.#loaded; }
+
+  /** After a loss, the next start's revision counts even if it is a repeated one. */
+  expectReload() { this.#expectsReload = true; }
 
   /**
    * Without a revision from the app, the text is assumed to be the last one at the grant.
@@ -65,7 +75,7 @@ export class WorkingCopy {
   /** @param {SaveReport} report */
   noteSave(report) {
     this.unrecorded.push(report);
-    [this.base, this.staleness] = [report.revision, null];
+    if (report.revision !== undefined) [this.base, this.staleness] = [report.revision, null];
   }
 
   /**

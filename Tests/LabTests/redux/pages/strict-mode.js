@@ -2,16 +2,17 @@
 
 import { createByline, startEditingArticle, stopEditingArticle } from "./byline-redux.js";
 
-const { React: { StrictMode, createElement, useEffect, useSyncExternalStore }, ReactDOM, Redux } = globalThis;
+const { React: { StrictMode, createElement, useEffect, useId, useSyncExternalStore }, ReactDOM, Redux } = globalThis;
 const byline = createByline({ url: "http://127.0.0.1:7948", token: new URLSearchParams(location.search).get("token") });
 const store = Redux.createStore(
   Redux.combineReducers({ byline: byline.reducer }), Redux.applyMiddleware(byline.middleware));
 const answers = [];
 
 function useEditing(article, revision) {
+  const owner = useId();
   useEffect(() => {
-    store.dispatch(startEditingArticle(article, { revision })).then(({ outcome }) => answers.push(outcome));
-    return () => { store.dispatch(stopEditingArticle(article)); };
+    store.dispatch(startEditingArticle(article, { revision, owner })).then(({ outcome }) => answers.push(outcome));
+    return () => { store.dispatch(stopEditingArticle(article, { owner })); };
   }, [article, revision]);
   return useSyncExternalStore(store.subscribe, () => byline.selectors.isMine(store.getState(), article));
 }

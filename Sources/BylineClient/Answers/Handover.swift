@@ -1,0 +1,83 @@
+/// Whether a holder's programs have anything to save.
+public typealias ChangeState = Word<ChangeStatus>
+
+extension ChangeState {
+    /// Nothing was changed in this tenure.
+    public static var unchanged: Self { named() }
+    /// All changes are saved.
+    public static var saved: Self { named() }
+    /// The text is open in a program that cannot show its state. It counts as unsaved.
+    public static var possiblyUnsaved: Self { named() }
+    /// There are unsaved changes.
+    public static var unsaved: Self { named() }
+    /// No program has reported anything. Only a ``HandoverReport`` has this state.
+    public static var unknown: Self { named() }
+
+    /// Whether text exists only on the holder's machine, or may.
+    public var isUnsaved: Bool { self == .unsaved || self == .possiblyUnsaved }
+}
+
+/// What a holder's programs have reported about an article's text.
+public struct ChangeStatus: Codable, Hashable, Sendable {
+    /// The state.
+    public let state: ChangeState
+    /// When it began, by the asked daemon's clock.
+    public let since: Timestamp
+    /// The revision of a save, if it has a name.
+    public let revision: String?
+
+    /// Creates a status.
+    public init(_ state: ChangeState, since: Timestamp, revision: String? = nil) {
+        self.state = state
+        self.since = since
+        self.revision = revision
+    }
+}
+
+/// How a tenure ended for its text, and the note that its holder left.
+public struct HandoverReport: Codable, Hashable, Sendable {
+    /// The holder of that tenure.
+    public let from: Holder
+    /// The state of the text at the end.
+    public let state: ChangeState
+    /// When that state began; nil if it is unknown.
+    public let since: Timestamp?
+    /// The revision of the last save, if it has a name.
+    public let revision: String?
+    /// The holder's note.
+    public let note: String?
+    /// All that as a sentence, without capital and period.
+    public let text: String
+
+    /// Creates a report; `changes` is nil if they are unknown.
+    public init(from: Holder, changes: ChangeStatus?, note: String?) {
+        self.from = from
+        (state, since, revision) = (changes?.state ?? .unknown, changes?.since, changes?.revision)
+        self.note = note
+        let result =
+            switch state {
+            case .saved: "\(from) saved it" + (revision.map { " as revision \($0)" } ?? "")
+            case .unchanged: "\(from) had nothing to save"
+            case .unsaved: "unsaved changes by \(from.editor) remain on \(from.device)"
+            case .possiblyUnsaved: "unsaved changes by \(from.editor) may remain on \(from.device)"
+            default: "it is unknown whether \(from) had unsaved changes"
+            }
+        let quoted = note.map { "\(from) left a note: \"\($0)\"" }
+        let parts = [quoted, quoted != nil && state == .unknown ? nil : result]
+        text = parts.compactMap(\.self).joined(separator: "; ").withoutControls
+    }
+}
+
+/// An editor's note that she is away.
+public struct AwayNote: Codable, Hashable, Sendable {
+    /// The note, such as "lunch, back at 14:00".
+    public let note: String
+    /// When she wrote it, by the asked daemon's clock.
+    public let since: Timestamp
+
+    /// Creates an away note.
+    public init(note: String, since: Timestamp) {
+        self.note = note
+        self.since = since
+    }
+}

@@ -1,0 +1,15 @@
+/// The body of `POST /v1/presence/away`.
+public struct AwayRequest: Codable, Hashable, Sendable {
+    /// The away note, at most 256 bytes; nil to clear it.
+    public let note: String?
+
+    /// Creates a request.
+    public init(note: String?) { self.note = note }
+}
+
+extension DaemonClient {
+    /// `POST /v1/presence/away`: sets or clears this editor's away note, and gives her presence.
+    public func setAway(_ note: String?) async throws(ClientError) -> Presence {
+        try await ask("/v1/presence/away", AwayRequest(note: note))
+    }
+}

@@ -1,0 +1,184 @@
+/// One program's report about its text of an article.
+public struct ChangeReport: Hashable, Sendable, Codable {
+    /// The state of its text.
+    public var state: Changes.State
+    /// The program's session; nil for a script without one.
+    public var session: SessionID?
+    /// Rises with each report of the session, so that a late one is ignored; nil to count always.
+    public var sequence: UInt64?
+    /// It answers a yield: the changes cannot be saved now.
+    public var cannotSave: Bool
+
+    /// Creates a report.
+    public init(
+        _ state: Changes.State, session: SessionID? = nil, sequence: UInt64? = nil,
+        cannotSave: Bool = false
+    ) {
+        self.state = state
+        self.session = session
+        self.sequence = sequence
+        self.cannotSave = cannotSave
+    }
+}
+
+/// The reports of all programs that have one of this member's articles open. Only their summary is
+/// stored and sent, in the claim.
+struct ChangeTracker: Hashable, Sendable {
+    private struct Unsaved: Hashable, Sendable {
+        let changes: Changes
+        var cannotSave = false
+        /// It was assumed at a restart, and the program has not confirmed it.
+        var isAssumed = false
+    }
+
+    /// By session; nil stands for scripts.
+    private var unsaved: [SessionID?: Unsaved] = [:]
+    private var sequences: [SessionID?: UInt64] = [:]
+    /// What holds once nothing is unsaved.
+    private var clean: Changes?
+    /// The sessions that `clean` speaks for. The text of any other is in an unknown state.
+    private var reporters: Set<SessionID> = []
+    private var hasSavedInYield = false
+
+    /// Continues from a stored claim. Which session had the changes is not stored, so all may.
+    init(continuing changes: Changes? = nil, sessions: [SessionID] = []) {
+        guard let changes else { return }
+        guard changes.state.isUnsaved else {
+            (clean, reporters) = (changes, Set(sessions))
+            return
+        }
+        if changes.isByScript { unsaved[nil] = Unsaved(changes: changes) }
+        for session in sessions where changes.isBySession {
+            unsaved[session] = Unsaved(changes: changes, isAssumed: true)
+        }
+    }
+
+    /// The oldest certain change, else the oldest possible one, else the last save.
+    ///
+    /// - Parameter sessions: those that have the article open.
+    func summary(of sessions: [SessionID]) -> Changes? {
+        // order-free: a minimum
+        let oldest = unsaved.values.map(\.changes).min {
+            ($0.state == .unsaved ? 0 : 1, $0.since) < ($1.state == .unsaved ? 0 : 1, $1.since)
+        }
+        guard var oldest else { return reporters.isSuperset(of: sessions) ? clean : nil }
+        oldest.isByScript = unsaved[nil] != nil
+        oldest.isBySession = unsaved.count > (oldest.isByScript ? 1 : 0)
+        return oldest
+    }
+
+    /// Whether every program has saved, or has said that it cannot.
+    var hasAnsweredYield: Bool {
+        // order-free: all of them
+        unsaved.values.allSatisfy(\.cannotSave)
+    }
+
+    mutating func beginYield() {
+        unsaved = unsaved.mapValues { Unsaved(changes: $0.changes, isAssumed: $0.isAssumed) }
+        hasSavedInYield = false
+    }
+
+    /// Takes a report; `revision` names what a report of a save has saved.
+    ///
+    /// A script's save speaks for the `sessions` that report nothing, such as the `byline edit`
+    /// that runs the script.
+    mutating func apply(
+        _ report: ChangeReport, revision: Text? = nil, isYielding: Bool, sessions: [SessionID],
+        at now: WallTime
+    ) {
+        if let sequence = report.sequence {
+            guard sequence >= sequences[report.session] ?? 0 else { return }
+            sequences[report.session] = sequence
+        }
+        guard !report.state.isUnsaved else {
+            let known = unsaved[report.session]?.changes
+            let changes = Changes(report.state, since: known?.since ?? now)
+            unsaved[report.session] = Unsaved(changes: changes, cannotSave: report.cannotSave)
+            return
+        }
+        let hadChanges = unsaved.removeValue(forKey: report.session) != nil
+        if report.session == nil, report.state == .saved {
+            unsaved = unsaved.filter { !$0.value.isAssumed }
+            reporters.formUnion(sessions)
+        }
+        if let session = report.session { reporters.insert(session) }
+        guard report.state == .saved else {
+            clean = clean ?? Changes(.unchanged, since: now)
+            return
+        }
+        // A repeated report keeps the time of the save.
+        if !hadChanges, revision != nil, revision == clean?.revision { return }
+        // A command that saves for a yield may name the revision, which its session cannot.
+        let named = isYielding && hasSavedInYield ? clean?.revision : nil
+        clean = Changes(.saved, since: now, revision: revision ?? named)
+        hasSavedInYield = true
+    }
+
+    /// A session has closed the article. Unless it was clean, what became of its text is unknown.
+    ///
+    /// - Parameter isLast: the claim ends with it, so certain changes stay as a warning.
+    mutating func close(_ session: SessionID, isLast: Bool) {
+        sequences[session] = nil
+        let (state, hasReported) = (
+            unsaved[session]?.changes.state, reporters.remove(session) != nil
+        )
+        if state == nil && hasReported || state == .unsaved && isLast { return }
+        (unsaved[session], clean) = (nil, nil)
+    }
+}
+
+extension NewsroomState {
+    /// Takes a program's report about an article that it has open.
+    mutating func reportChanges(
+        of article: ArticleID, _ report: ChangeReport, _ out: inout Outbox
+    ) {
+        guard var mine = lockTable.claim(of: article, by: member), mine.isHeld else {
+            let lock = lockTable.lock(of: article)
+            return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
+        }
+        guard hasOpen(article, report.session) else { return out.answer(.superseded) }
+        if report.state == .unsaved, !report.cannotSave { noteSaving(of: article) }
+        if track(report, in: &mine) { amend(mine, &out) }
+        out.answer(.reported(mine))
+    }
+
+    /// Whether a session has an own article open. A script without a session always has.
+    func hasOpen(_ article: ArticleID, _ session: SessionID?) -> Bool {
+        session.map(sessions(with: article).contains) ?? true
+    }
+
+    /// Applies a report to an own claim; true if the claim has changed.
+    @discardableResult
+    mutating func track(_ report: ChangeReport, revision: Text? = nil, in mine: inout Claim) -> Bool
+    {
+        let (isYielding, now) = (handovers.yields[mine.article] != nil, now.wall)
+        let sessions = sessions(with: mine.article)
+        return track(&mine) {
+            $0.apply(
+                report, revision: revision, isYielding: isYielding, sessions: sessions, at: now)
+        }
+    }
+
+    /// Changes an own claim's tracker; true if the claim has changed.
+    @discardableResult
+    mutating func track(_ mine: inout Claim, _ change: (inout ChangeTracker) -> Void) -> Bool {
+        var tracker = handovers.trackers[mine.article] ?? ChangeTracker()
+        change(&tracker)
+        handovers.trackers[mine.article] = tracker
+        let summary = tracker.summary(of: sessions(with: mine.article))
+        return exchange(&mine.changes, with: summary) != summary
+    }
+
+    private func sessions(with article: ArticleID) -> [SessionID] {
+        workplace.claimOwners[article]?.sessions ?? []
+    }
+
+    /// Takes up the reports in the claims of the last run.
+    mutating func restoreChanges(of claims: [Claim]) {
+        for claim in claims where claim.isHeld && claim.changes != nil {
+            handovers.trackers[claim.article] = ChangeTracker(
+                continuing: claim.changes,
+                sessions: sessions(with: claim.article))
+        }
+    }
+}

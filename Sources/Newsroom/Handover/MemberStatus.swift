@@ -1,0 +1,81 @@
+public import Replication
+
+/// An editor's note that she is away.
+public struct Away: Hashable, Sendable, Codable {
+    /// The note, such as "lunch, back at 14:00".
+    public let note: Text
+    /// When she wrote it, by her wall clock.
+    public let since: WallTime
+
+    /// Creates an away note.
+    public init(note: Text, since: WallTime) {
+        self.note = note
+        self.since = since
+    }
+}
+
+/// Asks the holder of a claim to save, because the article is about to be taken over.
+public struct YieldRequest: Hashable, Sendable, Codable {
+    /// The holder's claim.
+    public let claim: StampID
+    /// When it was asked; it tells one request from the next.
+    public let lamport: LamportStamp
+
+    /// Creates a request.
+    public init(claim: StampID, lamport: LamportStamp) {
+        self.claim = claim
+        self.lamport = lamport
+    }
+}
+
+/// What a member publishes about itself. It is one entry, so it never needs a tombstone.
+public struct MemberStatus: Hashable, Sendable, Codable {
+    /// Its editor's away note.
+    public let away: Away?
+    /// Its open yield requests; at most `NewsroomLimits.yieldRequests`.
+    public let yieldRequests: [YieldRequest]
+
+    /// Creates a status.
+    public init(away: Away?, yieldRequests: [YieldRequest]) {
+        self.away = away
+        self.yieldRequests = yieldRequests
+    }
+
+    static let empty = MemberStatus(away: nil, yieldRequests: [])
+}
+
+extension NewsroomState {
+    /// A member's away note.
+    public func away(of other: MemberID) -> Away? { status(of: other).away }
+
+    func status(of other: MemberID) -> MemberStatus {
+        guard case .status(let status) = replica.entry(other, .status)?.payload.body else {
+            return .empty
+        }
+        return status
+    }
+
+    /// Sets or clears this editor's away note.
+    mutating func setAway(_ note: Text?, _ out: inout Outbox) {
+        let away = note.map { Away(note: $0, since: now.wall) }
+        guard away != ownAway else { return }
+        ownAway = away
+        out.write([.away(away)])
+        publishStatus(&out)
+    }
+
+    mutating func publishStatus(_ out: inout Outbox) {
+        guard !isOutsider, !cloneWatch.isYielding, ownStatus != status(of: member) else { return }
+        publish([write(.status(ownStatus), .status, &out)], &out)
+    }
+
+    /// The entry that a new instance, or a new floor, needs again.
+    mutating func writtenStatus(_ out: inout Outbox) -> [NewsroomEntry] {
+        ownStatus == .empty ? [] : [write(.status(ownStatus), .status, &out)]
+    }
+
+    private var ownStatus: MemberStatus {
+        let requests = handovers.takeovers.prefix(NewsroomLimits.yieldRequests).map(\.yieldRequest)
+        return MemberStatus(away: ownAway, yieldRequests: requests)
+    }
+}

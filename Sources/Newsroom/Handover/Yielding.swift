@@ -1,0 +1,166 @@
+internal import Replication
+
+/// The locks with unsaved changes that are about to move. None of this is stored: a restart ends
+/// the requests that wait for it.
+struct Handovers: Hashable, Sendable {
+    /// A move of an own lock that waits for a yield to end.
+    enum Move: Hashable, Sendable {
+        case gift(RequestID?, to: MemberID, note: Text?)
+        case unansweredAsk(Wish)
+    }
+
+    /// This member's programs have been asked to save an article.
+    struct Yield: Hashable, Sendable {
+        let started: Moment
+        var moves: [Move] = []
+    }
+
+    /// A take-over by this member that waits for the holder's programs.
+    struct Takeover: Hashable, Sendable {
+        let request: RequestID
+        let article: ArticleID
+        /// The command that completes it.
+        let command: Command
+        let started: Moment
+        var yieldRequest: YieldRequest
+    }
+
+    var trackers: [ArticleID: ChangeTracker] = [:]
+    var yields: [ArticleID: Yield] = [:]
+    var takeovers: [Takeover] = []
+    /// The other members whose status has yield requests.
+    var requesters: Set<MemberID> = []
+}
+
+/// Lets a holder's programs save before a lock with unsaved changes moves. DESIGN section 12.
+///
+/// A taker publishes a request in its status, and waits. The holder answers in its claim: the
+/// changes become saved, or `yielded` says that they cannot be. Only then does the taker claim, so
+/// the lock rules are the same with and without a yield, and a silent holder costs the deadline.
+extension NewsroomState {
+    // MARK: The taker
+
+    /// Defers a take-over until the holder has saved; false if there is no reason to wait.
+    mutating func awaitYield(
+        of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: Insistence,
+        _ out: inout Outbox
+    ) -> Bool {
+        guard let request = out.request, lock.isUnsaved, isReachable(lock.member),
+            details.skipsYield != true, details.yieldedBy != lock.member
+        else { return false }
+        var next = details
+        next.yieldedBy = lock.member
+        // The save makes an idle holder look active, which must not call for a confirmation.
+        if insistence < .confirmed { next.from = lock.member }
+        handovers.takeovers.append(
+            Handovers.Takeover(
+                request: request, article: lock.article,
+                command: .take(lock.article, next, offline: offline, max(insistence, .confirmed)),
+                started: moment, yieldRequest: YieldRequest(claim: lock.id, lamport: clock.tick())))
+        publishStatus(&out)
+        return true
+    }
+
+    private mutating func completeTakeovers(_ out: inout Outbox) {
+        var due: [Handovers.Takeover] = []
+        for var takeover in exchange(&handovers.takeovers, with: []) {
+            let request = takeover.yieldRequest
+            guard let lock = lockTable.lock(of: takeover.article),
+                lock.member == request.claim.member, lock.isUnsaved, isReachable(lock.member),
+                lock.yielded ?? .zero < request.lamport,
+                moment - takeover.started < NewsroomLimits.yieldDeadline
+            else {
+                due.append(takeover)
+                continue
+            }
+            // The holder's claim gets a new id when a rival appears.
+            takeover.yieldRequest = YieldRequest(claim: lock.id, lamport: request.lamport)
+            handovers.takeovers.append(takeover)
+        }
+        for takeover in due { begin(takeover.command, takeover.request, &out) }
+        publishStatus(&out)
+    }
+
+    func isReachable(_ other: MemberID) -> Bool {
+        !detector.hearsNobody && detector.peers[other].map { $0.status != .gone } ?? false
+    }
+
+    // MARK: The holder
+
+    /// Asks this member's programs to save, unless they are at it already.
+    mutating func beginYield(
+        of lock: Claim, to heir: MemberID, then move: Handovers.Move?, _ out: inout Outbox
+    ) {
+        if handovers.yields[lock.article] == nil {
+            handovers.yields[lock.article] = Handovers.Yield(started: moment)
+            handovers.trackers[lock.article]?.beginYield()
+            out.add(.notify(.yield(lock, to: heir)))
+        }
+        if let move { handovers.yields[lock.article]?.moves.append(move) }
+    }
+
+    /// The own locks for which a colleague waits, with that colleague.
+    private var requestedLocks: [(lock: Claim, by: MemberID)] {
+        handovers.requesters.sorted().filter(isReachable).flatMap { requester in
+            status(of: requester).yieldRequests.compactMap { request in
+                guard request.claim.member == member else { return nil }
+                // order-free: a claim is of one article
+                let lock = handovers.trackers.keys.lazy.compactMap { lockTable.lock(of: $0) }
+                    .first { $0.id == request.claim && $0.isUnsaved }
+                return lock.flatMap {
+                    $0.yielded ?? .zero < request.lamport ? ($0, requester) : nil
+                }
+            }
+        }
+    }
+
+    private mutating func endYieldIfDue(of article: ArticleID, _ out: inout Outbox) {
+        guard let yield = handovers.yields[article] else { return }
+        if var lock = lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
+            let isLate = moment - yield.started >= NewsroomLimits.yieldDeadline
+            guard isLate || handovers.trackers[article]?.hasAnsweredYield != false else { return }
+            if isLate, out.rules.takesSilenceForSave {
+                lock.changes = Changes(.saved, since: now.wall)
+            }
+            if requestedLocks.contains(where: { $0.lock.id == lock.id }) {
+                lock.yielded = clock.now
+            }
+            if lock != lockTable.lock(of: article) { amend(lock, &out) }
+        }
+        handovers.yields[article] = nil
+        for move in yield.moves {
+            switch move {
+            case .gift(let request, let heir, let note):
+                out.request = request
+                give(article, to: heir, note: note, hasYielded: true, &out)
+                out.request = nil
+            case .unansweredAsk(let wish): concludeAsk(wish, &out)
+            }
+        }
+    }
+
+    // MARK: Both
+
+    /// Begins and ends yields, and completes what waited for them.
+    mutating func tendHandovers(_ out: inout Outbox) {
+        guard !isStopping else { return }
+        if !handovers.requesters.isEmpty, standing.isActive, !cloneWatch.isYielding {
+            for (lock, requester) in requestedLocks {
+                beginYield(of: lock, to: requester, then: nil, &out)
+            }
+        }
+        if !handovers.yields.isEmpty {
+            for article in handovers.yields.keys.sorted() { endYieldIfDue(of: article, &out) }
+        }
+        if !handovers.takeovers.isEmpty { completeTakeovers(&out) }
+    }
+
+    /// Notes whether another member's new status has yield requests.
+    mutating func indexStatus(of other: MemberID) {
+        if other == member || status(of: other).yieldRequests.isEmpty {
+            handovers.requesters.remove(other)
+        } else {
+            handovers.requesters.insert(other)
+        }
+    }
+}

@@ -1,0 +1,60 @@
+/// The result for one article of a claim or release of several.
+public struct BatchItem: Hashable, Sendable {
+    /// The article.
+    public let article: ArticleID
+    /// The reply that a request about it alone would get.
+    public let reply: Reply
+
+    /// Creates an item.
+    public init(article: ArticleID, reply: Reply) {
+        self.article = article
+        self.reply = reply
+    }
+}
+
+/// Claims and releases of several articles: all or none, by what this node knows. Afterwards each
+/// claim stands alone, so losing one in a tie keeps the others.
+extension NewsroomState {
+    mutating func claimAll(
+        _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
+    ) {
+        let blockers = articles.compactMap { article in
+            obstacle(toClaiming: article, details, offline: offline, out.rules)
+                .map { BatchItem(article: article, reply: $0) }
+        }
+        guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
+        let held = Set(ownClaims.filter(\.isHeld).map(\.article))
+        guard held.union(articles).count <= NewsroomLimits.ownClaims else {
+            return out.answer(.full(limit: NewsroomLimits.ownClaims))
+        }
+        let request = out.request.take()
+        for article in articles {
+            renewOwnClaim(of: article, details, &out)
+            claim(article, details, offline: offline, &out)
+        }
+        out.request = request
+        let items = articles.compactMap { article in
+            (ownPending(article).map(Reply.pending) ?? lockTable.lock(of: article).map(Reply.held))
+                .map { BatchItem(article: article, reply: $0) }
+        }
+        out.answer(.batch(items))
+    }
+
+    mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
+        let blockers = articles.compactMap { article -> BatchItem? in
+            let lock = ownPending(article) ?? lockTable.lock(of: article)
+            guard lock?.member != member else { return nil }
+            return BatchItem(
+                article: article, reply: lock.map { .refused($0, .heldByOther) } ?? .free)
+        }
+        guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
+        let request = out.request.take()
+        for article in articles { release(article, nil, note: note, &out) }
+        out.request = request
+        let items = articles.compactMap { article in
+            lockTable.claim(of: article, by: member)
+                .map { BatchItem(article: article, reply: .released($0)) }
+        }
+        out.answer(.batch(items))
+    }
+}

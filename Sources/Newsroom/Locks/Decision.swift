@@ -1,0 +1,60 @@
+internal import Replication
+
+/// Why a claim holds its article, and which claims lost to it.
+public struct Decision: Hashable, Sendable {
+    /// The rule that decided. DESIGN section 2.
+    public enum Rule: String, Hashable, Sendable, CaseIterable {
+        /// No other claim was in the way.
+        case unopposed
+        /// It took the article from a holder, naming that claim.
+        case takeover
+        /// Its term is above the others'.
+        case highestTerm
+        /// Of simultaneous claims, a majority had acknowledged it.
+        case established
+        /// Of simultaneous claims, it has the lowest Lamport stamp.
+        case lowestStamp
+        /// Of simultaneous claims with one stamp, its member has the lowest id.
+        case lowestMember
+        /// A majority of the voters certified it (policy `quorum`).
+        case majority
+    }
+
+    /// The rule.
+    public let rule: Rule
+    /// The other members' last claims that lost to this tenure, in the order of their stamps.
+    public let losers: [Claim]
+}
+
+extension NewsroomState {
+    /// Explains the lock of an article; nil if it is free.
+    public func decision(of article: ArticleID) -> Decision? {
+        guard let contest = lockTable.contests[article], let lock = contest.lock?.claim else {
+            return nil
+        }
+        // order-free: sorted
+        let losers = contest.contenders.values.map(\.claim).filter { other in
+            guard other.member != lock.member, !contest.pending.contains(other) else {
+                return false
+            }
+            if let loss = other.loss { return loss.winnerSince == lock.since }
+            // A holder who is away has not withdrawn yet, and older daemons record no loss.
+            let isPredecessor =
+                other.id == lock.handover?.from || lock.supersedes.contains(other.id)
+            return other.term == lock.term || isPredecessor && (other.isHeld || lock.isTakeover)
+        }.sorted { $0.id < $1.id }
+        return Decision(rule: rule(of: lock, over: losers), losers: losers)
+    }
+
+    private func rule(of lock: Claim, over losers: [Claim]) -> Decision.Rule {
+        if needsMajority { return .majority }
+        if lock.isTakeover { return .takeover }
+        guard let rival = losers.first(where: { $0.term == lock.term || $0.loss?.reason == .tie })
+        else { return losers.isEmpty ? .unopposed : .highestTerm }
+        // The winner of a tie claims again, naming the claim that won.
+        let won = lock.supersedes.first { $0.member == lock.member && rival.term < lock.term }
+        let id = won ?? lock.id
+        if id > rival.id { return .established }
+        return id.lamport == rival.id.lamport ? .lowestMember : .lowestStamp
+    }
+}

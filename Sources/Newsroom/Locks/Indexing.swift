@@ -1,0 +1,75 @@
+internal import Replication
+
+/// Keeps the lock table and the wait queue in step with the replica.
+extension NewsroomState {
+    /// Brings the tenures and the actions to deliver up to date with a member's changed keys.
+    mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox) {
+        let log = replica.namespaces[member]?.current
+        if actionWindow.note(changed, of: member, in: log) { out.authors.insert(member) }
+        if member != self.member { peerCache.note(changed, of: member) }
+        if changed.contains(.status) { indexStatus(of: member) }
+        var claimed: [ArticleID] = []
+        // order-free: wishes are each on their own, claims are sorted
+        for key in changed {
+            if case .wish(let article) = key {
+                var wish: Wish?
+                if case .wish(let held) = replica.entry(member, key)?.payload.body { wish = held }
+                waitQueue.note(wish, of: member, for: article)
+                out.touched.insert(article)
+            }
+            if case .claim(let article) = key { claimed.append(article) }
+        }
+        // What others have forgotten may concern whatever is held here.
+        if member != self.member, changed.contains(.presence) {
+            out.touched.formUnion(ownClaims.filter(\.isHeld).map(\.article))
+        }
+        // In order: an own claim that waits draws when to ask again.
+        for article in claimed.sorted() {
+            var contender: Contender?
+            if let entry = replica.entry(member, .claim(article)),
+                case .claim(let claim) = entry.payload.body
+            {
+                let after = judged(claim, out.rules)
+                journal(
+                    entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
+                learnSave(from: entry, &out)
+                contender = after
+            }
+            let lock = lockTable.lock(of: article)
+            lockTable.set(member, to: contender, for: article, under: out.rules)
+            // A holder's new run may be a copy's, which knows nothing of what was claimed since.
+            // Then the first one's follows in a moment, and nobody should be told, or be given the
+            // article, in between. Whoever gives an article up says so.
+            let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
+            lockTable.follow(isOthers == true ? lock : nil, of: article, at: moment)
+            lockTable.forgetAcks(of: article)
+            indexPending(article, of: member, &out)
+            out.touched.insert(article)
+        }
+    }
+
+    mutating func reindex(_ out: inout Outbox) {
+        for article in lockTable.contests.keys.sorted() {
+            guard let contest = lockTable.contests[article] else { continue }
+            for member in contest.contenders.keys.sorted() {
+                guard let claim = contest.contenders[member]?.claim else { continue }
+                let contender = judged(claim, out.rules)
+                lockTable.set(member, to: contender, for: article, under: out.rules)
+                indexPending(article, of: member, &out)
+            }
+            lockTable.forgetAcks(of: article)
+            out.touched.insert(article)
+        }
+    }
+
+    private func judged(_ claim: Claim, _ rules: LockRules) -> Contender {
+        guard rules.needsMajority else {
+            return Contender(claim: claim, isEstablished: claim.isEstablished)
+        }
+        let isCertified =
+            claim.certificate.map { rules.establishes($0, claim.certified, facts) } ?? false
+        return Contender(
+            claim: claim, isEstablished: isCertified && claim.past == nil,
+            isPastEstablished: isCertified && claim.past != nil)
+    }
+}

@@ -1,0 +1,37 @@
+internal import ArgumentParser
+internal import BylineClient
+
+struct AwayCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "away",
+        abstract: "Leave a note that you are away.",
+        discussion: """
+            Colleagues see the note beside your name, and when they are refused one of your \
+            articles. It stays until you clear it or claim an article. You keep your articles.
+
+            EXAMPLES
+              byline away "lunch, back at 14:00"
+              byline away --clear
+            """)
+
+    @Argument(help: "The note; at most 256 bytes.")
+    var note: String?
+
+    @Flag(name: .long, help: "Remove the note.")
+    var clear = false
+
+    @OptionGroup var daemon: DaemonOptions
+
+    func validate() throws {
+        guard clear ? note == nil : note?.isEmpty == false else {
+            throw ValidationError("give either a note, as in `byline away \"lunch\"`, or --clear")
+        }
+    }
+
+    func run() async throws {
+        let presence = try await daemon.home.ask { try await $0.setAway(note) }
+        if daemon.json { return try Output.json(presence) }
+        let text = presence.away.map { "You are away: \"\($0.note)\"." } ?? "You are not away."
+        try Output.lines([text])
+    }
+}

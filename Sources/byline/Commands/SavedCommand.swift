@@ -1,0 +1,35 @@
+internal import ArgumentParser
+internal import BylineClient
+
+struct SavedCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "saved",
+        abstract: "Report that you have saved an article, and keep it.",
+        discussion: """
+            Colleagues see when you saved, and `byline check` refuses older revisions from now on. \
+            This undoes `byline unsaved`, and lets a take-over that waits for your save continue. \
+            Unsaved changes that a browser tab or another program has reported stay unsaved.
+
+            If you don't hold the article, nothing changes, and the exit status is 3.
+
+            EXAMPLES
+              byline saved budget-2025 --revision 42
+              byline saved budget-2025
+            """)
+
+    @OptionGroup var argument: ArticleArgument
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "The new revision, as your CMS names it: a number, a hash; at most 128 bytes.",
+            valueName: "revision"))
+    var revision: String?
+
+    @OptionGroup var daemon: DaemonOptions
+
+    func run() async throws {
+        let (article, request) = (try argument.normalized, LockRequest { $0.revision = revision })
+        try await daemon.home.ask { try await $0.saved(article, request) }.print(json: daemon.json)
+    }
+}

@@ -1,0 +1,39 @@
+internal import ArgumentParser
+internal import BylineClient
+
+struct UndoCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "undo",
+        abstract: "Take back an article that you lost in the last 10 minutes.",
+        discussion: """
+            This is a take-over without a confirmation. The holder's programs may save first, and \
+            the holder is told that you took the article back. Load the article again if you are \
+            told of a save. If there is nothing to take back, the exit status is 3.
+
+            EXAMPLES
+              byline undo
+              byline undo budget-2025
+            """)
+
+    @Argument(help: "The article's id. Default: the one that you lost last.", completion: .articles)
+    var article: String?
+
+    @OptionGroup var daemon: DaemonOptions
+
+    func run() async throws {
+        let named = try article.map(ArticleName.normalized)
+        let answer = try await daemon.home.ask { client in
+            guard let undoable = try await client.status().undoable else {
+                throw Failure(.other, "the daemon is too old for this; run `byline daemon restart`")
+            }
+            guard let article = named ?? undoable.first else {
+                let text = "you have lost no article in the last 10 minutes"
+                return LockAnswer(.refused, text, lock: nil, refusal: .nothingToUndo)
+            }
+            let answer = try await client.perform(.take, article, LockRequest { $0.undo = true })
+            return try await Waiting.settled(
+                answer, having: nil, within: Length.acks.duration, through: client)
+        }
+        try answer.print(json: daemon.json)
+    }
+}

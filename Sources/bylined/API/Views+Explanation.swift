@@ -1,0 +1,116 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+
+/// The answer to `byline why`.
+extension Views {
+    func explanation(of article: ArticleID) -> Explanation {
+        let claim = state.lock(of: article)?.claim
+        let decision = state.decision(of: article)
+        let (outcome, permission) = permission(toSave: article)
+        var sentences = claim.map(holding) ?? vacancy(of: article)
+        if let claim, let decision {
+            sentences.insert(reason(decision.rule, for: claim), at: 1)
+            sentences += decision.losers.map { loss(of: $0, to: claim) }
+        }
+        sentences += state.pending(of: article).map {
+            "the claim by \(holder(of: $0.claim)) waits for a majority"
+        }
+        let waiters = line(of: article).map { "\($0.who)" }
+        if !waiters.isEmpty { sentences.append("in line: \(waiters.joined(separator: ", "))") }
+        let lost = (decision?.losers ?? []).map {
+            Explanation.LostClaim(
+                holder: holder(of: $0), claim: "\($0.id)", term: $0.term.number,
+                reason: $0.loss?.reason.map { .init($0) })
+        }
+        return Explanation(
+            article: "\(article)", sentences: sentences + [permission], lock: lock(of: article),
+            rule: decision.map { .init($0.rule) }, lost: lost, check: outcome)
+    }
+
+    private func holding(_ claim: Claim) -> [String] {
+        let who = holder(of: claim)
+        let since = ago(state.localTime(claim.since, of: claim.member))
+        let verb = who.isSelf && who.agent == nil ? "hold" : "holds"
+        var sentences = [
+            "\(who)\(awayRemark(claim.member)) \(verb) \(claim.article), claimed \(since) "
+                + "(token \(claim.id.lamport.value))"
+        ]
+        if let handover = state.handover(before: claim) { sentences.append(report(handover).text) }
+        if claim.isUnsaved { sentences.append(unsavedChanges(in: claim)) }
+        if let changes = claim.changes, changes.state == .saved {
+            let time = ago(state.localTime(changes.since, of: claim.member))
+            sentences.append("the holder saved it \(time)")
+        }
+        if state.lock(of: claim.article)?.condition == .orphaned {
+            sentences.append(
+                claim.isUnsaved
+                    ? "the holder is gone, and because of those changes only a take-over gets it"
+                    : "the holder is gone, so anyone may claim it")
+        }
+        return sentences
+    }
+
+    private func vacancy(of article: ArticleID) -> [String] {
+        let heir = state.heir(of: article).map { "it is kept for \(holder($0)), whose turn it is" }
+        let saved = state.lastRevision(of: article).map {
+            "\(holder($0.member)) saved revision \($0.name) last, "
+                + ago(state.localTime($0.at, of: $0.member))
+        }
+        let note = state.lockTable.contests[article]?.deciding.flatMap { last in
+            last.claim.handoverNote.map { "\(holder(of: last.claim)) left a note: \"\($0)\"" }
+        }
+        return ["nobody holds \(article)"] + [heir, saved, note].compactMap(\.self)
+    }
+
+    private func reason(_ rule: Decision.Rule, for claim: Claim) -> String {
+        let takeover =
+            "the claim \(claim.takesBack == true ? "took the article back" : "was a take-over")"
+            + saying(claim.reason)
+        let tie = "several claimed it at the same time, and this claim "
+        return switch rule {
+        case .unopposed: "no other claim was in the way"
+        case .takeover: takeover + ", which replaces the earlier holder's claim"
+        case .highestTerm:
+            "this claim has the highest term: it was made after the earlier holder was gone"
+        case .established: tie + "had been acknowledged by a majority"
+        case .lowestStamp: tie + "was the earliest by its Lamport timestamp"
+        case .lowestMember: tie + "has the same timestamp and the lowest member key"
+        case .majority:
+            (claim.isTakeover ? takeover + ", and " : "")
+                + "a majority of the voters acknowledged \(claim.isTakeover ? "it" : "the claim")"
+        }
+    }
+
+    private func loss(of loser: Claim, to winner: Claim) -> String {
+        let how =
+            switch loser.loss?.reason {
+            case .tie: "lost that tie"
+            case .outvoted: "did not get a majority"
+            case .continued: "was continued on another device"
+            case .takenOver where winner.isTakeover: "was taken over"
+            case nil where loser.isHeld: "is replaced, but that machine has not confirmed it yet"
+            default: "was replaced"
+            }
+        return "the claim by \(holder(of: loser)) (token \(loser.id.lamport.value)) \(how)"
+    }
+
+    private func permission(toSave article: ArticleID) -> (CheckOutcome, String) {
+        let no = "this machine may not save"
+        return switch state.check(article, nil) {
+        case .current, .staleCopy:
+            (
+                .current,
+                "this machine may save, because you hold the article and "
+                    + (aloneNote
+                        ?? (state.connectivity == .alone
+                            ? "have no colleagues" : "colleagues hear you"))
+            )
+        case .stale, .otherClaim, .orphaned: (.stale, no + ", because you do not hold the article")
+        case .free: (.free, no + " until you claim the article")
+        case .pending: (.pending, no + " until a majority has acknowledged your claim")
+        case .unverified(let view, let doubt):
+            (.unverified, no + ": " + explanation(of: doubt, about: view?.claim))
+        }
+    }
+}

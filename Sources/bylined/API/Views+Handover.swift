@@ -1,0 +1,98 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+
+/// Unsaved changes, hand-overs and away notes as the local API shows them.
+extension Views {
+    func changes(_ changes: Changes, of member: MemberID) -> ChangeStatus {
+        ChangeStatus(
+            .init(changes.state), since: timestamp(state.localTime(changes.since, of: member)),
+            revision: changes.revision?.description)
+    }
+
+    func report(_ handover: Handover) -> HandoverReport {
+        let member = handover.from.member
+        return HandoverReport(
+            from: holder(member), changes: handover.changes.map { changes($0, of: member) },
+            note: handover.note?.description)
+    }
+
+    func away(_ member: MemberID) -> AwayNote? {
+        state.away(of: member).map {
+            AwayNote(note: "\($0.note)", since: timestamp(state.localTime($0.since, of: member)))
+        }
+    }
+
+    // MARK: Sentences
+
+    /// ` (away: "lunch")`, or nothing.
+    func awayRemark(_ member: MemberID) -> String {
+        state.away(of: member).map { " (away: \"\($0.note)\")" } ?? ""
+    }
+
+    /// "; Ada on host-1 saved it as revision 42", or nothing.
+    func handoverRemark(_ claim: Claim) -> String {
+        state.handover(before: claim).map { "; " + report($0).text } ?? ""
+    }
+
+    /// "Ada has unsaved changes in budget on host-1 since 14:03 (3 min ago)".
+    func unsavedChanges(in lock: Claim) -> String {
+        let who = holder(lock.member)
+        let verb =
+            lock.changes?.state == .possiblyUnsaved ? "may have" : who.isSelf ? "have" : "has"
+        let since = lock.changes.map { changes in
+            let time = state.localTime(changes.since, of: lock.member)
+            return " since \(timestamp(time).minute(now: timestamp(state.now.wall))) (\(ago(time)))"
+        }
+        return
+            "\(who.isSelf ? "you" : who.editor)\(awayRemark(lock.member)) \(verb) unsaved changes "
+            + "in \(lock.article) on \(who.device)\(since ?? "")"
+    }
+
+    /// Why waiting does not get an article, and what does.
+    func blockage(by lock: Claim) -> String {
+        unsavedChanges(in: lock)
+            + "; wait until they are saved, or take the article over without them"
+    }
+
+    /// What became of the text since a loss: whether changes remain here, and who has saved.
+    func aftermath(of notice: Notice) -> String {
+        let contenders = state.lockTable.contests[notice.article]?.contenders
+        guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld
+        else { return "" }
+        var saved: String?
+        if let last = state.lastRevision(of: mine.article), last.member != state.member,
+            last != mine.revision
+        {
+            saved = "\(holder(last.member)) has saved revision \(last.name) since"
+        } else {
+            // order-free: a maximum
+            let last = contenders?.values.map(\.claim)
+                .filter { $0.term > mine.term && $0.changes?.state == .saved }.max { $0.id < $1.id }
+            saved = last.map { "\(holder($0.member)) has saved it since" }
+        }
+        guard mine.isUnsaved else { return saved.map { "; " + $0 } ?? "" }
+        return "; your unsaved changes are only on this machine, and "
+            + (saved ?? "no newer revision is recorded")
+    }
+
+    // MARK: Events
+
+    func yield(_ lock: Claim, to heir: MemberID) -> Event {
+        let seconds = Int(NewsroomLimits.yieldDeadline.milliseconds / 1_000)
+        let text = "save \(lock.article) now: it goes to \(holder(heir)) within \(seconds) s"
+        return Event(.yield, text, of: "\(lock.article)") {
+            $0.to = holder(heir)
+            $0.seconds = seconds
+            $0.lock = self.lock(of: lock.article)
+            $0.sessions =
+                state.workplace.claimOwners[lock.article]?.sessions.map(\.description) ?? []
+        }
+    }
+
+    func blocked(by lock: Claim) -> Event {
+        Event(.blocked, "you stay in line: " + blockage(by: lock), of: "\(lock.article)") {
+            $0.lock = self.lock(of: lock.article)
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import Newsroom
+import Replication
+import Testing
+
+@testable import Wire
+
+@Suite struct ClaimSizeTests {
+    private func longest(_ bytes: Int) throws -> Text {
+        try Text(String(repeating: "x", count: bytes), limit: bytes)
+    }
+
+    /// A larger statement would be invisible to every daemon, old or new.
+    @Test func `a claim with every field at its limit survives, and fits a statement`() throws {
+        let member = MemberID(try #require(Bytes32([UInt8](repeating: 7, count: 32))))
+        let id = StampID(lamport: .max, member: member)
+        let (name, note) = (
+            try longest(NewsroomLimits.revisionBytes), try longest(NewsroomLimits.noteBytes)
+        )
+        let (term, time) = (
+            Term(clamping: LamportStamp.max.value), WallTime(millisecondsSinceEpoch: 1 << 42)
+        )
+        let article = try ArticleID(String(repeating: "x", count: NewsroomLimits.articleBytes))
+        var claim = Claim(
+            article: article, id: id, term: term,
+            supersedes: Array(repeating: id, count: NewsroomLimits.supersedes),
+            desk: try longest(64),
+            title: try longest(NewsroomLimits.titleBytes), note: note, since: time,
+            reason: try longest(NewsroomLimits.reasonBytes),
+            agent: try longest(NewsroomLimits.agentBytes),
+            revision: Revision(
+                name: name, member: member, at: time, position: .init(term: term, lamport: .max),
+                base: .init(name: name, lamport: .max)), isTakeover: true)
+        claim.context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
+        claim.changes = Changes(.saved, since: time, revision: name)
+        claim.handover = Handover(from: id, changes: claim.changes, note: note)
+        (claim.yielded, claim.takesBack) = (.max, true)
+        #expect(try ClaimCodec.value(of: ClaimCodec.field(claim), member: member) == claim)
+        // The entry adds its key, and the statement at most 160 bytes of ids and numbers.
+        let size =
+            ClaimCodec.encode(claim).count + EntryCodec.bytes(of: .claim(article)).count + 160
+        #expect(size <= WireLimits.plainStatementBytes)
+    }
+}

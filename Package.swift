@@ -103,7 +103,8 @@ let package = Package(
             // In the program itself: only the two executables are installed.
             resources: [
                 "index.html", "board.css", "board.js", "articles.js", "attention.js",
-                "connection.js", "dialogs.js", "dom.js", "free.js", "history.js", "news.js",
+                "connection.js", "dialogs.js", "dom.js", "folders.js", "free.js", "history.js",
+                "news.js",
                 "newsroom.js", "people.js", "words.js",
             ].map { .embedInCode("board/\($0)") } + [.embedInCode("redux/byline-redux.js")]
                 + [
@@ -118,6 +119,9 @@ let package = Package(
             swiftSettings: strict),
         .target(
             name: "Notifications", dependencies: ["BylineClient", "CDBus", logging],
+            swiftSettings: strict),
+        .target(
+            name: "Folders", dependencies: ["BylineClient", "PrivateFiles", crypto],
             swiftSettings: strict),
         .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
         .executableTarget(
@@ -136,7 +140,7 @@ let package = Package(
         .executableTarget(
             name: "byline",
             dependencies: [
-                "BylineClient", "StandardStreams", "Vocabulary", argumentParser,
+                "BylineClient", "Folders", "StandardStreams", "Vocabulary", argumentParser,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
             exclude: ["byline.docc"],
@@ -205,6 +209,9 @@ let package = Package(
             dependencies: ["BylineClient", "Notifications", "TestSupport", logging],
             swiftSettings: tests),
         .testTarget(
+            name: "FoldersTests", dependencies: ["BylineClient", "Folders", "TestSupport"],
+            swiftSettings: tests),
+        .testTarget(
             name: "LogindTests", dependencies: ["Logind", "TestSupport", logging],
             swiftSettings: tests),
         .testTarget(
@@ -231,7 +238,7 @@ let package = Package(
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "LabTests", dependencies: ["TestSupport"],
-            exclude: ["cms", "firefox.py", "redux", "rogue"],
+            exclude: ["cms", "editors", "firefox.py", "redux", "rogue"],
             swiftSettings: tests),
     ]
 )

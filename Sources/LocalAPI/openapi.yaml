@@ -149,6 +149,34 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: 'The explanation, also of a free article', content: { application/json: { schema: { $ref: '#/components/schemas/Explanation' } } } }
+  /v1/locks/{article}/revisions:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      summary: The recorded revisions of a held or free article.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'The last save, if there is one, and the names of the recent saves and their bases, oldest first', content: { application/json: { schema: { type: object, required: [known], properties: { last: { $ref: '#/components/schemas/Revision' }, known: { type: array, items: { type: string } } } } } } }
+  /v1/folders:
+    get:
+      summary: What this machine's folder watcher has reported.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'No folders while no watcher runs', content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
+    post:
+      summary: Replaces that report, and announces the folders' names to colleagues. The report ends with the session.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [session, folders], properties: { session: { type: string }, folders: { type: array, maxItems: 16, items: { $ref: '#/components/schemas/FolderReport' } } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The new state, content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
+        '404': { $ref: '#/components/responses/Error', description: 'The session is not open (`noSession`).' }
+  /v1/folders/alerts:
+    post:
+      summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
+      description: With `session`, the notification of `fileHeld` has buttons that ask and wait in that session.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged] }, article: { type: string }, text: { type: string, maxLength: 2048 }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
   /v1/batch/claim:
     post:
       summary: Claims all of the articles, or none. Afterwards each claim stands alone.
@@ -524,6 +552,23 @@ components:
         holder: { $ref: '#/components/schemas/Holder' }
         state: { type: string, examples: [own, waiting, offered], description: 'own: both say so; waiting: only this machine does; offered: only the other' }
     Kind: { type: string, examples: [person, agent], description: 'agent: a program that works by itself' }
+    FolderList:
+      type: object
+      required: [folders, alerts]
+      properties:
+        folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
+        alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
+    FolderReport:
+      type: object
+      required: [name, path, mode, fileCount, files, openOutside, warnings]
+      properties:
+        name: { type: string, description: 'The beginning of its articles'' ids, at most 64 bytes; empty if it has not been read yet' }
+        path: { type: string }
+        mode: { type: string, examples: [share, copy] }
+        fileCount: { type: integer }
+        files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, modified: { $ref: '#/components/schemas/Time' } } } }
+        openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] } } } }
+        warnings: { type: array, items: { type: string } }
     Revision:
       type: object
       required: [revision, by, at]
@@ -561,6 +606,7 @@ components:
         changes: { $ref: '#/components/schemas/ChangeStatus', description: 'Absent means unknown, never saved' }
         handover: { $ref: '#/components/schemas/HandoverReport', description: 'How the tenure before ended; absent if there is nothing to report' }
         away: { $ref: '#/components/schemas/AwayNote', description: The holder's away note }
+        lasting: { type: boolean, description: 'True for an own lock that stays until it is released by hand; otherwise absent' }
         seenBy:
           description: How many of the members here are known to have the claim
           type: object
@@ -712,6 +758,7 @@ components:
         own: { type: boolean, description: 'Whether it is another machine of this editor, by the word of both' }
         away: { $ref: '#/components/schemas/AwayNote' }
         changes: { type: object, additionalProperties: { $ref: '#/components/schemas/ChangeStatus' }, description: 'The reported state of the articles in `editing`' }
+        folders: { type: array, items: { type: string }, description: 'The names of the folders that it watches' }
     Member:
       type: object
       required: [member, editor, device, role, self, kind, provisional]
@@ -853,7 +900,7 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'What happened, said to this daemon''s editor' }
         article: { type: string, description: 'What it is about, unless that is people, several articles or this reader' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
@@ -896,6 +943,7 @@ components:
         version: { type: string }
         instance: { type: string, description: This run of the daemon }
         warnings: { type: array, items: { type: string } }
+        foldersVersion: { type: integer, description: 'Changes whenever GET /v1/folders does; absent while no folder watcher runs' }
     ActionRequest:
       description: A Flux Standard Action
       type: object

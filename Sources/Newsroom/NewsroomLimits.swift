@@ -25,6 +25,10 @@ public enum NewsroomLimits {
     public static let yieldDeadline = Span.seconds(5)
     /// Yield requests in one status entry. Further take-overs wait for the deadline.
     public static let yieldRequests = 32
+    /// Folder names in one status entry.
+    public static let folders = 16
+    /// A folder's name, which leaves most of an article's id to the path.
+    public static let folderNameBytes = 64
     /// How long after a loss the editor may take the article back.
     public static let undoWindow = Span.seconds(600)
     /// Articles in one claim or release; each may need several of a command's reserved stamps.

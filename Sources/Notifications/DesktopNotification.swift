@@ -7,13 +7,19 @@ struct DesktopNotification: Hashable, Sendable {
     let summary: String
     /// The rest, plain text.
     let body: String
+    var buttons: [NotificationButton] = []
+
+    init(_ text: String, about article: String?) {
+        summary = Self.cut(article ?? "Byline")
+        body = Self.cut(text.asSentence)
+    }
 
     /// What is shown of an event; nil for one that needs nobody's attention.
     init?(_ event: Event) {
         // Where an article goes on is of its editor's own doing.
         guard event.isPersonal, event.name != .moved else { return nil }
-        summary = Self.cut(event.article ?? "Byline")
-        body = Self.cut(event.text.asSentence)
+        self.init(event.text, about: event.article)
+        buttons = NotificationButton.all(for: event)
     }
 
     /// A text that is not too long, without its last characters where it is.

@@ -4,7 +4,11 @@ public struct NotificationLimits: Sendable {
     static let waiting = 16
     /// Bytes of a text that is shown: about what fits into one notification.
     static let textBytes = 512
+    /// Notifications whose buttons work at one time; each takes a thread. Others show none.
+    static let withButtons = 8
 
+    /// How long buttons work. The notification is then withdrawn.
+    public var buttons = Duration.seconds(600)
     /// How long the notification service may take to start: D-Bus's default for a call.
     public var startup = Duration.seconds(25)
     /// How long a running service has to take one.

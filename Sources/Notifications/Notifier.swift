@@ -16,7 +16,13 @@ public final class Notifier: Sendable {
     private let queue = DispatchQueue(label: "byline.notifications")
     private let state = Mutex(State())
 
+    /// The buttons that the editor presses. Read it once.
+    public let presses: AsyncStream<NotificationButton>
+    private let pressed: AsyncStream<NotificationButton>.Continuation
+
     private struct State {
+        /// Notifications whose buttons may still be pressed.
+        var listeners = 0
         var waiting: [Waiting] = []
         /// Whether somebody looks after those that wait.
         var isBusy = false
@@ -45,6 +51,7 @@ public final class Notifier: Sendable {
         self.environment = environment ?? ProcessInfo.processInfo.environment
         self.limits = limits
         self.logger = logger
+        (presses, pressed) = AsyncStream.makeStream()
         dbus_threads_init_default()
     }
 
@@ -53,7 +60,15 @@ public final class Notifier: Sendable {
 
     /// Shows an event, if it is of those that need attention; never waits.
     public func take(_ event: Event) {
-        guard let notification = DesktopNotification(event) else { return }
+        DesktopNotification(event).map(enqueue)
+    }
+
+    /// Shows a sentence about an article; never waits.
+    public func show(_ text: String, about article: String) {
+        enqueue(DesktopNotification(text, about: article))
+    }
+
+    private func enqueue(_ notification: DesktopNotification) {
         let isFirst = state.withLock { state in
             guard !state.isClosed else { return false }
             if state.waiting.count >= NotificationLimits.waiting {
@@ -78,10 +93,15 @@ public final class Notifier: Sendable {
     /// Shows what waits, until nothing does or no desktop is there; then tries again later.
     private func work() {
         while let next = state.withLock({ $0.waiting.first }) {
-            let outcome = SessionBus(in: environment)?
-                .show(next.notification, within: limits)
+            var notification = next.notification
+            if state.withLock({ $0.listeners >= NotificationLimits.withButtons }) {
+                notification.buttons = []
+            }
+            let outcome = SessionBus(in: environment)?.show(notification, within: limits)
             switch outcome ?? .absent("there is no session bus") {
-            case .shown: finish(next.notification) { $0.shown += 1 }
+            case .shown(let listener):
+                listener.map(listen)
+                finish(next.notification) { $0.shown += 1 }
             case .unknown: finish(next.notification) { $0.dropped += 1 }
             case .absent(let problem):
                 giveUpLate(because: problem)
@@ -92,6 +112,14 @@ public final class Notifier: Sendable {
         }
         // One may have come since the last look.
         if goesOn() { queue.async { self.work() } }
+    }
+
+    private func listen(with listener: ButtonListener) {
+        state.withLock { $0.listeners += 1 }
+        DispatchQueue(label: "byline.buttons").async { [self] in
+            if let button = listener.awaitPress(within: limits.buttons) { pressed.yield(button) }
+            state.withLock { $0.listeners -= 1 }
+        }
     }
 
     private func goesOn() -> Bool {

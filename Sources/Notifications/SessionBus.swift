@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import CDBus
 internal import Foundation
 
@@ -5,6 +6,9 @@ internal import Foundation
 /// Specification 1.2). Each notification has a connection of its own: they are rare, and so a bus
 /// that comes, goes or restarts is nothing to look after.
 struct SessionBus {
+    /// The name of the service, and of its interface.
+    static let service = "org.freedesktop.Notifications"
+
     /// Its address, such as `unix:path=/run/user/1000/bus`.
     let address: String
 
@@ -31,27 +35,52 @@ struct SessionBus {
         var error = DBusError()
         dbus_error_init(&error)
         defer { dbus_error_free(&error) }
-        guard let connection = dbus_connection_open_private(address, &error) else {
+        guard let bus = BusConnection(address: address, &error) else {
             return NotificationOutcome(error)
         }
-        defer {
-            dbus_connection_close(connection)
-            dbus_connection_unref(connection)
-        }
-        // Or a bus that goes would take the daemon along.
-        dbus_connection_set_exit_on_disconnect(connection, 0)
-        guard dbus_bus_register(connection, &error) != 0 else { return NotificationOutcome(error) }
+        defer { withExtendedLifetime(bus) {} }
+        let connection = bus.pointer
         // This call starts the service. Unlike `Notify`, it can be repeated after a timeout.
         guard let capabilities = Self.capabilities(on: connection, within: limits.startup, &error)
         else { return .absent(error.summary) }
         let hasMarkup = capabilities.contains("body-markup")
         let body = hasMarkup ? notification.escapedBody : notification.body
-        let call = Self.notifyCall(summary: notification.summary, body: body)
+        let buttons = capabilities.contains("actions") ? notification.buttons : []
+        if !buttons.isEmpty {
+            dbus_bus_add_match(connection, "type='signal',interface='\(Self.service)'", nil)
+        }
+        let call = Self.notifyCall(summary: notification.summary, body: body, buttons: buttons)
         guard let answer = Self.send(call, on: connection, within: limits.answer, &error) else {
             return NotificationOutcome(error)
         }
-        dbus_message_unref(answer)
-        return .shown
+        defer { dbus_message_unref(answer) }
+        guard !buttons.isEmpty, let id = Self.number(in: answer),
+            let sender = dbus_message_get_sender(answer)
+        else { return .shown(nil) }
+        return .shown(
+            ButtonListener(
+                connection: bus, id: id, service: String(cString: sender), buttons: buttons))
+    }
+
+    /// Removes a notification from the desktop.
+    static func withdraw(_ id: UInt32, on connection: BusConnection) {
+        guard let call = call("CloseNotification") else { return }
+        defer { dbus_message_unref(call) }
+        var arguments = DBusMessageIter()
+        dbus_message_iter_init_append(call, &arguments)
+        guard append(id, "u", to: &arguments) else { return }
+        dbus_connection_send(connection.pointer, call, nil)
+        dbus_connection_flush(connection.pointer)
+    }
+
+    /// A message's first argument, if that is an unsigned number.
+    static func number(in message: OpaquePointer) -> UInt32? {
+        var (arguments, number) = (DBusMessageIter(), UInt32(0))
+        guard dbus_message_iter_init(message, &arguments) != 0,
+            dbus_message_iter_get_arg_type(&arguments) == Int32(UInt8(ascii: "u"))
+        else { return nil }
+        dbus_message_iter_get_basic(&arguments, &number)
+        return number
     }
 
     /// The optional features that the service announces; nil if no service answers.
@@ -92,12 +121,13 @@ struct SessionBus {
     }
 
     private static func call(_ method: String) -> OpaquePointer? {
-        let name = "org.freedesktop.Notifications"
-        return dbus_message_new_method_call(name, "/org/freedesktop/Notifications", name, method)
+        dbus_message_new_method_call(service, "/org/freedesktop/Notifications", service, method)
     }
 
     /// `Notify(app_name, replaces_id, app_icon, summary, body, actions, hints, expire_timeout)`.
-    private static func notifyCall(summary: String, body: String) -> OpaquePointer? {
+    private static func notifyCall(summary: String, body: String, buttons: [NotificationButton])
+        -> OpaquePointer?
+    {
         guard let call = call("Notify") else { return nil }
         var arguments = DBusMessageIter()
         dbus_message_iter_init_append(call, &arguments)
@@ -105,9 +135,10 @@ struct SessionBus {
         for text in ["", summary, body] {
             isWhole = isWhole && append(text, to: &arguments)
         }
-        for element in ["s", "{sv}"] {
-            isWhole = isWhole && appendEmptyArray(element, to: &arguments)
-        }
+        let actions = buttons.flatMap { [$0.verb.rawValue, $0.label] }
+        isWhole =
+            isWhole && appendArray(of: "s", actions, to: &arguments)
+            && appendArray(of: "{sv}", [], to: &arguments)
         // For as long as the desktop thinks fit.
         isWhole = isWhole && append(-1 as Int32, "i", to: &arguments)
         guard isWhole else {
@@ -135,19 +166,21 @@ struct SessionBus {
         }
     }
 
-    private static func appendEmptyArray(
-        _ element: String, to arguments: inout DBusMessageIter
+    private static func appendArray(
+        of element: String, _ texts: [String], to arguments: inout DBusMessageIter
     ) -> Bool {
         var array = DBusMessageIter()
         return dbus_message_iter_open_container(
             &arguments, Int32(UInt8(ascii: "a")), element, &array) != 0
+            && texts.allSatisfy { append($0, to: &array) }
             && dbus_message_iter_close_container(&arguments, &array) != 0
     }
 }
 
 /// What became of a notification, as far as is known.
 enum NotificationOutcome {
-    case shown
+    /// With a listener if it has buttons.
+    case shown(ButtonListener?)
     /// Nobody said whether it was; a second time would be one too many.
     case unknown
     case absent(String)

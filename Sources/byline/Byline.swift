@@ -18,6 +18,7 @@ struct Byline: AsyncParsableCommand {
               byline init Gazette --name Ada      found a newsroom
               byline invite                       get a code for one more editor
               byline join --name Grace            join with that code
+              byline folder add ~/Articles        lock documents when you open them
               byline claim budget-2025            hold an article
               byline locks                        see who holds what
               byline claim budget-2025 --wait     wait in line for it
@@ -45,7 +46,7 @@ struct Byline: AsyncParsableCommand {
             TakeCommand.self, GiveCommand.self, UnwaitCommand.self, AskCommand.self,
             AnswerCommand.self, EditCommand.self, ViewCommand.self, CheckCommand.self,
             UnsavedCommand.self, SavedCommand.self, UndoCommand.self, AwayCommand.self,
-            WhyCommand.self,
+            WhyCommand.self, FolderCommand.self, VersionsCommand.self, RestoreCommand.self,
             WatchCommand.self, EmitCommand.self, NoticesCommand.self, DevicesCommand.self,
             HistoryCommand.self, StatusCommand.self, BoardCommand.self, DaemonCommand.self,
             ConfigCommand.self, PromptCommand.self,

@@ -1,4 +1,6 @@
 enum CommandLimits {
+    /// How long a new folder watcher waits for the last one to finish.
+    static let watcherLock = Duration.seconds(3)
     /// Between two tries to reach a daemon that went away: it takes about a second to restart, and
     /// has ten to hear from its sessions.
     static let reconnect = Duration.milliseconds(250)

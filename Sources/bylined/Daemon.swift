@@ -67,9 +67,10 @@ struct Daemon {
         boot.entropy = .random(in: .min ... .max)
         boot.hasJournal = (try? history.get()) != nil
         let hub = EventHub()
+        let notifier = options.noNotify ? nil : Notifier(logger: logger)
         let sinks = EventSinks(
             hooks: HookRunner(of: location, logger: logger),
-            notifier: options.noNotify ? nil : Notifier(logger: logger), logger: logger)
+            notifier: notifier, logger: logger)
         defer { sinks.close() }
         let budget = NewsBudget()
         let recent = RecentEvents()
@@ -92,7 +93,8 @@ struct Daemon {
         let (listening, settle) = AsyncStream<Void>.makeStream()
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, hub: hub, recent: recent, board: board,
-            history: history, sinks: sinks, discovery: { finder.backend })
+            history: history, sinks: sinks, folders: FolderRegistry(home: location),
+            discovery: { finder.backend })
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
@@ -112,11 +114,12 @@ struct Daemon {
         // Stopped from the last to the first: no more requests, then the goodbye, and at the end
         // what may wait for avahi-daemon.
         let refresher = Refresher(newsroom: newsroom, budget: budget)
+        let buttons = notifier.map { ButtonService(notifier: $0, socket: location.socket) }
         var services = ServiceGroupConfiguration(
             services: [
                 finder, NodeService(node: node, hub: hub), SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
-            ] + (reporter.map { [$0] } ?? []),
+            ] + ([buttons, reporter] as [(any Service)?]).compactMap(\.self),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
         services.maximumGracefulShutdownDuration = DaemonLimits.stopping
         try await ServiceGroup(configuration: services).run()

@@ -20,6 +20,10 @@ enum DaemonLimits {
     static let crowdedPause = Span.seconds(1)
     /// Between two looks at what changes without news: soon enough for people.
     static let refresh = Duration.seconds(3)
+    /// Alerts about files that `byline folder list` and the board show.
+    static let fileAlerts = 20
+    /// An alert's text: a sentence with three article ids.
+    static let fileAlertBytes = 2_048
     /// Claims and releases of one member that watchers are told one by one in each `newsPeriod`: a
     /// whole edition that a colleague's program takes at once.
     static let newsOfMember = 256

@@ -34,6 +34,11 @@ struct Lock: Decodable, Equatable {
     let line: [Waiter]
     let activity: String?
     let lastRevision: Revision?
+    let changes: Changes?
+
+    struct Changes: Decodable, Equatable {
+        let state: String
+    }
 
     struct Revision: Decodable, Equatable {
         let revision: String

@@ -28,6 +28,28 @@ extension LabSuite.BoardPage {
         }
     }
 
+    @Test("a folder's files are listed, found and claimed")
+    func folders() async throws {
+        try await withBoard { lab, browser, _ in
+            let root = lab[1].directory.path + "/Articles"
+            try Command.run("sh", "-c", "mkdir \(root); cd \(root); touch '<b>.md' budget.odt")
+            try lab[1].succeed("folder", "add", root, "--share")
+            let watcher = try Background(lab[1], "folder", "watch")
+            defer { watcher.send(SIGTERM) }
+            try await eventually("they are listed", within: .seconds(15)) {
+                try browser.texts(".files [dir=auto]").sorted() == ["<b>.md", "budget.odt"]
+            }
+            #expect(try Accessibility.complaints(of: browser) == [])
+            try await browser.type("budg", into: "#find")
+            try await browser.press(".files [data-verb=claim]")
+            _ = try await lab.agreeOnLock(of: "Articles/budget.odt", within: .seconds(5))
+            try await eventually("its row says so") {
+                try browser.text(".files").contains("Held by you")
+            }
+            #expect(try browser.console() == [])
+        }
+    }
+
     @Test("what happens is shown without a request, and nobody who only looks on is at work")
     func silence() async throws {
         try await withBoard { lab, browser, _ in

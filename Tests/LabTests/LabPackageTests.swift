@@ -38,19 +38,38 @@ extension LabSuite {
                 #expect(claimed.status == 0, "the first command starts the daemon: \(claimed)")
                 let token = try claimed.decoded(as: LockAnswer.self).lock?.token
 
+                let added = try machine.login(
+                    "ada", "mkdir Articles; touch Articles/a.md; byline folder add Articles --copy")
+                #expect(added.output.contains("now claims it"), "\(added)")
+
                 try machine.administer("loginctl terminate-user ada")
                 try await eventually("a new login starts it", within: .seconds(20)) {
                     try machine.login("ada", "systemctl --user is-active bylined").status == 0
                 }
                 try await upgrade(machine, holding: token)
+                try await openDocument(on: machine)
                 try await crash(machine)
 
                 try machine.administer("apt-get remove --yes byline")
                 #expect(try machine.login("ada", "pgrep --exact bylined").status == 1)
+                #expect(try machine.login("ada", "pgrep --exact byline").status == 1)
                 let purge = try machine.administer("apt-get purge --yes byline 2>&1")
                 #expect(purge.contains("~/.local/state/byline"), "\(purge)")
                 let home = try machine.login("ada", "ls ~/.local/state/byline")
                 #expect(home.output.contains("identity.key"), "\(home)")
+            }
+        }
+
+        /// The watcher's unit runs at login, and sees the editor's programs.
+        private func openDocument(on machine: Machine) async throws {
+            let file = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())")
+            defer { try? FileManager.default.removeItem(at: file) }
+            let vim = try machine.start(
+                "ada", "tail -f /dev/null | vim --not-a-term -u NONE -N Articles/a.md", output: file
+            )
+            defer { vim.send(SIGTERM) }
+            try await eventually("opening claims it", within: .seconds(20)) {
+                try machine.login("ada", "byline check Articles/a.md").status == 0
             }
         }
 

@@ -16,6 +16,11 @@ extension LabSuite {
                 var code = ""
                 for step in steps {
                     let host = lab.hosts[editors.firstIndex(of: step.editor) ?? 0]
+                    if step.command.hasPrefix("byline claim"),
+                        typed.contains(where: { $0.quitEditor() })
+                    {
+                        try await eventually("the document is free") { try host.locks().isEmpty }
+                    }
                     if step.command.hasPrefix("bylined ") {
                         try await host.start()
                     } else {
@@ -23,6 +28,9 @@ extension LabSuite {
                         try await command.expectBeginning()
                         if step.command == "byline invite" { code = try command.lastWord }
                         typed.append(command)
+                        if step.command.hasPrefix("vim ") {
+                            try await eventually("it is claimed") { try !host.locks().isEmpty }
+                        }
                     }
                     try await settle(lab)
                 }

@@ -9,9 +9,16 @@ final class SessionBus {
     init(_ host: Host) async throws {
         let log = host.directory.appendingPathComponent("bus.log")
         let socket = "/run/user/bus"
+        // The daemon may run as another user than the tests.
+        let settings = host.directory.appendingPathComponent("bus.conf")
+        try """
+        <busconfig><include>/usr/share/dbus-1/session.conf</include>
+        <policy context="default"><allow user="*"/></policy></busconfig>
+        """.write(to: settings, atomically: true, encoding: .utf8)
         bus = try Command.start(
             [
-                "scripts/lab", "exec", "\(host.number)", "dbus-daemon", "--session", "--nofork",
+                "scripts/lab", "exec", "\(host.number)", "dbus-daemon",
+                "--config-file=\(settings.path)", "--nofork",
                 "--nopidfile", "--nosyslog", "--address=unix:path=\(socket)",
             ], lab: host.lab.name, output: log, errors: log)
         // The host has a /run of its own, which its processes show.
@@ -21,13 +28,19 @@ final class SessionBus {
         try await eventually("the bus is there", within: .seconds(5)) {
             NotificationService.isBus(at: address)
         }
-        desktop = NotificationService(at: address)
+        desktop = NotificationService(
+            at: address, capabilities: ["body", "body-markup", "actions"])
         let desktop = desktop
         try await eventually("the desktop is on the bus", within: .seconds(5)) { desktop.isReady }
     }
 
     /// The summaries and bodies that the desktop was told to show.
     var shown: [[String]] { desktop.shown.map { [$0.summary, $0.body] } }
+
+    /// The keys and labels of the last notification that had buttons.
+    var buttons: [String] { desktop.offeredButtons }
+
+    func press(_ key: String) { desktop.press(key) }
 
     func end() {
         desktop.stop()

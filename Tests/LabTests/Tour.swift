@@ -12,7 +12,9 @@ struct TourStep: CustomStringConvertible {
     var description: String { "\(editor)$ \(command)" }
 
     /// Whether it goes on until something happens: the next command is typed meanwhile.
-    var waits: Bool { command.contains("--wait") || command.hasPrefix("byline watch") }
+    var waits: Bool { command.contains("--wait") || command.hasPrefix("byline watch") || isSilent }
+    /// Whether it runs on and shows no lines: in the background, or as an editor.
+    var isSilent: Bool { command.hasSuffix(" &") || command.hasPrefix("vim ") }
 
     /// The steps in the fenced blocks below the heading "A tour of five minutes".
     static func all(in readme: String) -> [TourStep] {
@@ -58,9 +60,13 @@ struct TypedCommand {
     init(_ step: TourStep, code: String, on host: Host) throws {
         self.step = step
         output = host.directory.appendingPathComponent("typed-\(UUID())")
-        let command = step.command.replacing("CODE", with: code)
+        var command = step.command.replacing("CODE", with: code).replacing(/\s&$/, with: "")
+        // A pipe that stays open stands for the terminal.
+        if command.hasPrefix("vim ") { command += " --not-a-term 0<>keys >/dev/null" }
+        let home = host.directory.deletingLastPathComponent().path
+        let script = "export HOME=\(home); cd; [ -p keys ] || mkfifo keys; exec \(command) 2>&1"
         process = try Command.start(
-            ["scripts/lab", "exec", "\(host.number)", "sh", "-c", "exec \(command) 2>&1"],
+            ["scripts/lab", "exec", "\(host.number)", "sh", "-c", script],
             lab: host.lab.name, output: output, errors: output)
     }
 
@@ -74,6 +80,14 @@ struct TypedCommand {
         try await expect(lines: .max) { true }
         process.send(SIGINT)
         process.wait()
+    }
+
+    /// Ends it if it is an editor; true if it was.
+    func quitEditor() -> Bool {
+        guard step.command.hasPrefix("vim "), process.isRunning else { return false }
+        process.send(SIGTERM)
+        process.wait()
+        return true
     }
 
     /// The last word that it said.

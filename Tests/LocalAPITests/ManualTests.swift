@@ -13,12 +13,22 @@ import Testing
 
     private struct Tool: Decodable {
         struct Command: Decodable {
-            let commandName: String
+            var commandName: String
             let abstract: String
             /// Whether it is for people, not for another program alone.
             let shouldDisplay: Bool
             let arguments: [Argument]?
             let subcommands: [Command]?
+
+            /// It and its subcommands, with their full names.
+            var family: [Command] {
+                [self]
+                    + (subcommands ?? []).map { inner in
+                        var inner = inner
+                        inner.commandName = "\(commandName) \(inner.commandName)"
+                        return inner
+                    }
+            }
         }
 
         struct Argument: Decodable {
@@ -78,7 +88,7 @@ import Testing
             )
             let commands = (tool.command.subcommands ?? []).filter {
                 $0.commandName != "help" && $0.shouldDisplay
-            }
+            }.flatMap(\.family)
             #expect(!commands.isEmpty)
             #expect(
                 lines.filter { $0.hasPrefix(".SS ") }

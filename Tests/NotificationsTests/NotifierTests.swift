@@ -27,6 +27,30 @@ import Testing
         }
     }
 
+    @Test("buttons are offered where the desktop has them, and a press names its request")
+    func buttons() async throws {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address, capabilities: ["body", "actions"])
+        #expect(await eventually { service.isReady })
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        var loss = lost("a")
+        loss.undoUntil = Timestamp(milliseconds: 1)
+        var presses = notifier.presses.makeAsyncIterator()
+        notifier.take(loss)
+        #expect(await eventually { notifier.counts.shown == 1 })
+        #expect(service.offeredButtons == ["take", "Take back"])
+        service.press("other")
+        service.press("take")
+        let press = try #require(await presses.next())
+        #expect(press.verb == .take && press.article == "a" && press.request.undo == true)
+        notifier.take(Event(.fileHeld, "Ada holds b", of: "b") { $0.session = "s" })
+        #expect(await eventually { notifier.counts.shown == 2 })
+        service.press("ask")
+        let second = try #require(await presses.next())
+        #expect(second.verb == .ask && second.article == "b" && second.request.session == "s")
+        service.stop()
+    }
+
     @Test("a loss is shown, with people's words as text and not as markup; other events are not")
     func shown() async throws {
         #expect(try await bus.start())

@@ -78,6 +78,14 @@ import Wire
         #expect(cluster[1].handover(articles[0]) == nil)
     }
 
+    @Test func `colleagues know the folders of a member who has gone home`() {
+        let cluster = Cluster.office(2)
+        let names = (0...NewsroomLimits.folders).map { _ in note }
+        cluster[0].ask(.setFolders(names, nil))
+        cluster.goHome(0)
+        #expect(cluster[1].state.folders(of: cluster[0].member) == names.dropLast())
+    }
+
     @Test func `an away note outlasts restarts and programs' claims, until the editor claims`()
         throws
     {

@@ -25,7 +25,10 @@ public final class NotificationService: Sendable {
         }
     }
 
+    private static let id: UInt32 = 7
     private let state = Mutex((shown: [Shown](), isStopped: false, isReady: false))
+    /// The keys and labels of the last notification that had buttons, and the keys to be pressed.
+    private let buttons = Mutex((offered: [String](), pressed: [String]()))
     private let queue = DispatchQueue(label: "notifications")
     /// Whether calls of `Notify` get an answer.
     private let answers: Bool
@@ -54,6 +57,12 @@ public final class NotificationService: Sendable {
     /// Whether it has the name.
     public var isReady: Bool { state.withLock { $0.isReady } }
 
+    /// The keys and labels, in turn, of the last notification that had buttons.
+    public var offeredButtons: [String] { buttons.withLock { $0.offered } }
+
+    /// Presses a button, on every notification: they all have one id.
+    public func press(_ key: String) { buttons.withLock { $0.pressed.append(key) } }
+
     /// Leaves the bus.
     public func stop() {
         state.withLock { $0.isStopped = true }
@@ -76,7 +85,38 @@ public final class NotificationService: Sendable {
                 take(message, on: connection)
                 dbus_message_unref(message)
             }
+            for key in buttons.withLock({ exchange(&$0.pressed, with: []) }) {
+                sendPress(key, on: connection)
+            }
         }
+    }
+
+    private func sendPress(_ key: String, on connection: OpaquePointer) {
+        let signal = dbus_message_new_signal(
+            "/org/freedesktop/Notifications", "org.freedesktop.Notifications", "ActionInvoked")
+        var (arguments, id) = (DBusMessageIter(), Self.id)
+        dbus_message_iter_init_append(signal, &arguments)
+        dbus_message_iter_append_basic(&arguments, 0x75, &id)
+        key.withCString { characters in
+            _ = withUnsafePointer(to: characters) {
+                dbus_message_iter_append_basic(&arguments, 0x73, $0)
+            }
+        }
+        dbus_connection_send(connection, signal, nil)
+        dbus_connection_flush(connection)
+        dbus_message_unref(signal)
+    }
+
+    private func noteButtons(in array: inout DBusMessageIter) {
+        var (items, texts) = (DBusMessageIter(), [String]())
+        dbus_message_iter_recurse(&array, &items)
+        while dbus_message_iter_get_arg_type(&items) == 0x73 {
+            var text: UnsafePointer<CChar>?
+            dbus_message_iter_get_basic(&items, &text)
+            texts.append(text.map { String(cString: $0) } ?? "")
+            dbus_message_iter_next(&items)
+        }
+        if !texts.isEmpty { buttons.withLock { [texts] in $0.offered = texts } }
     }
 
     private func sendCapabilities(for call: OpaquePointer, on connection: OpaquePointer) {
@@ -107,6 +147,7 @@ public final class NotificationService: Sendable {
         dbus_message_iter_init(message, &arguments)
         var texts: [String] = []
         repeat {
+            if dbus_message_iter_get_arg_type(&arguments) == 0x61 { noteButtons(in: &arguments) }
             guard dbus_message_iter_get_arg_type(&arguments) == 0x73 else { continue }
             var text: UnsafePointer<CChar>?
             dbus_message_iter_get_basic(&arguments, &text)
@@ -120,7 +161,7 @@ public final class NotificationService: Sendable {
         guard answers, let reply = dbus_message_new_method_return(message) else { return }
         var results = DBusMessageIter()
         dbus_message_iter_init_append(reply, &results)
-        var id: UInt32 = 7
+        var id = Self.id
         dbus_message_iter_append_basic(&results, 0x75, &id)
         dbus_connection_send(connection, reply, nil)
         dbus_connection_flush(connection)

@@ -100,5 +100,6 @@ public struct Event: Codable, Hashable, Sendable {
     /// Whether it concerns the editor, and not only whoever is curious.
     public var isPersonal: Bool {
         notice != nil || [.asked, .given, .moved, .yield, .blocked].contains(name)
+            || FileAlert.names.contains(name)
     }
 }

@@ -20,6 +20,14 @@ extension EventName {
     public static var yield: Self { named() }
     /// This member waits for an article whose holder is gone with unsaved changes.
     public static var blocked: Self { named() }
+    /// This editor has opened a file that a colleague holds.
+    public static var fileHeld: Self { named() }
+    /// This editor has opened a file of which a colleague has saved a newer version.
+    public static var fileStale: Self { named() }
+    /// That newer version has arrived.
+    public static var fileArrived: Self { named() }
+    /// A held file was written, renamed or deleted, and not by its holder's editor program.
+    public static var fileChanged: Self { named() }
     /// The line for an article changed.
     public static var line: Self { named() }
     /// An article was taken over.

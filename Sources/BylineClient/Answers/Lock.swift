@@ -93,6 +93,8 @@ public struct Lock: Codable, Hashable, Sendable {
     public var handover: HandoverReport?
     /// The holder's away note.
     public var away: AwayNote?
+    /// True for an own lock that stays until it is released by hand; otherwise nil.
+    public var lasting: Bool?
 
     /// A lock.
     public init(
@@ -147,5 +149,6 @@ public struct Lock: Codable, Hashable, Sendable {
         try container.encodeIfPresent(changes, forKey: .changes)
         try container.encodeIfPresent(handover, forKey: .handover)
         try container.encodeIfPresent(away, forKey: .away)
+        try container.encodeIfPresent(lasting, forKey: .lasting)
     }
 }

@@ -44,6 +44,8 @@ public struct Presence: Codable, Hashable, Sendable {
     public var away: AwayNote?
     /// The reported state of the articles in ``editing``, by id; nil if there is none.
     public var changes: [String: ChangeStatus]?
+    /// The names of the folders that it watches; nil if there are none.
+    public var folders: [String]?
 
     /// What a program holds.
     public struct AgentWork: Codable, Hashable, Sendable {
@@ -80,7 +82,7 @@ public struct Presence: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, state, editing, lastHeard, kind, activity, lastActive
-        case viewing, agents, role, away, changes
+        case viewing, agents, role, away, changes, folders
         case isSelf = "self"
         case isOwn = "own"
     }
@@ -104,5 +106,6 @@ public struct Presence: Codable, Hashable, Sendable {
         try container.encode(isOwn, forKey: .isOwn)
         try container.encodeIfPresent(away, forKey: .away)
         try container.encodeIfPresent(changes, forKey: .changes)
+        try container.encodeIfPresent(folders, forKey: .folders)
     }
 }

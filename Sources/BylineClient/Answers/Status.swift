@@ -31,6 +31,8 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     public let warnings: [String]
     /// Whether it is connected, alone or cut off; nil from a daemon before 0.3.0.
     public var connectivity: Connectivity?
+    /// Changes whenever `GET /v1/folders` does; nil while no folder watcher runs.
+    public var foldersVersion: Int?
 
     /// A summary.
     public init(

@@ -70,9 +70,17 @@ public struct HomeLocation: Hashable, Sendable {
                 + "path has at most \(Limits.socketPathBytes); \(remedy)")
     }
 
+    /// The file that lists the folders of `byline folder add`; it is missing if there are none.
+    package var folderSettings: String { Self.file("folders.json", in: state) }
+
     /// How a user starts this home's daemon.
     public var startCommand: String {
         hasUnit ? "byline daemon start" : "bylined\(option)"
+    }
+
+    /// How a user starts this home's folder watcher.
+    package var watcherCommand: String {
+        hasUnit ? "systemctl --user start \(UserUnit.watcher)" : "byline folder watch\(option)"
     }
 
     /// What names this home to `byline` and `bylined`, after a blank; empty by default.

@@ -20,6 +20,23 @@ package struct Picture: Sendable {
         for lock in snapshot.locks ?? [] { note(lock, of: lock.article) }
     }
 
+    /// An article's lock; nil if it is free or only claimed.
+    package func lock(of article: String) -> Lock? { locks[Place(article: article)] }
+
+    /// The articles that have a lock, in no particular order.
+    package var heldArticles: [String] { locks.keys.filter { $0.claimant == nil }.map(\.article) }
+
+    /// A member who is here.
+    package func member(_ id: String) -> Presence? { here[id] }
+
+    /// Takes the locks and members of an event `refreshed`.
+    package mutating func refresh(with event: Event) {
+        for lock in event.locks ?? [] { note(lock, of: lock.article) }
+        for member in event.presence ?? [] where member.state != .gone {
+            here[member.member] = member
+        }
+    }
+
     private mutating func note(_ lock: Lock?, of article: String) {
         let isPending = lock?.state == .pending
         if let lock {

@@ -4,6 +4,8 @@ internal import Glibc
 public enum UserUnit {
     /// Its name to systemctl(1) and journalctl(1).
     public static let name = "bylined.service"
+    /// The unit of the folder watcher.
+    package static let watcher = "byline-folders.service"
 
     /// Whether the user's systemd runs, and some directory of systemd.unit(5) has the unit.
     static func isAvailable(in userHome: String, runtime: String?) -> Bool {

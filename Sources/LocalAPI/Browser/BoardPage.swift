@@ -34,6 +34,7 @@ enum BoardPage {
         "connection.js": File(bytes: PackageResources.connection_js),
         "dialogs.js": File(bytes: PackageResources.dialogs_js),
         "dom.js": File(bytes: PackageResources.dom_js),
+        "folders.js": File(bytes: PackageResources.folders_js),
         "free.js": File(bytes: PackageResources.free_js),
         "history.js": File(bytes: PackageResources.history_js),
         "news.js": File(bytes: PackageResources.news_js),

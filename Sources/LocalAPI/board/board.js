@@ -7,6 +7,7 @@ import { Refused, causeOf, createByline } from "./byline-redux.js";
 import { kept, redeem, takeCode } from "./connection.js";
 import { Dialogs } from "./dialogs.js";
 import { byID, setText } from "./dom.js";
+import { Folders } from "./folders.js";
 import { News } from "./news.js";
 import { Newsroom } from "./newsroom.js";
 import { People, log } from "./people.js";
@@ -39,6 +40,7 @@ class Board {
     onSeen: (ids) => this.#see(ids), onAnswer: (question, answer) => this.#answer(question, answer),
     onUndo: (notice) => this.#undo(notice),
   });
+  #folders = new Folders(this.#ask, (article, button) => this.#act({ article }, "claim", button));
   #people = new People((one, verb) => this.#change(one, verb));
   #dialogs = new Dialogs(async (article, verb, body) => {
     const result = await this.#perform(article, verb, body);
@@ -100,7 +102,7 @@ class Board {
     for (const text of this.#news.of(event, newsroom)) log(text);
     if (overtaking.has(event.event)) this.#unsay(event.article);
     if (event.event === "asked") setText(byID("news"), event.text);
-    if (event.event === "yield") setText(byID("alarm"), event.text);
+    if (["yield", "fileChanged"].includes(event.event)) setText(byID("alarm"), event.text);
     if (event.event === "given") this.#say(event.article, `${words.capital(event.text)}.`, "good");
   }
 
@@ -156,6 +158,7 @@ class Board {
         + daemon.policy + (isAlone ? "; you are alone in the office" : ""));
       this.#attention.render(this.#data);
       this.#articles.render(this.#data);
+      this.#folders.render(this.#data);
       this.#people.render(this.#data);
     }
     this.#renderTitle();

@@ -34,9 +34,12 @@ public struct MemberStatus: Hashable, Sendable, Codable {
     public let away: Away?
     /// Its open yield requests; at most `NewsroomLimits.yieldRequests`.
     public let yieldRequests: [YieldRequest]
+    /// The names of the folders that it watches; at most `NewsroomLimits.folders`.
+    public let folders: [Text]?
 
     /// Creates a status.
-    public init(away: Away?, yieldRequests: [YieldRequest]) {
+    public init(away: Away?, yieldRequests: [YieldRequest], folders: [Text] = []) {
+        self.folders = folders.isEmpty ? nil : Array(folders.prefix(NewsroomLimits.folders))
         self.away = away
         self.yieldRequests = yieldRequests
     }
@@ -47,6 +50,9 @@ public struct MemberStatus: Hashable, Sendable, Codable {
 extension NewsroomState {
     /// A member's away note.
     public func away(of other: MemberID) -> Away? { status(of: other).away }
+
+    /// The names of the folders that a member watches.
+    public func folders(of other: MemberID) -> [Text] { status(of: other).folders ?? [] }
 
     func status(of other: MemberID) -> MemberStatus {
         guard case .status(let status) = replica.entry(other, .status)?.payload.body else {
@@ -64,6 +70,11 @@ extension NewsroomState {
         publishStatus(&out)
     }
 
+    mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {
+        (ownFolders, folderSession) = (names, session)
+        publishStatus(&out)
+    }
+
     mutating func publishStatus(_ out: inout Outbox) {
         guard !isOutsider, !cloneWatch.isYielding, ownStatus != status(of: member) else { return }
         publish([write(.status(ownStatus), .status, &out)], &out)
@@ -76,6 +87,6 @@ extension NewsroomState {
 
     private var ownStatus: MemberStatus {
         let requests = handovers.takeovers.prefix(NewsroomLimits.yieldRequests).map(\.yieldRequest)
-        return MemberStatus(away: ownAway, yieldRequests: requests)
+        return MemberStatus(away: ownAway, yieldRequests: requests, folders: ownFolders)
     }
 }

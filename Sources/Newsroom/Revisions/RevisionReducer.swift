@@ -43,6 +43,14 @@ extension NewsroomState {
         return carried
     }
 
+    /// The names of an article's recorded revisions and of their bases, oldest first.
+    public func knownRevisions(of article: ArticleID) -> [Text] {
+        var seen: Set<Text> = []
+        return (revisions.saves[article] ?? [])
+            .flatMap { [$0.revision.base?.name, $0.revision.name].compactMap(\.self) }
+            .filter { seen.insert($0).inserted }
+    }
+
     /// Compares a copy with what was saved.
     ///
     /// - Parameter copy: the revision that the text was made from; nil where that is not known.

@@ -23,6 +23,7 @@ extension NewsroomState {
             return close(article, in: id, &out) || isAwaited
         }
         workplace.end(id)
+        if id == folderSession { setFolders([], of: nil, &out) }
         return over
     }
 

@@ -25,6 +25,8 @@ public enum Command: Hashable, Sendable, Codable {
     case reportChanges(ArticleID, ChangeReport)
     /// Set this editor's away note, or clear it.
     case setAway(Text?)
+    /// Announce the names of the folders that this machine watches, until a session ends.
+    case setFolders([Text], SessionID?)
     /// Record a save without releasing the article.
     case saved(ArticleID, SaveReport)
     /// Claim an article, or stand in line for it; a lasting claim outlasts its session.
@@ -115,7 +117,8 @@ extension Command {
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Whoever leaves takes the other of two machines with one key along.
         case .leave: Requirements(role: .member, machine: .single, isWork: true)
-        case .emit, .vouch, .rename, .setAway: Requirements(role: .member, machine: .speaker)
+        case .emit, .vouch, .rename, .setAway, .setFolders:
+            Requirements(role: .member, machine: .speaker)
         case .invite, .withdraw, .grant, .remove, .rekey: Requirements(role: .admin, isWork: true)
         case .adopt, .openSession, .report, .endSession, .see: Requirements(role: .anyone)
         }
@@ -136,7 +139,7 @@ extension Command {
         case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
         case .claim, .take, .release, .wait, .unwait, .give, .ask, .answer, .emit, .openSession,
             .report, .endSession, .vouch, .see, .saved, .claimAll, .releaseAll, .reportChanges,
-            .setAway:
+            .setAway, .setFolders:
             false
         }
     }
@@ -191,6 +194,9 @@ extension NewsroomState {
         case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
         case .setAway(let note):
             setAway(note, &out)
+            out.answer(.noted)
+        case .setFolders(let names, let session):
+            setFolders(names, of: session, &out)
             out.answer(.noted)
         case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):

@@ -69,6 +69,9 @@ public struct NewsroomState: Hashable, Sendable {
     var handovers = Handovers()
     /// This editor's away note.
     var ownAway: Away?
+    /// The names of this machine's folders. They are not stored: the watcher reports them again.
+    var ownFolders: [Text] = []
+    var folderSession: SessionID?
     /// The runs of this member's key, and the keys that two machines run with.
     public internal(set) var cloneWatch = CloneWatch()
     /// The members that signed two writes of one version.

@@ -53,7 +53,11 @@ final class Refused: Checker {
             case .claim(let article), .wish(let article), .answer(let article, _):
                 command.requirements.article == article
             case .devices: if case .vouch = command { true } else { false }
-            case .status: if case .setAway = command { true } else { false }
+            case .status:
+                switch command {
+                case .setAway, .setFolders: true
+                default: false
+                }
             case .presence, .action, .other: false
             }
         }

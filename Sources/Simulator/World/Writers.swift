@@ -94,6 +94,7 @@ final class Writers {
             return .take(any, details, offline: false, .confirmed)
         case 87..<92: return .claimAll(articles, details, offline: false)
         case 92..<96: return .releaseAll(held.map(\.article), note: any.text)
+        case 96: return .setFolders(Bool.random(using: &random) ? [any.text] : [], reporter)
         default: return .setAway(Bool.random(using: &random) ? any.text : nil)
         }
     }

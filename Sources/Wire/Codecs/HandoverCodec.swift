@@ -45,6 +45,7 @@ extension MemberStatus {
         .filled {
             $0.awayNote = away?.note.description ?? ""
             $0.awaySince = away?.since.millisecondsSinceEpoch ?? 0
+            $0.folders = folders?.map(\.description) ?? []
             $0.yieldRequests = yieldRequests.map { request in
                 .filled {
                     $0.claim = request.claim.field
@@ -66,6 +67,9 @@ extension MemberStatus {
                 (try? StampID(field: request.claim)).map {
                     YieldRequest(claim: $0, lamport: LamportStamp(clamping: request.lamport))
                 }
+            },
+            folders: field.folders.prefix(NewsroomLimits.folders).compactMap {
+                try? Text(field: $0, limit: NewsroomLimits.folderNameBytes)
             })
     }
 }

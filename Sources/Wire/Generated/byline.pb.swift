@@ -387,6 +387,9 @@ nonisolated struct Byline_V1_Status: Sendable {
 
   var yieldRequests: [Byline_V1_YieldRequest] = []
 
+  /// the names of the folders that the author watches
+  var folders: [String] = []
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2529,7 +2532,7 @@ nonisolated extension Byline_V1_Devices: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension Byline_V1_Status: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Status"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}away_note\0\u{3}away_since\0\u{3}yield_requests\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}away_note\0\u{3}away_since\0\u{3}yield_requests\0\u{1}folders\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2540,6 +2543,7 @@ nonisolated extension Byline_V1_Status: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularStringField(value: &self.awayNote) }()
       case 2: try { try decoder.decodeSingularInt64Field(value: &self.awaySince) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.yieldRequests) }()
+      case 4: try { try decoder.decodeRepeatedStringField(value: &self.folders) }()
       default: break
       }
     }
@@ -2555,6 +2559,9 @@ nonisolated extension Byline_V1_Status: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.yieldRequests.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.yieldRequests, fieldNumber: 3)
     }
+    if !self.folders.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.folders, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2562,6 +2569,7 @@ nonisolated extension Byline_V1_Status: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.awayNote != rhs.awayNote {return false}
     if lhs.awaySince != rhs.awaySince {return false}
     if lhs.yieldRequests != rhs.yieldRequests {return false}
+    if lhs.folders != rhs.folders {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -72,7 +72,7 @@ struct ClaimCommand: AsyncParsableCommand {
     }
 
     private func claimAll() async throws {
-        let articles = try ([argument.article] + more).map(ArticleName.normalized)
+        let articles = try ([argument.article] + more).map(ArticleName.resolved)
         let request = BatchRequest(articles) {
             ($0.desk, $0.note, $0.offline) = (claim.desk, claim.note, claim.offline)
             $0.agent = claim.agent.name

@@ -51,7 +51,7 @@ struct GiveCommand: AsyncParsableCommand {
             return try await EveryArticle.perform(
                 .give, LockRequest { ($0.to, $0.note) = (heir, note) }, through: daemon)
         }
-        try await daemon.perform(.give, ArticleName.normalized(article)) {
+        try await daemon.perform(.give, ArticleName.resolved(article)) {
             ($0.to, $0.note) = (member, note)
         }
     }

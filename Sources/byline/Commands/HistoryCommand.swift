@@ -32,7 +32,7 @@ struct HistoryCommand: AsyncParsableCommand {
               64  wrong usage, for example an invalid time
             """)
 
-    @Argument(help: "The article's id. Default: every article.", completion: .articles)
+    @Argument(help: "The article's id or path. Default: every article.", completion: .articles)
     var article: String?
 
     @Option(
@@ -88,7 +88,7 @@ struct HistoryCommand: AsyncParsableCommand {
     private func query(now: Timestamp) throws -> HistoryQuery {
         var query = HistoryQuery()
         query.evidence = evidence
-        query.article = try article.map(ArticleName.normalized)
+        query.article = try article.map(ArticleName.resolved)
         guard editor?.allSatisfy(\.isWhitespace) != true else {
             throw Obstacle("the editor's name is empty; `byline members` lists them")
         }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import Glibc
 
 struct LocksCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -26,8 +27,9 @@ struct LocksCommand: AsyncParsableCommand {
         let desk = try desk.normalized
         let locks = try await daemon.home.ask { try await $0.locks(desk: desk) }
         if daemon.json { return try Output.json(locks) }
+        let outside = desk == nil ? await openOutside() : []
         guard !locks.isEmpty else {
-            return try Output.lines(["No article\(Wording.ofDesk(desk)) is held."])
+            return try Output.lines(["No article\(Wording.ofDesk(desk)) is held."] + outside)
         }
         let now = Clock.now()
         let rows = locks.map { lock in
@@ -41,6 +43,16 @@ struct LocksCommand: AsyncParsableCommand {
             ]
         }
         try Output.table(["ARTICLE", "STATE", "HOLDER", "SINCE", "SEEN BY", "ABOUT"], rows)
+        try Output.lines(outside)
+    }
+
+    /// The documents of this machine's shares that are open without a lock.
+    private func openOutside() async -> [String] {
+        guard let home = try? daemon.home.location(), access(home.folderSettings, F_OK) == 0 else {
+            return []
+        }
+        let list = try? await DaemonClient(socketPath: home.socket).folders()
+        return list?.folders.flatMap(\.openOutside).map(\.sentence) ?? []
     }
 
     /// "2 of 3", or nothing if the exact count is not known.

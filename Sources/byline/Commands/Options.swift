@@ -73,21 +73,21 @@ struct ClaimOptions: ParsableArguments {
 /// The article that a command is about.
 struct ArticleArgument: ParsableArguments {
     static let help = ArgumentHelp(
-        "The article's id, 1 to 256 bytes.",
+        "The article's id, 1 to 256 bytes, or the path of a file in a folder.",
         discussion: "Write `--` before an id that begins with a dash.")
 
     @Argument(help: help, completion: .articles)
     var article: String
 
     var normalized: String {
-        get throws(Obstacle) { try ArticleName.normalized(article) }
+        get throws(Obstacle) { try ArticleName.resolved(article) }
     }
 }
 
 /// An article, and the command that runs meanwhile.
 struct CommandArguments: ParsableArguments {
     @Argument(
-        help: "The article's id, 1 to 256 bytes; one that begins with a dash cannot be given here.",
+        help: "The article's id or path; one that begins with a dash cannot be given here.",
         completion: .articles)
     var article: String
 

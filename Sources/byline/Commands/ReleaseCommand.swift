@@ -63,13 +63,13 @@ struct ReleaseCommand: AsyncParsableCommand {
                 .release, LockRequest { $0.note = note }, through: daemon)
         }
         guard more.isEmpty else {
-            let request = BatchRequest(try ([article] + more).map(ArticleName.normalized)) {
+            let request = BatchRequest(try ([article] + more).map(ArticleName.resolved)) {
                 $0.note = note
             }
             return try await daemon.home.ask { try await $0.releaseAll(request) }.print(
                 json: daemon.json)
         }
-        try await daemon.perform(.release, ArticleName.normalized(article)) {
+        try await daemon.perform(.release, ArticleName.resolved(article)) {
             ($0.revision, $0.note) = (revision, note)
         }
     }

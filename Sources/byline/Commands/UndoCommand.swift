@@ -21,7 +21,7 @@ struct UndoCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let named = try article.map(ArticleName.normalized)
+        let named = try article.map(ArticleName.resolved)
         let answer = try await daemon.home.ask { client in
             guard let undoable = try await client.status().undoable else {
                 throw Failure(.other, "the daemon is too old for this; run `byline daemon restart`")

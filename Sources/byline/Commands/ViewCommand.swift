@@ -30,7 +30,7 @@ struct ViewCommand: AsyncParsableCommand {
 
     func run() async throws {
         let inherited = InheritedDescriptors()
-        let article = try ArticleName.normalized(target.article)
+        let article = try ArticleName.resolved(target.article)
         // The command's own calls of byline ask the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in

@@ -4,8 +4,8 @@ extension UserUnit {
     /// Has systemctl(1) do something with the unit, which tells on standard error what goes wrong.
     ///
     /// - Returns: whether it was done. A start is, once the daemon answers.
-    static func control(_ verb: String) async -> Bool {
-        let command = ["systemctl", "--user", verb, name]
+    static func control(_ verb: String, _ unit: String = name) async -> Bool {
+        let command = ["systemctl", "--user", verb, unit]
         return await Helper.run(command, showsErrors: true) == 0
     }
 

@@ -29,6 +29,7 @@ extension EditCommand {
                 YieldResponder(command: $0, article: article, session: session, client: client)
             }
             await responder?.markPossiblyUnsaved()
+            let file = EditedFile(target.article, home: try home.location())
             let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder)
@@ -36,6 +37,7 @@ extension EditCommand {
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring
             }
+            await file?.recordSave(in: session, through: client)
             if status == 0, let warning = editor.warning(about: article) {
                 Output.error("byline: warning: \(warning)")
             }

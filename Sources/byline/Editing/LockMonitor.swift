@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Folders
 internal import Glibc
 
 /// Watches the lock that a command runs under: tells what becomes of it, and does to the command
@@ -64,7 +65,9 @@ struct LockMonitor: Sendable {
                 case .unverified where isHeld: doubt(event.why ?? Self.cutOff)
                 case .verified where isHeld: trust()
                 case .yield where isHeld: onYield(event)
-                case .moved where isHeld && event.goesOn != .nowhere: say(event.text)
+                case .moved where isHeld && event.goesOn != .nowhere:
+                    // The folder watcher claims a file too when the command opens it.
+                    if (try? FolderFile.named(options.target.article)) == nil { say(event.text) }
                 case .moved where isHeld: return await lose(event.text)
                 case .lost:
                     // An earlier claim may have given way while this one waited.

@@ -7,6 +7,7 @@ enum Hints {
         .asked: "`byline answer`", .cloned: "`byline invite`",
         .forked: "`byline rekey`", .inviteOverused: "`byline members`",
         .revisionForked: "`byline history`", .blocked: "`byline take`",
+        .fileHeld: "`byline ask`, `byline claim --wait`",
     ]
 
     private static let refusals: [RefusalWord: String] = [

@@ -21,13 +21,14 @@ struct LocalNewsroom: Sendable {
     let history: Result<Journal, StorageError>
     /// What tells of events beside this API.
     let sinks: EventSinks
+    let folders: FolderRegistry
     /// The discovery's backend, as a word.
     let discovery: @Sendable () -> String
 
     /// All that it answers, beside the board's own routes.
     var routes: [Route] {
         readingRoutes + lockRoutes + sessionRoutes + actionRoutes + memberRoutes + peopleRoutes
-            + inviteRoutes + handoverRoutes + [metricsRoute]
+            + inviteRoutes + handoverRoutes + folderRoutes + [metricsRoute]
     }
 
     private var readingRoutes: [Route] {
@@ -114,8 +115,10 @@ struct LocalNewsroom: Sendable {
             cutOff: state.isCutOff, version: Version.current,
             instance: "\(state.instance.start.value)-\(String(state.instance.nonce, radix: 16))",
             warnings: Warnings.sentences(about: state) + journalWarnings
-                + interfaces.compactMap { $0 } + sinks.hooks.problems + board.warnings)
+                + interfaces.compactMap { $0 } + sinks.hooks.problems + board.warnings
+                + folders.warnings(in: state))
         summary.connectivity = Views(state: state).connectivity
+        summary.foldersVersion = folders.version(in: state)
         return summary
     }
 

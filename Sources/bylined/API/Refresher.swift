@@ -136,7 +136,7 @@ extension BylineClient.Presence {
         guard let last else { return false }
         return state == last.state && activity == last.activity && viewing == last.viewing
             && editor == last.editor && device == last.device && role == last.role
-            && isOwn == last.isOwn && away?.note == last.away?.note
+            && isOwn == last.isOwn && away?.note == last.away?.note && folders == last.folders
             && lastActive.isNear(last.lastActive)
     }
 }

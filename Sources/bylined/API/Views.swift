@@ -100,6 +100,11 @@ struct Views {
         lock.changes = claim.changes.map { changes($0, of: claim.member) }
         lock.handover = state.handover(before: claim).map(report)
         lock.away = away(claim.member)
+        if claim.member == state.member,
+            state.workplace.claimOwners[claim.article]?.isLasting ?? true
+        {
+            lock.lasting = true
+        }
         lock.context = claim.context.flatMap {
             try? APICoding.decode(JSONValue.self, from: Data($0))
         }
@@ -158,6 +163,8 @@ struct Views {
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
         presence.away = away(member)
+        let folders = state.folders(of: member).map(\.description)
+        presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
             state.lockTable.contests[article]?.lock?.claim.changes
                 .map { ("\(article)", changes($0, of: member)) }

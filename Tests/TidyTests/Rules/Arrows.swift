@@ -22,6 +22,7 @@ enum Arrows {
         "LocalAPI": ["BylineClient", "PrivateFiles"],
         "Hooks": ["BylineClient", "CSpawn", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
+        "Folders": ["BylineClient", "PrivateFiles"],
         "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
         "simulate": ["Newsroom", "Simulator", "StandardStreams"],
@@ -30,14 +31,14 @@ enum Arrows {
             "Notifications", "Redux", "Replication", "StandardStreams", "Storage", "Transport",
             "Wire",
         ],
-        "byline": ["BylineClient", "StandardStreams", "Vocabulary"],
+        "byline": ["BylineClient", "Folders", "StandardStreams", "Vocabulary"],
     ]
 
     /// What the command line is made of. Shells wait for it: with all of Foundation it would be
     /// three times as large, and take half as long again to start. With the daemon's core it would
     /// take a third longer, for Swift's runtime looks through every type's conformances many times.
     static let lean: Set<String> = [
-        "byline", "BylineClient", "PrivateFiles", "StandardStreams", "Vocabulary",
+        "byline", "BylineClient", "Folders", "PrivateFiles", "StandardStreams", "Vocabulary",
     ]
 
     /// The module that a line of code imports.

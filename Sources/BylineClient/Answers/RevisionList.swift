@@ -1,0 +1,20 @@
+/// The answer to `GET /v1/locks/{article}/revisions`.
+public struct RevisionList: Codable, Hashable, Sendable {
+    /// The last recorded save; nil if there is none.
+    public let last: Revision?
+    /// The names of the recent saves and of the revisions that they were made from, oldest first.
+    public let known: [String]
+
+    /// Creates a list.
+    public init(last: Revision?, known: [String]) {
+        self.last = last
+        self.known = known
+    }
+}
+
+extension DaemonClient {
+    /// `GET /v1/locks/{article}/revisions`: the recorded revisions of a held or free article.
+    public func revisions(of article: String) async throws(ClientError) -> RevisionList {
+        try await ask("/v1/locks/\(PathSegment.encode(article))/revisions")
+    }
+}

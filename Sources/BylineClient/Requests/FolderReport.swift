@@ -1,0 +1,131 @@
+/// How the editors of a folder share its files.
+public typealias FolderMode = Word<FolderReport>
+
+extension FolderMode {
+    /// Every editor opens the same files, for example on a file server.
+    public static var share: Self { named() }
+    /// Every machine has its own files, and a sync tool or git carries the changes.
+    public static var copy: Self { named() }
+}
+
+/// A folder as its watcher sees it.
+public struct FolderReport: Codable, Hashable, Sendable {
+    /// A file of the folder.
+    public struct File: Codable, Hashable, Sendable {
+        /// Its article's id.
+        public let article: String
+        /// When it was last written.
+        public let modified: Timestamp
+
+        /// Creates an entry.
+        public init(article: String, modified: Timestamp) {
+            self.article = article
+            self.modified = modified
+        }
+    }
+
+    /// A file that is open on a machine that has not claimed it.
+    public struct OpenOutside: Codable, Hashable, Sendable {
+        /// Its article's id.
+        public let article: String
+        /// The program, such as "Microsoft Office".
+        public let program: String
+        /// The user, if the program's marker names one.
+        public let user: String?
+
+        /// Creates an entry.
+        public init(article: String, program: String, user: String?) {
+            self.article = article
+            self.program = program
+            self.user = user
+        }
+    }
+
+    /// The name with which the ids of its articles begin.
+    public let name: String
+    /// Its directory on this machine.
+    public let path: String
+    /// Share or copy.
+    public let mode: FolderMode
+    /// How many files it has.
+    public var fileCount = 0
+    /// Its most recently written files, the newest first.
+    public var files: [File] = []
+    /// The files that are open outside Byline.
+    public var openOutside: [OpenOutside] = []
+    /// What does not work in it, a sentence each.
+    public var warnings: [String] = []
+
+    /// Creates the report of an empty folder.
+    public init(name: String, path: String, mode: FolderMode) {
+        self.name = name
+        self.path = path
+        self.mode = mode
+    }
+}
+
+/// The body of `POST /v1/folders`.
+public struct FoldersRequest: Codable, Hashable, Sendable {
+    /// The watcher's session, with which the report ends.
+    public let session: String
+    /// All folders that it watches; at most 16.
+    public var folders: [FolderReport]
+
+    /// Creates a request.
+    public init(session: String, folders: [FolderReport]) {
+        self.session = session
+        self.folders = folders
+    }
+}
+
+/// The answer to `GET /v1/folders`.
+public struct FolderList: Codable, Hashable, Sendable {
+    /// The watched folders; empty while no watcher runs.
+    public let folders: [FolderReport]
+    /// The latest events about files, the oldest first.
+    public let alerts: [Event]
+
+    /// Creates a list.
+    public init(folders: [FolderReport], alerts: [Event]) {
+        self.folders = folders
+        self.alerts = alerts
+    }
+}
+
+/// The body of `POST /v1/folders/alerts`: a message to this machine's editor about a file.
+public struct FileAlert: Codable, Hashable, Sendable {
+    /// The events that an alert can be.
+    public static let names: [EventName] = [.fileHeld, .fileStale, .fileArrived, .fileChanged]
+
+    /// The event, one of ``names``.
+    public let event: EventName
+    /// The file's article.
+    public let article: String
+    /// A sentence without capital and period.
+    public let text: String
+    /// The session in which the notification's buttons ask and wait; nil for no buttons.
+    public let session: String?
+
+    /// Creates an alert.
+    public init(_ event: EventName, article: String, text: String, session: String? = nil) {
+        self.event = event
+        self.article = article
+        self.text = text
+        self.session = session
+    }
+}
+
+extension DaemonClient {
+    /// `GET /v1/folders`: what the folder watcher has reported.
+    public func folders() async throws(ClientError) -> FolderList { try await ask("/v1/folders") }
+
+    /// `POST /v1/folders`: replaces that report, and announces the folders' names to colleagues.
+    public func report(_ request: FoldersRequest) async throws(ClientError) {
+        let _: FolderList = try await ask("/v1/folders", request)
+    }
+
+    /// `POST /v1/folders/alerts`: shows an alert on the desktop, on the board and in the log.
+    public func alert(_ alert: FileAlert) async throws(ClientError) {
+        let _: Event = try await ask("/v1/folders/alerts", alert)
+    }
+}

@@ -1,0 +1,76 @@
+internal import BylineClient
+internal import Crypto
+
+/// A directory whose file `.byline` names it. Its files are articles.
+public struct Folder: Hashable, Sendable {
+    /// The file that makes a directory a folder.
+    public static let nameFile = ".byline"
+
+    /// Its directory: absolute, without symbolic links.
+    public let root: String
+    /// The name with which the ids of its articles begin.
+    public let name: String
+
+    /// The folder whose root is this directory; nil if it has no `.byline`.
+    ///
+    /// - Throws: if that file cannot be read or holds no valid name.
+    public static func at(_ root: String) throws(FolderError) -> Folder? {
+        let path = Path.join(root, nameFile)
+        // A home of Byline may be called so too.
+        guard FileStamp(path, followingLinks: true)?.isFile == true else { return nil }
+        let bytes = try Files.read(path, limit: FolderLimits.markerBytes)
+        do {
+            return Folder(root: root, name: try FolderName.parse(bytes))
+        } catch {
+            throw FolderError("\(path): \(error)")
+        }
+    }
+
+    /// The nearest folder that contains an absolute, resolved directory.
+    public static func containing(_ directory: String) throws(FolderError) -> Folder? {
+        for ancestor in Path.ancestors(from: directory) {
+            if let folder = try at(ancestor) { return folder }
+        }
+        return nil
+    }
+
+    /// Makes a directory a folder.
+    public static func create(at root: String, name: String) throws(FolderError) -> Folder {
+        try Files.create(Path.join(root, nameFile), Array("\(name)\n".utf8))
+        return Folder(root: root, name: name)
+    }
+
+    /// The article id of a file: `NAME/relative/path`, in Unicode normal form C.
+    ///
+    /// A path that is too long for an id, or has characters that no id may have, keeps its end
+    /// with `_` for those characters, and gets `~` and a hash of the whole path.
+    public func article(of relativePath: String) -> String {
+        if let id = try? ArticleName.normalized("\(name)/\(relativePath)") { return id }
+        let path = relativePath.normalFormC
+        let hash = SHA256.hash(data: Array(path.utf8)).prefix(8).hexadecimal
+        var room = Limits.articleBytes - "\(name)/...~\(hash)".utf8.count
+        let valid = path.map { (try? ArticleName.normalized("/\($0)/")) == nil ? "_" : $0 }
+        let end = valid.reversed().prefix { character in
+            room -= character.utf8.count
+            return room >= 0
+        }
+        let ellipsis = end.count < valid.count ? "..." : ""
+        return "\(name)/\(ellipsis)\(String(end.reversed()))~\(hash)".normalFormC
+    }
+
+    /// Where an article's file is, as far as its id tells; nil for an article elsewhere.
+    public func path(ofArticle article: String) -> String? {
+        remainder(of: article).map { Path.resolved(absolute($0)) }
+            .flatMap { Path.relative($0, to: root) == nil ? nil : $0 }
+    }
+
+    /// Whether an id ends like one that ``article(of:)`` has shortened.
+    static func mayBeShortened(_ article: String) -> Bool {
+        article.dropLast(16).last == "~" && article.suffix(16).allSatisfy(\.isHexDigit)
+    }
+
+    /// The part of an id after this folder's name; nil for an article elsewhere.
+    func remainder(of article: String) -> String? { article.between(name + "/", "") }
+
+    func absolute(_ relativePath: String) -> String { Path.join(root, relativePath) }
+}

@@ -1,0 +1,66 @@
+/// A file in a folder. It need not exist.
+public struct FolderFile: Hashable, Sendable {
+    /// Its folder.
+    public let folder: Folder
+    /// Its path below the folder's root.
+    public let relativePath: String
+
+    /// Its article's id.
+    public var article: String { folder.article(of: relativePath) }
+    /// Its absolute path.
+    public var path: String { folder.absolute(relativePath) }
+
+    /// The file at a path, with symbolic links resolved; nil outside a folder.
+    public static func at(_ path: String) throws(FolderError) -> FolderFile? {
+        let resolved = Path.resolved(path)
+        guard let folder = try Folder.containing(Path.split(resolved).directory),
+            let relative = Path.relative(resolved, to: folder.root)
+        else { return nil }
+        return FolderFile(folder: folder, relativePath: relative)
+    }
+
+    /// The file that a command's argument names; nil if the argument is an id.
+    ///
+    /// It is a path if a file has that name, if it begins with `/`, `./` or `../`, or if it has an
+    /// extension and its directory exists. Outside a folder, nothing is a path.
+    ///
+    /// - Throws: if the folder's name cannot be read, or a symbolic link leads out of the folder.
+    public static func named(_ argument: String) throws(FolderError) -> FolderFile? {
+        let stamp = FileStamp(argument, followingLinks: true)
+        guard stamp?.isFile ?? looksLikePath(argument) else { return nil }
+        guard let file = try at(argument) else {
+            if let link = linkLeavingFolder(in: argument) { throw leavesFolder(link) }
+            return nil
+        }
+        return stamp == nil && file.folder.remainder(of: argument) != nil ? nil : file
+    }
+
+    static func leavesFolder(_ link: String) -> FolderError {
+        FolderError(
+            "\(link) is a symbolic link that leads out of the folder, and Byline does not follow "
+                + "it; move its target into the folder")
+    }
+
+    private static func looksLikePath(_ argument: String) -> Bool {
+        if ["/", "./", "../"].contains(where: argument.hasPrefix) { return true }
+        let (directory, name) = Path.split(argument)
+        return name.fileExtension.first?.isLetter == true
+            && FileStamp(Path.resolved(directory))?.isDirectory == true
+    }
+
+    private static func linkLeavingFolder(in path: String) -> String? {
+        Path.ancestors(from: path).first { step in
+            FileStamp(step)?.isLink == true
+                && (try? Folder.containing(Path.resolved(Path.split(step).directory))) != nil
+        }
+    }
+
+    /// Whether a name is that of a document, and not a hidden, temporary or backup file.
+    static func isDocument(named name: String) -> Bool {
+        guard let first = name.utf8.first, let last = name.utf8.last else { return false }
+        if first == UInt8(ascii: ".") || last == UInt8(ascii: "~") { return false }
+        if first == UInt8(ascii: "#") && last == first { return false }
+        return name.between("", ".tmp") == nil && name != "4913"
+            && (first != UInt8(ascii: "~") || MarkerName(name) == nil)
+    }
+}

@@ -1,0 +1,103 @@
+internal import BylineClient
+internal import Glibc
+
+/// A marker that the watcher writes, so that this editor's program names the holder of a file.
+///
+/// Each format carries a signature. The watcher therefore needs no list of its markers, and finds
+/// them again after a crash.
+struct PlantedMarker: Hashable, Sendable {
+    /// The signature in a swap file.
+    static let program = "Byline"
+    /// The signature in the link of Emacs.
+    static let hostSuffix = ".via-byline"
+    private static let plantedProfile = "byline:planted"
+    private static let replacedProfile = "byline:replaced/"
+
+    /// Documents that no text editor opens.
+    private static let officeExtensions: Set<String> = [
+        "odt", "ott", "ods", "odp", "odg", "doc", "docx", "xls", "xlsx", "ppt", "pptx", "pdf",
+    ]
+
+    let name: MarkerName
+    let bytes: [UInt8]
+
+    /// The markers that show a lock on the document at an absolute path.
+    static func all(for lock: Lock, at path: String) -> [PlantedMarker] {
+        let (document, holder) = (Path.split(path).name, lock.holder)
+        let office = Self(
+            name: MarkerName(.libreOffice, of: document),
+            bytes: libreOffice(holder, since: lock.since, profile: plantedProfile))
+        guard !officeExtensions.contains(document.fileExtension) else { return [office] }
+        let link = "\(holder.editor)@\(holder.device)\(hostSuffix).1"
+        return [
+            office, Self(name: MarkerName(.swap, of: document), bytes: swap(holder, path)),
+            Self(name: MarkerName(.emacs, of: document), bytes: Array(link.utf8)),
+        ]
+    }
+
+    /// What replaces this editor's LibreOffice marker after a loss. It holds the original, and the
+    /// revision that her text was made from.
+    static func replacement(
+        of original: [UInt8], revision: String, for holder: Holder, since: Timestamp
+    ) -> [UInt8] {
+        libreOffice(
+            holder, since: since, profile: "\(replacedProfile)\(revision)/\(original.hexadecimal)")
+    }
+
+    /// Who wrote a LibreOffice marker with this profile.
+    static func author(ofProfile profile: String) -> Marker.Author {
+        guard let rest = profile.between(replacedProfile, "") else {
+            return profile == plantedProfile ? .planted : .editor
+        }
+        let (revision, digits) = Path.split(rest)
+        let text = Array(digits.utf8)
+        let original = stride(from: 0, to: text.count - 1, by: 2).compactMap {
+            UInt8(String(decoding: text[$0...$0 + 1], as: UTF8.self), radix: 16)
+        }
+        return .replaced(original: original, revision: revision)
+    }
+
+    /// Writes it at an absolute path, unless something is there.
+    func create(at path: String) throws(FolderError) {
+        guard name.kind == .emacs else { return try Files.create(path, bytes, mode: 0o644) }
+        guard symlink(String(decoding: bytes, as: UTF8.self), path) == 0 else {
+            throw FolderError(cannot: "create \(path)")
+        }
+    }
+
+    private static func libreOffice(_ holder: Holder, since: Timestamp, profile: String) -> [UInt8]
+    {
+        var (time, buffer) = (since.local, [CChar](repeating: 0, count: 32))
+        let length = strftime(&buffer, buffer.count, "%d.%m.%Y %H:%M", &time)
+        let stamp = String(decoding: buffer[..<length].map(UInt8.init(bitPattern:)), as: UTF8.self)
+        let fields = [
+            "\(holder.editor) on \(holder.device)", "byline", holder.device, stamp, profile,
+        ]
+        let escaped = fields.map { field in
+            field.utf8.flatMap { ",;\\".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0] }
+        }
+        return Array(escaped.joined(separator: ",".utf8)) + ";".utf8
+    }
+
+    private static func swap(_ holder: Holder, _ path: String) -> [UInt8] {
+        var bytes = [UInt8](repeating: 0, count: SwapHeader.size)
+        func put(_ text: String, in range: Range<Int>) {
+            var cut = text[...]
+            while cut.utf8.count >= range.count { cut = cut.dropLast() }
+            bytes.replaceSubrange(range.prefix(cut.utf8.count), with: cut.utf8)
+        }
+        put("b0" + program, in: 0..<SwapHeader.program.upperBound)
+        put(holder.editor, in: SwapHeader.user)
+        put(holder.device, in: SwapHeader.host)
+        put(path, in: SwapHeader.fileName)
+        bytes[SwapHeader.flags] = SwapHeader.sameDirectory
+        // Vim silently deletes a clean swap file that has its own host name.
+        bytes[SwapHeader.dirtyFlag] = SwapHeader.dirty
+        // The numbers by which Vim checks the byte order and word size.
+        let magic: [UInt8] = [
+            0x33, 0x32, 0x31, 0x30, 0, 0, 0, 0, 0x23, 0x22, 0x21, 0x20, 0x13, 0x12, 0x55, 0,
+        ]
+        bytes.replaceSubrange(SwapHeader.magic..., with: magic)
+        return bytes
+    }
+}

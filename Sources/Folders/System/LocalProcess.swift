@@ -1,0 +1,113 @@
+internal import Glibc
+
+/// A running process of this user on this machine, as proc(5) shows it.
+struct LocalProcess: Hashable, Sendable {
+    let pid: Int32
+    /// When it started, in clock ticks since boot. It tells a reused pid from this process.
+    private let startTicks: Int64
+
+    /// Nil if there is no such process, or it is another user's, or it has another host name.
+    init?(pid: Int32) {
+        guard pid > 0, FileStamp("/proc/\(pid)")?.owner == geteuid(),
+            Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts"),
+            let status = Files.text(of: "/proc/\(pid)/stat"),
+            let nameEnd = status.lastIndex(of: ")")
+        else { return nil }
+        let fields = status[nameEnd...].dropFirst().split(separator: " ")
+        guard fields.count > 19, fields[0] != "Z", let ticks = Int64(fields[19]) else { return nil }
+        (self.pid, startTicks) = (pid, ticks)
+    }
+
+    /// All of them but this one.
+    static var all: [LocalProcess] {
+        Files.names(in: "/proc").compactMap(Int32.init).filter { $0 != getpid() }
+            .compactMap(LocalProcess.init)
+    }
+
+    var isRunning: Bool { LocalProcess(pid: pid) == self }
+
+    /// The file name of its executable, such as `soffice.bin` or `vim.basic`.
+    var executable: String { Path.split(Files.target(of: "/proc/\(pid)/exe") ?? "").name }
+
+    /// When it started, since 1970.
+    var started: Duration {
+        var uptime = timespec()
+        clock_gettime(CLOCK_BOOTTIME, &uptime)
+        let sinceBoot = Duration.seconds(startTicks) / sysconf(Int32(_SC_CLK_TCK))
+        return .wallClock - Duration(uptime) + sinceBoot
+    }
+
+    /// How many bytes it has written to anything; nil if the kernel does not count them.
+    var bytesWritten: Int64? {
+        Files.text(of: "/proc/\(pid)/io")?.split(separator: "\n").lazy
+            .compactMap { String($0).between("wchar: ", "").flatMap(Int64.init) }.first
+    }
+
+    /// Whether it has a file open, even one that was deleted, replaced or moved since.
+    ///
+    /// - Parameter known: the identity of the file that it had open before; it is updated.
+    func hasOpen(_ path: String, known: inout FileStamp.Identity?) -> Bool {
+        let links = Files.names(in: "/proc/\(pid)/fd").map { "/proc/\(pid)/fd/\($0)" }
+        let names = [path, path + " (deleted)"]
+        let targets = links.map { (link: $0, target: Files.target(of: $0) ?? "") }
+        if let link = targets.first(where: { names.contains($0.target) })?.link {
+            known = FileStamp(link, followingLinks: true)?.identity
+            return true
+        }
+        return known != nil
+            && targets.contains {
+                $0.target.hasPrefix("/")
+                    && FileStamp($0.link, followingLinks: true)?.identity == known
+            }
+    }
+
+    func hasOpen(_ path: String) -> Bool {
+        var identity: FileStamp.Identity?
+        return hasOpen(path, known: &identity)
+    }
+
+    /// The open file that a sync tool has moved aside from a path, as an old version or a conflict.
+    func openFile(movedFrom path: String) -> FileStamp.Identity? {
+        let name = Path.split(path).name
+        let stem = String(name.dropLast(name.fileExtension.count + 1))
+        let marks = ["~", ".sync-conflict-", " (conflicted copy"].map { stem + $0 }
+        return Files.names(in: "/proc/\(pid)/fd").map { "/proc/\(pid)/fd/\($0)" }
+            .first { marks.contains(where: Path.split(Files.target(of: $0) ?? "").name.hasPrefix) }
+            .flatMap { FileStamp($0, followingLinks: true)?.identity }
+    }
+
+    /// Whether its command line names a file.
+    func wasStarted(with path: String) -> Bool {
+        let name = Path.split(path).name
+        let directory = Files.target(of: "/proc/\(pid)/cwd") ?? "/"
+        return (Files.text(of: "/proc/\(pid)/cmdline") ?? "").utf8.split(separator: 0).dropFirst()
+            .map { String(decoding: $0, as: UTF8.self) }
+            .contains {
+                Path.split($0).name == name
+                    && Path.resolved($0.hasPrefix("/") ? $0 : Path.join(directory, $0)) == path
+            }
+    }
+}
+
+/// This user and this machine, as editor programs write them into markers.
+struct LocalUser: Hashable, Sendable {
+    let login: String?
+    let host: String
+
+    static var current: LocalUser {
+        var name = [CChar](repeating: 0, count: 256)
+        gethostname(&name, name.count - 1)
+        let host = name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
+        return LocalUser(
+            login: getpwuid(geteuid()).map { String(cString: $0.pointee.pw_name) },
+            host: String(decoding: host, as: UTF8.self))
+    }
+
+    /// Whether a marker's host is this machine. Programs add the domain, or cut a long name.
+    func isOn(host other: String) -> Bool {
+        let (own, other) = (
+            host.lowercased().prefix { $0 != "." }, other.lowercased().prefix { $0 != "." }
+        )
+        return own == other || other.utf8.count >= 31 && own.hasPrefix(other)
+    }
+}

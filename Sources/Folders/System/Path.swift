@@ -1,0 +1,72 @@
+internal import Glibc
+
+/// Operations on paths. They work on bytes, because a combining accent would hide a slash.
+enum Path {
+    private static let slash = UInt8(ascii: "/")
+
+    /// `name` below `directory`. Either may be empty.
+    static func join(_ directory: String, _ name: String) -> String {
+        if directory.isEmpty || name.isEmpty { return directory + name }
+        return directory.utf8.last == slash ? directory + name : directory + "/" + name
+    }
+
+    /// The directory and the last component. The directory of a bare name is empty.
+    static func split(_ path: String) -> (directory: String, name: String) {
+        let bytes = path.utf8
+        guard let last = bytes.lastIndex(of: slash) else { return ("", path) }
+        let directory = last == bytes.startIndex ? bytes[...last] : bytes[..<last]
+        return (
+            String(decoding: directory, as: UTF8.self),
+            String(decoding: bytes[bytes.index(after: last)...], as: UTF8.self)
+        )
+    }
+
+    /// `path` relative to `root`; nil unless it is below it.
+    static func relative(_ path: String, to root: String) -> String? {
+        path.between(root.utf8.last == slash ? root : root + "/", "")
+    }
+
+    /// An absolute directory and all above it, the nearest first.
+    static func ancestors(from directory: String) -> [String] {
+        Array(sequence(first: directory) { $0 == "/" || $0.isEmpty ? nil : split($0).directory })
+    }
+
+    /// The absolute path with all symbolic links resolved. Its end need not exist.
+    static func resolved(_ path: String) -> String {
+        if let real = realpath(path.isEmpty ? "." : path, nil) {
+            defer { free(real) }
+            return String(cString: real)
+        }
+        let (directory, name) = split(path)
+        guard !path.isEmpty, directory != path else { return path }
+        let parent = resolved(directory)
+        return name == ".." ? split(parent).directory : name == "." ? parent : join(parent, name)
+    }
+}
+
+extension String {
+    /// The text between a prefix and a suffix, compared as bytes; nil if there is none.
+    func between(_ prefix: String, _ suffix: String) -> String? {
+        guard utf8.count > prefix.utf8.count + suffix.utf8.count, utf8.starts(with: prefix.utf8),
+            utf8.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
+        else { return nil }
+        let middle = utf8.dropFirst(prefix.utf8.count).dropLast(suffix.utf8.count)
+        return String(decoding: middle, as: UTF8.self)
+    }
+
+    /// The lower-case text after the last dot of a file name; empty if there is none.
+    var fileExtension: String {
+        let parts = utf8.split(separator: UInt8(ascii: "."))
+        return parts.count < 2
+            ? "" : String(decoding: parts[parts.count - 1], as: UTF8.self).lowercased()
+    }
+
+    /// The text without white space at its ends.
+    var trimmed: String {
+        String(drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+    }
+}
+
+extension Sequence<UInt8> {
+    var hexadecimal: String { map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined() }
+}

@@ -1,0 +1,294 @@
+internal import Glibc
+
+/// The directories of a folder, kept current through inotify, by polling, or both.
+///
+/// It stores no list of files, so its memory grows only with the directories. All paths are
+/// relative to the folder's root.
+final class FolderTree {
+    /// What the kernel has reported about a file.
+    struct Activity {
+        var wasChanged = false
+        /// A sync tool has moved its download there.
+        var wasDownloaded = false
+        var wasOpened = false
+    }
+
+    private struct Directory {
+        var watch: Int32?
+        var stamp: FileStamp?
+        /// It changed within the clock's resolution of the last scan, so it is scanned once more.
+        var isRacy = false
+        var subdirectories: Set<String> = []
+        var markers: Set<String> = []
+        var fileCount = 0
+        var problem: String?
+    }
+
+    let root: String
+    /// Whether other machines change it without the kernel's knowledge.
+    let isOnNetwork: Bool
+    private(set) var recent = RecentFiles()
+    /// Rises whenever a file may have appeared.
+    private(set) var generation = 0
+    private(set) var fileCount = 0
+    /// When the kernel last dropped events.
+    private(set) var lastOverflow: ContinuousClock.Instant?
+
+    private let inotify: Inotify?
+    private var inotifyProblem: String?
+    private var directories: [String: Directory] = [:]
+    private var paths: [Int32: String] = [:]
+    private var unwatched: Set<String> = []
+    private var troubled: Set<String> = []
+    /// Directories whose count of files is out of date.
+    private var uncounted: Set<String> = []
+    private var changedMarkers: Set<String> = []
+    private var activity: [String: Activity] = [:]
+    private var download: UInt32?
+    private var nextPoll = ContinuousClock.now
+    private var nextCount = ContinuousClock.now
+
+    /// Reads the whole folder.
+    init(root: String, pollsOnly: Bool, wake: @escaping @Sendable () -> Void) {
+        self.root = root
+        isOnNetwork = FolderCandidate.isOnNetwork(root)
+        inotify = pollsOnly ? nil : Inotify(wake: wake)
+        if inotify == nil && !pollsOnly { inotifyProblem = "fs.inotify.max_user_instances" }
+        scan("")
+    }
+
+    /// Whether some changes are found only by polling.
+    var isPolled: Bool { isOnNetwork || !unwatched.isEmpty }
+
+    /// What does not work, a sentence each.
+    var problems: [String] {
+        let limit = inotifyProblem.flatMap { setting in
+            unwatched.isEmpty
+                ? nil
+                : "\(unwatched.count) directories of \(root) are polled, which is slower, because "
+                    + "the kernel's limit is reached; raise \(setting) with sysctl"
+        }
+        return [limit].compactMap(\.self)
+            + troubled.sorted().compactMap { directories[$0]?.problem }
+    }
+
+    /// Whether a directory belongs to the folder. No symbolic link and no `..` does.
+    func has(directory: String) -> Bool { directories[directory] != nil }
+
+    /// Whether the kernel reports this machine's changes in a directory.
+    func isWatched(directory: String) -> Bool { directories[directory]?.watch != nil }
+
+    /// Has the kernel also report when the files of a directory are opened.
+    func reportOpens(in directory: String) {
+        guard isWatched(directory: directory) else { return }
+        _ = inotify?.add(Path.join(root, directory), opens: true)
+    }
+
+    /// Catches up with the disk.
+    ///
+    /// - Returns: the markers that may have changed, and what happened to documents and to
+    ///   directories.
+    func update() -> (markers: Set<String>, activity: [String: Activity]) {
+        var restructured: Set<String> = []
+        for event in inotify?.take() ?? [] {
+            guard !event.has(IN_Q_OVERFLOW) else {
+                lastOverflow = .now
+                restructured.formUnion(directories.keys)
+                continue
+            }
+            if let directory = take(event) { restructured.insert(directory) }
+        }
+        for directory in restructured.sorted() where has(directory: directory) { scan(directory) }
+        if isPolled, nextPoll <= .now { nextPoll = paced(poll) }
+        if !uncounted.isEmpty, nextCount <= .now { nextCount = paced(recount) }
+        return (exchange(&changedMarkers, with: []), exchange(&activity, with: [:]))
+    }
+
+    /// An existing document's path as the disk spells it, which may be in another normal form.
+    func document(at path: String) -> String? {
+        let (typed, name) = Path.split(path)
+        // Strings are equal in all normal forms.
+        guard FolderFile.isDocument(named: name), let index = directories.index(forKey: typed)
+        else {
+            return nil
+        }
+        let directory = directories.keys[index]
+        let absolute = Path.join(root, directory)
+        let isFile = { (name: String) in FileStamp(Path.join(absolute, name))?.isFile == true }
+        if isFile(name) { return Path.join(directory, name) }
+        guard name.utf8.contains(where: { $0 >= 0x80 }) else { return nil }
+        return Files.names(in: absolute).first { $0 == name && isFile($0) }
+            .map { Path.join(directory, $0) }
+    }
+
+    /// Searches all documents. This reads every directory, so it is for rare cases.
+    func findDocument(where isWanted: (_ path: String, _ inode: UInt64) -> Bool) -> String? {
+        for directory in directories.keys {
+            for entry in (try? Files.list(Path.join(root, directory)))?.entries ?? []
+            where entry.isFile && FolderFile.isDocument(named: entry.name) {
+                let path = Path.join(directory, entry.name)
+                if isWanted(path, entry.inode) { return path }
+            }
+        }
+        return nil
+    }
+
+    /// Does periodic work, and gives the time for its next turn.
+    private func paced(_ work: () -> Void) -> ContinuousClock.Instant {
+        let duration = ContinuousClock().measure(work)
+        let least = FolderLimits.pollPause - FolderLimits.busyPause
+        return .now + max(least, duration * FolderLimits.pollFactor)
+    }
+
+    private func poll() {
+        for path in isOnNetwork ? Array(directories.keys) : Array(unwatched) {
+            guard let directory = directories[path],
+                directory.isRacy || directory.stamp != FileStamp(Path.join(root, path))
+            else { continue }
+            scan(path)
+        }
+    }
+
+    private func recount() {
+        for path in exchange(&uncounted, with: []) where has(directory: path) {
+            scan(path, readingTimes: false)
+        }
+    }
+
+    /// Takes one event; gives its directory if that must be scanned at once.
+    private func take(_ event: Inotify.Event) -> String? {
+        guard let directory = paths[event.watch] else { return nil }
+        let isStructural = event.has(IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO)
+        let path = Path.join(directory, event.name)
+        if event.has(IN_ISDIR) {
+            // New permissions may make a directory readable.
+            if event.has(IN_ATTRIB), troubled.contains(path) { return path }
+            guard isStructural else { return nil }
+            drop(path)
+            activity[path] = Activity(wasChanged: true)
+            return directory
+        }
+        if event.name == Folder.nameFile { return isStructural ? directory : nil }
+        if MarkerName(event.name) != nil {
+            changedMarkers.insert(path)
+            if event.has(IN_DELETE | IN_MOVED_FROM) {
+                directories[directory]?.markers.remove(event.name)
+            } else {
+                directories[directory]?.markers.insert(event.name)
+            }
+        } else if event.has(IN_MOVED_FROM), SyncTool.isDownload(named: event.name) {
+            download = event.cookie
+        } else if FolderFile.isDocument(named: event.name) {
+            takeDocument(event, at: path)
+            if isStructural {
+                uncounted.insert(directory)
+                generation += 1
+            }
+        }
+        return nil
+    }
+
+    private func takeDocument(_ event: Inotify.Event, at path: String) {
+        guard !event.has(IN_OPEN) else {
+            activity[path, default: Activity()].wasOpened = true
+            return
+        }
+        if activity[path]?.wasChanged != true {
+            recent.note(path, FileStamp(Path.join(root, path)))
+        }
+        activity[path, default: Activity()].wasChanged = true
+        if event.has(IN_MOVED_TO), event.cookie == download {
+            activity[path]?.wasDownloaded = true
+        }
+    }
+
+    /// Reads a directory, and those below it that are new.
+    private func scan(_ path: String, readingTimes: Bool = true) {
+        let absolute = Path.join(root, path)
+        let old = directories[path] ?? Directory()
+        // The watch comes first, so that nothing changes unseen in between.
+        var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileStamp(absolute))
+        var documents: [String] = []
+        for entry in entries(of: path, problem: &new.problem) {
+            if entry.isDirectory {
+                if entry.name.utf8.first != UInt8(ascii: ".") {
+                    new.subdirectories.insert(entry.name)
+                }
+            } else if MarkerName(entry.name) != nil {
+                new.markers.insert(entry.name)
+            } else if entry.isFile, FolderFile.isDocument(named: entry.name) {
+                documents.append(entry.name)
+            }
+        }
+        new.fileCount = documents.count
+        // FAT and some servers keep times to two seconds.
+        new.isRacy = new.stamp.map { abs(($0.changed - .wallClock) / .seconds(1)) < 2 } ?? false
+        if readingTimes { recent.replace(directory: path, of: root, with: documents) }
+        changedMarkers.formUnion(old.markers.union(new.markers).map { Path.join(path, $0) })
+        fileCount += new.fileCount - old.fileCount
+        generation += 1
+        directories[path] = new
+        if new.problem == nil { troubled.remove(path) } else { troubled.insert(path) }
+        for name in old.subdirectories.subtracting(new.subdirectories) {
+            drop(Path.join(path, name))
+        }
+        for name in new.subdirectories where !has(directory: Path.join(path, name)) {
+            scan(Path.join(path, name))
+        }
+    }
+
+    private func entries(of path: String, problem: inout String?) -> [Files.Entry] {
+        let absolute = Path.join(root, path)
+        do {
+            let (entries, undecodable) = try Files.list(absolute)
+            if !path.isEmpty, entries.contains(where: { $0.isFile && $0.name == Folder.nameFile }) {
+                problem =
+                    "\(absolute) has its own .byline, so its files are not part of \(root); add it "
+                    + "as a folder, or delete that file"
+                return []
+            }
+            if undecodable > 0 {
+                problem =
+                    "\(undecodable) names in \(absolute) are not UTF-8, so those files are not "
+                    + "protected; rename them"
+            }
+            return entries
+        } catch {
+            if FileStamp(absolute) != nil { problem = error.description }
+            return []
+        }
+    }
+
+    private func watch(_ path: String, replacing old: Int32?) -> Int32? {
+        let watch = inotify?.add(Path.join(root, path))
+        if watch == nil, inotify != nil, errno == ENOSPC {
+            inotifyProblem = "fs.inotify.max_user_watches"
+        }
+        if let old, old != watch { unwatch(old, of: path) }
+        guard let watch else {
+            unwatched.insert(path)
+            return nil
+        }
+        unwatched.remove(path)
+        paths[watch] = path
+        return watch
+    }
+
+    /// A directory that was moved keeps its watch, which may already serve its new path.
+    private func unwatch(_ watch: Int32, of path: String) {
+        guard paths[watch] == path else { return }
+        paths[watch] = nil
+        inotify?.remove(watch)
+    }
+
+    private func drop(_ path: String) {
+        guard let directory = directories.removeValue(forKey: path) else { return }
+        if let watch = directory.watch { unwatch(watch, of: path) }
+        unwatched.remove(path)
+        troubled.remove(path)
+        fileCount -= directory.fileCount
+        recent.replace(directory: path, of: root, with: [])
+        changedMarkers.formUnion(directory.markers.map { Path.join(path, $0) })
+        for name in directory.subdirectories { drop(Path.join(path, name)) }
+    }
+}

@@ -1,0 +1,42 @@
+/// The most recently written documents of a folder, for the board.
+struct RecentFiles {
+    /// Modification times by directory and name. Twice the listed number leaves room for deletions.
+    private var times: [String: [String: Duration]] = [:]
+    private var count = 0
+    /// Files that are not newer than this have been dropped.
+    private var floor: Duration?
+
+    /// Paths and modification times, the newest first.
+    var newest: [(path: String, modified: Duration)] {
+        times.flatMap { directory, files in files.map { (Path.join(directory, $0), $1) } }
+            .sorted { ($1.1, $0.0) < ($0.1, $1.0) }
+    }
+
+    /// Notes a change of one path; `stamp` is nil if it is gone.
+    mutating func note(_ path: String, _ stamp: FileStamp?) {
+        let (directory, name) = Path.split(path)
+        if times[directory]?.removeValue(forKey: name) != nil { count -= 1 }
+        guard let stamp, stamp.isFile, floor.map({ stamp.modified > $0 }) ?? true else { return }
+        times[directory, default: [:]][name] = stamp.modified
+        count += 1
+        guard count > 4 * FolderLimits.listedFiles else { return }
+        let kept = newest.prefix(2 * FolderLimits.listedFiles)
+        (times, count, floor) = ([:], kept.count, kept.last?.modified)
+        for (path, modified) in kept {
+            times[Path.split(path).directory, default: [:]][Path.split(path).name] = modified
+        }
+    }
+
+    /// Reads the times of all documents in one directory.
+    mutating func replace(directory: String, of root: String, with names: [String]) {
+        count -= times.removeValue(forKey: directory)?.count ?? 0
+        if count < FolderLimits.listedFiles { floor = nil }
+        let absolute = Path.join(root, directory)
+        for name in names {
+            guard let stamp = FileStamp(Path.join(absolute, name)),
+                floor.map({ stamp.modified > $0 }) ?? true
+            else { continue }
+            note(Path.join(directory, name), stamp)
+        }
+    }
+}

@@ -1,0 +1,181 @@
+public import BylineClient
+internal import FoundationEssentials
+
+/// Claims the documents that this editor opens in her folders, and shows her colleagues' locks to
+/// her programs. It is a client of the daemon.
+///
+/// All work happens in passes, one at a time. A pass compares the disk and the newsroom with what
+/// should be, so a missed event costs only time.
+public final class FolderWatcher {
+    private let home: HomeLocation
+    private let context: WatchContext
+    private let wakes: AsyncStream<Void>
+    private var settings: FolderSettings
+    private var settingsStamp: FileStamp?
+    /// By path. A folder that has not been available yet has none.
+    private var folders: [String: WatchedFolder] = [:]
+    /// By path: why a folder is unavailable.
+    private var outages: [String: RootProbe.Outage] = [:]
+    private var probes: [String: RootProbe] = [:]
+    private var warnings: Set<String> = []
+    private var sent: (request: FoldersRequest, connection: Int)?
+    private var nextReport = ContinuousClock.now
+    private var lastPrune: ContinuousClock.Instant?
+
+    /// Reads a home's folders.
+    ///
+    /// - Parameter log: takes a line about each thing that happens.
+    public init(home: HomeLocation, log: @escaping @Sendable (String) -> Void) throws(FolderError) {
+        self.home = home
+        settingsStamp = FileStamp(home.folderSettings)
+        settings = try FolderSettings.load(from: home)
+        let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+        self.wakes = wakes
+        context = WatchContext(
+            client: DaemonClient(socketPath: home.socket),
+            versions: VersionStore(in: home.state, limits: settings.versions),
+            wake: { waker.yield() }, log: log)
+    }
+
+    /// Watches until the task is cancelled. The sessions of open documents stay behind, so a
+    /// watcher that starts within ten seconds keeps their locks.
+    public func run() async {
+        let (mirror, client, wake) = (NewsroomMirror(), context.client, context.wake)
+        async let _: Void = mirror.follow(client, wake: wake)
+        let session = SessionLink(for: "folders", client: client, wake: wake)
+        var timer: Task<Void, any Error>?
+        wake()
+        for await _ in wakes {
+            timer?.cancel()
+            await pass(mirror, session)
+            timer = Task { [pause = context.pause] in
+                try await Task.sleep(for: pause)
+                wake()
+            }
+            // A flood of events is taken in batches.
+            try? await Task.sleep(for: .milliseconds(10))
+        }
+        timer?.cancel()
+        for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
+    }
+
+    /// Removes the markers that a watcher has left in the folders.
+    ///
+    /// - Parameter path: the root of one folder that is being removed; nil for all.
+    public func cleanUp(_ path: String? = nil) {
+        for entry in settings.folders where entry.path == path ?? entry.path {
+            // The name does not matter here, and its file may be gone.
+            WatchedFolder(Folder(root: entry.path, name: "-"), entry, context: context)
+                .removeOwnMarkers(isFinal: path != nil)
+        }
+    }
+
+    private func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
+        let (newsroom, reports) = mirror.take()
+        context.beginPass(newsroom)
+        await reloadSettings()
+        for entry in settings.folders {
+            let isNew = folders[entry.path]?.isAvailable != true
+            await locate(entry)
+            guard let folder = folders[entry.path] else { continue }
+            await folder.update(outage: outages[entry.path], reports: reports)
+            if isNew, let tree = folder.tree {
+                context.log(
+                    "watching \(folder.folder.name) at \(entry.path): a \(entry.mode.rawValue) "
+                        + "with \(tree.fileCount) files\(tree.isPolled ? ", polled" : "")")
+            }
+        }
+        await report(in: session)
+        prune()
+    }
+
+    private func reloadSettings() async {
+        let stamp = FileStamp(home.folderSettings)
+        guard exchange(&settingsStamp, with: stamp) != stamp else { return }
+        do {
+            settings = try FolderSettings.load(from: home)
+        } catch {
+            return context.log("warning: \(error)")
+        }
+        context.versions = VersionStore(in: home.state, limits: settings.versions)
+        (outages, nextReport) = ([:], .now)
+        for (path, folder) in folders {
+            let entry = settings.folders.first { $0.path == path }
+            // With other options, the folder is read again and continues its sessions.
+            if entry == nil { await stopWatching(folder) }
+            if entry != folder.entry { folders[path] = nil }
+            folder.planter.forgetIgnoreRules()
+        }
+    }
+
+    /// Finds out whether a folder is available, and under which name.
+    private func locate(_ entry: FolderSettings.Entry) async {
+        // A share may have been mounted since the last pass.
+        let known = outages[entry.path].map(\.isHung) ?? true ? probes[entry.path] : nil
+        let probe =
+            known
+            ?? RootProbe(root: entry.path, isOnNetwork: FolderCandidate.isOnNetwork(entry.path))
+        probes[entry.path] = probe
+        switch await probe.read() {
+        case .failure(let outage): outages[entry.path] = outage
+        case .success(let folder):
+            outages[entry.path] = nil
+            guard folders[entry.path]?.folder != folder else { return }
+            if let renamed = folders[entry.path] { await stopWatching(renamed) }
+            folders[entry.path] = WatchedFolder(folder, entry, context: context)
+        }
+    }
+
+    private func stopWatching(_ folder: WatchedFolder) async {
+        for file in folder.files.values { await file.claim.letGo(isClean: false, atOnce: true) }
+        folder.removeOwnMarkers(isFinal: true)
+        context.log("no longer watching \(folder.folder.name) at \(folder.folder.root)")
+    }
+
+    /// Logs new warnings, and tells the daemon if anything looks different.
+    private func report(in session: SessionLink) async {
+        let connection = session.connection
+        guard nextReport <= .now || connection ?? sent?.connection != sent?.connection else {
+            return context.lookAgain(within: FolderLimits.flicker)
+        }
+        nextReport = .now + FolderLimits.pollPause
+        var request = FoldersRequest(session: session.id, folders: settings.folders.map(report))
+        let current = Set(request.folders.flatMap(\.warnings))
+        for warning in current.subtracting(warnings).sorted() { context.log("warning: \(warning)") }
+        warnings = current
+        guard let connection, sent?.request != request || sent?.connection != connection else {
+            return
+        }
+        let whole = request
+        for _ in 0..<8 where (try? APICoding.encode(request).count) ?? 0 > Limits.requestBytes {
+            for index in request.folders.indices { request.folders[index].halve() }
+        }
+        if (try? await context.client.report(request)) != nil { sent = (whole, connection) }
+    }
+
+    private func report(of entry: FolderSettings.Entry) -> FolderReport {
+        let folder = folders[entry.path]
+        var report = folder?.report ?? FolderReport(name: "", path: entry.path, mode: entry.mode)
+        report.openOutside = folder?.openOutside ?? []
+        report.warnings = outages[entry.path].map { [$0.description] } ?? folder?.warnings ?? []
+        return report
+    }
+
+    private func prune() {
+        let pause = Duration.seconds(context.hasCopied ? 5 : 3_600)
+        guard lastPrune.map({ $0.duration(to: .now) > pause }) ?? true else { return }
+        (lastPrune, context.hasCopied) = (.now, false)
+        let files = folders.values.flatMap(\.files.values)
+        let contents = files.flatMap { [$0.content, $0.change?.content] }
+        context.versions.prune(sparing: Set(contents.compactMap { $0?.digest }))
+    }
+}
+
+extension FolderReport {
+    /// Shortens its lists, so that it fits into a request.
+    fileprivate mutating func halve() {
+        if files.isEmpty { warnings.removeLast(warnings.count / 2) }
+        files = Array(files.prefix(files.count / 2))
+        if openOutside.count > files.count { openOutside.removeLast(openOutside.count / 2) }
+    }
+}

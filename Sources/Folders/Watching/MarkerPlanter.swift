@@ -1,0 +1,187 @@
+internal import BylineClient
+internal import Glibc
+internal import PrivateFiles
+
+/// Makes the watcher's own markers in a folder match the locks. Each pass states what should
+/// exist, so markers from before a crash need no special case.
+final class MarkerPlanter {
+    private let folder: Folder
+    /// By directory: the sync tools that may carry markers.
+    private var verdicts: [String: (careless: [SyncTool], at: ContinuousClock.Instant)] = [:]
+    /// How often each wanted marker was planted.
+    private var plantings: [String: Int] = [:]
+    /// The documents whose editor knows that their marker stays replaced.
+    private var explained: Set<String> = []
+    /// What did not work in the last pass.
+    private(set) var problems: [String] = []
+
+    init(folder: Folder) { self.folder = folder }
+
+    /// The warning about the sync tools that carry a directory; nil if all ignore markers.
+    func obstacle(in directory: String, maximumAge: Duration = FolderLimits.ignoreRules) -> String?
+    {
+        if verdicts[directory].map({ $0.at.duration(to: .now) > maximumAge }) ?? true {
+            let tools = SyncTool.carrying(folder.absolute(directory))
+            verdicts[directory] = (tools.filter { !$0.ignoresMarkers }, .now)
+        }
+        guard let tool = verdicts[directory]?.careless.first else { return nil }
+        let isNested = Path.relative(tool.root, to: folder.root) != nil
+        let remedy = tool.rulesFile.map { file in
+            isNested
+                ? "; add \(SyncTool.patterns.joined(separator: " ")) to \(file), one a line"
+                : "; run `byline folder add \(folder.root.quotedForShell) --write-ignores`"
+        }
+        return
+            "\(tool.kind.rawValue) may carry markers out of \(isNested ? tool.root : folder.root)"
+            + ", so editor programs there do not warn of colleagues' locks\(remedy ?? "")"
+    }
+
+    /// The rules may have been written just now.
+    func forgetIgnoreRules() { verdicts = [:] }
+
+    /// Plants the markers for these files' locks, and removes all other planted ones.
+    func plant(for files: [WatchedFile], in table: inout MarkerTable, user: LocalUser) {
+        problems = []
+        var wanted: [String: PlantedMarker] = [:]
+        for file in files {
+            guard let lock = file.shownLock?.lock, file.stamp != nil else { continue }
+            let directory = Path.split(file.path).directory
+            if let problem = obstacle(in: directory) ?? travelling(to: file, in: table, user) {
+                problems.append(problem)
+                continue
+            }
+            for marker in PlantedMarker.all(for: lock, at: file.absolutePath)
+            where marker.name.fileName.utf8.count <= NAME_MAX {
+                wanted[Path.join(directory, marker.name.fileName)] = marker
+            }
+        }
+        plantings = plantings.filter { wanted[$0.key] != nil }
+        for (path, seen) in table.markers
+        where seen.marker?.author == .planted && wanted[path]?.bytes != seen.bytes {
+            remove(path, from: &table)
+            plantings[path] = nil
+        }
+        for (path, marker) in wanted where table.markers[path] == nil {
+            create(marker, at: path)
+            table.refresh([path])
+        }
+    }
+
+    /// Stops the saves of LibreOffice documents that their editor has lost, and allows them again.
+    func guardSaves(of file: WatchedFile, in table: inout MarkerTable) async {
+        for document in file.documents where document.program == .libreOffice {
+            let path = document.markerPath
+            guard document.closed == nil, let seen = table.markers[path] else { continue }
+            switch seen.marker?.author {
+            case .editor?:
+                guard seen.marker?.host.map(file.context.user.isOn) == true,
+                    let (holder, since) = await successor(
+                        of: document, marked: seen.stamp, in: file),
+                    obstacle(in: Path.split(path).directory) == nil
+                else { continue }
+                let bytes = PlantedMarker.replacement(
+                    of: seen.bytes, revision: document.base ?? "", for: holder, since: since)
+                overwrite(path, with: bytes, in: &table)
+                explained.remove(path)
+            case .replaced(let original, let revision)?:
+                guard file.isMine, file.change == nil, let revisions = await file.revisions() else {
+                    continue
+                }
+                if file.content?.revision == revision, file.missingSave(in: revisions) == nil {
+                    overwrite(path, with: original, in: &table)
+                } else if explained.insert(path).inserted {
+                    await file.context.alert(
+                        .fileStale, file.article,
+                        "\(file.article) has changed since you lost it, so LibreOffice will not "
+                            + "save over it; use Save As for your text, then open the file again")
+                }
+            case .planted?, nil: continue
+            }
+        }
+    }
+
+    /// The colleague who holds an open document, or who has saved it since its marker was written.
+    /// This machine may have slept through her whole tenure.
+    private func successor(
+        of document: OpenDocument, marked: FileStamp, in file: WatchedFile
+    ) async -> (Holder, Timestamp)? {
+        if let lock = file.colleaguesLock { return (lock.holder, lock.since) }
+        guard let last = file.isMine ? file.lock?.lastRevision : await file.revisions()?.last,
+            !last.by.isSelf, last.isOfFile, last.revision != document.base,
+            last.at.since1970 > marked.changed
+        else { return nil }
+        return (last.by, last.at)
+    }
+
+    /// Gives LibreOffice its own markers back.
+    func restoreOriginals(in table: inout MarkerTable) {
+        for (path, seen) in table.markers {
+            guard case .replaced(let original, _) = seen.marker?.author else { continue }
+            overwrite(path, with: original, in: &table)
+        }
+    }
+
+    /// Changes a marker unless a program has done so since it was read.
+    private func overwrite(_ path: String, with bytes: [UInt8], in table: inout MarkerTable) {
+        let absolute = folder.absolute(path)
+        defer { table.refresh([path]) }
+        guard Marker.bytes(at: absolute) == table.markers[path]?.bytes else { return }
+        do {
+            try Files.overwrite(absolute, with: bytes)
+        } catch {
+            problems.append(error.description)
+        }
+    }
+
+    /// Removes the replaced markers whose documents have been closed.
+    ///
+    /// - Parameter open: the marker paths of the open documents.
+    func removeReplacements(except open: Set<String>, in table: inout MarkerTable) {
+        for (path, seen) in table.markers where !open.contains(path) {
+            guard case .replaced = seen.marker?.author else { continue }
+            remove(path, from: &table)
+        }
+    }
+
+    /// A marker that the holder's own program has made shows that markers do reach other machines.
+    private func travelling(to file: WatchedFile, in table: MarkerTable, _ user: LocalUser)
+        -> String?
+    {
+        let hasArrived = table.markers.values.contains { seen in
+            guard seen.document == file.path, let marker = seen.marker, marker.author == .editor,
+                let host = marker.host, let since = file.shownLock?.lock.since.since1970
+            else { return false }
+            return !user.isOn(host: host) && seen.stamp.changed > since - FolderLimits.newMarker
+        }
+        return hasArrived ? travellingProblem : nil
+    }
+
+    private var travellingProblem: String {
+        "other machines create or remove markers in \(folder.root); make your sync tool ignore "
+            + "them, or add the folder with --share if all editors open the same files"
+    }
+
+    private func create(_ marker: PlantedMarker, at path: String) {
+        guard plantings[path, default: 0] < FolderLimits.plantings else {
+            return problems.append(travellingProblem)
+        }
+        do {
+            try marker.create(at: folder.absolute(path))
+            plantings[path, default: 0] += 1
+        } catch {
+            // A program of this editor may have been faster.
+            if FileStamp(folder.absolute(path)) == nil { problems.append(error.description) }
+        }
+    }
+
+    /// Removes a marker unless a program has made it its own since it was read.
+    private func remove(_ path: String, from table: inout MarkerTable) {
+        let absolute = folder.absolute(path)
+        if Marker.bytes(at: absolute) == table.markers[path]?.bytes, unlink(absolute) != 0,
+            errno != ENOENT
+        {
+            problems.append(FolderError(cannot: "remove \(absolute)").description)
+        }
+        table.refresh([path])
+    }
+}

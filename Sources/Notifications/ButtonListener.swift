@@ -1,0 +1,50 @@
+internal import BylineClient
+internal import CDBus
+
+/// Waits for a button of one notification.
+struct ButtonListener: Sendable {
+    /// The connection that showed it. Some desktops answer only there.
+    let connection: BusConnection
+    /// The notification's id.
+    let id: UInt32
+    /// The unique bus name of the service that shows it.
+    let service: String
+    let buttons: [NotificationButton]
+
+    /// Blocks until a button is pressed; nil if the notification is closed or the time is over.
+    func awaitPress(within limit: Duration) -> NotificationButton? {
+        let end = ContinuousClock.now + limit
+        repeat {
+            while let message = dbus_connection_pop_message(connection.pointer) {
+                defer { dbus_message_unref(message) }
+                if isSignal(message, "NotificationClosed", signature: "uu") { return nil }
+                if let button = button(in: message) { return button }
+            }
+            guard ContinuousClock.now < end else { break }
+            let left = ContinuousClock.now.duration(to: end) / .milliseconds(1)
+            guard dbus_connection_read_write(connection.pointer, Int32(max(left, 1))) != 0 else {
+                return nil
+            }
+        } while true
+        SessionBus.withdraw(id, on: connection)
+        return nil
+    }
+
+    private func button(in message: OpaquePointer) -> NotificationButton? {
+        guard isSignal(message, "ActionInvoked", signature: "us") else { return nil }
+        var arguments = DBusMessageIter()
+        var key: UnsafePointer<CChar>?
+        dbus_message_iter_init(message, &arguments)
+        dbus_message_iter_next(&arguments)
+        dbus_message_iter_get_basic(&arguments, &key)
+        return buttons.first { $0.verb.rawValue == key.map { String(cString: $0) } }
+    }
+
+    /// Whether a message is this signal of the service, about this notification.
+    private func isSignal(_ message: OpaquePointer, _ name: String, signature: String) -> Bool {
+        dbus_message_is_signal(message, SessionBus.service, name) != 0
+            && dbus_message_has_signature(message, signature) != 0
+            && dbus_message_has_sender(message, service) != 0
+            && SessionBus.number(in: message) == id
+    }
+}

@@ -1,0 +1,183 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+
+struct FolderAddCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "add",
+        abstract: "Watch a folder, or change how it is watched.",
+        discussion: """
+            Run it on every editor's machine. The file .byline in the folder holds its name, with \
+            which the ids of its articles begin; it is written if it is missing. All machines must \
+            use the same name, so the names that colleagues use are offered.
+
+            In a copy, Byline puts marker files beside the documents that colleagues hold, so that \
+            your editor program warns you. The sync tool must ignore them. Byline checks the rules \
+            of Syncthing, Nextcloud and git, and offers to add what is missing. With any other \
+            tool, --copy confirms that it ignores .~lock.*, .*.sw? and .#*.
+
+            EXAMPLES
+              byline folder add ~/Articles --copy
+              byline folder add ~/Articles --copy --write-ignores
+              byline folder add /mnt/newsroom --share --name Articles
+            """)
+
+    enum Mode: String, EnumerableFlag {
+        case copy, share
+
+        static func help(for value: Mode) -> ArgumentHelp? {
+            value == .copy
+                ? "Every machine has its own files, and a sync tool or git carries the changes."
+                : "All editors open the same files, for example on a file server."
+        }
+    }
+
+    @Argument(help: "The folder's directory.", completion: .directory)
+    var directory: String
+
+    @Flag var mode: Mode?
+
+    @Option(name: .long, help: "The name for a new .byline. Default: the directory's.")
+    var name: String?
+
+    @Flag(name: .long, help: "Add the sync tool's ignore rules without asking.")
+    var writeIgnores = false
+
+    @Flag(
+        name: .long, inversion: .prefixedNo,
+        help: "Find changes only by polling. Network file systems are polled anyway.")
+    var poll: Bool?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "How long after a save Emacs and Kate keep the lock. Default: 2m.",
+            valueName: "duration"))
+    var quietTime: Length?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("Days for which versions are kept. Default: 14.", valueName: "days"))
+    var keepDays: UInt32?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("MiB for the versions of all folders. Default: 1024.", valueName: "mib"))
+    var keepMib: UInt32?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("MiB of the largest file that is kept. Default: 50.", valueName: "mib"))
+    var keepFileMib: UInt32?
+
+    @OptionGroup var home: HomeOption
+
+    func run() async throws {
+        let location = try home.location()
+        guard location.holdsNewsroom else { throw Failure(.noDaemon, location.invitation) }
+        var settings = try FolderSettings.load(from: location)
+        let candidate = try FolderCandidate(directory)
+        let entry = try entry(for: candidate, replacing: settings.entry(of: candidate.root))
+        let colleagues = (try? await home.ask { try await $0.presence() }) ?? []
+        let naming = FolderNaming(candidate: candidate, members: colleagues, settings: settings)
+        let name = try naming.choose(given: name)
+        try settings.checkRoom(for: candidate.root, named: name)
+        var lines: [String] = []
+        if candidate.existing == nil {
+            _ = try Folder.create(at: candidate.root, name: name)
+            lines.append("Wrote \(candidate.root)/\(Folder.nameFile).")
+        }
+        if entry.mode == .copy { lines += try ignoreRules(of: candidate) }
+        settings.set(entry)
+        settings.versions = limits(from: settings.versions)
+        try settings.save(in: location)
+        lines.append("Added \(candidate.root) as the folder \(name), a \(entry.mode.rawValue).")
+        try Output.lines(lines + [await startWatcher(at: location)])
+        for warning in [naming.doubt(about: name), doubt(about: entry.mode, of: candidate)] {
+            if let warning { Output.error("byline: warning: \(warning)") }
+        }
+    }
+
+    private func entry(
+        for candidate: FolderCandidate, replacing old: FolderSettings.Entry?
+    ) throws -> FolderSettings.Entry {
+        let mode = try mode.map { FolderMode(rawValue: $0.rawValue) } ?? old?.mode ?? askForMode()
+        var entry = old ?? FolderSettings.Entry(path: candidate.root, mode: mode)
+        entry.mode = mode
+        entry.poll = poll ?? entry.poll
+        entry.quietSeconds = quietTime?.seconds ?? entry.quietSeconds
+        return entry
+    }
+
+    private func askForMode() throws(Failure) -> FolderMode {
+        let choice =
+            "all editors open the same files (share), or does each machine have its own, carried "
+            + "by a sync tool or git (copy)"
+        guard let answer = Prompt.ask("Do \(choice)? [share/copy]")?.lowercased() else {
+            throw Failure(.usage, "do \(choice)? Say so with --share or --copy")
+        }
+        guard
+            let mode = Mode.allCases.first(where: {
+                !answer.isEmpty && $0.rawValue.hasPrefix(answer)
+            })
+        else { throw Failure(.usage, "nothing was added; answer share or copy") }
+        return FolderMode(rawValue: mode.rawValue)
+    }
+
+    private func limits(from old: VersionStore.Limits?) -> VersionStore.Limits? {
+        guard keepDays ?? keepMib ?? keepFileMib != nil else { return old }
+        var limits = old ?? VersionStore.Limits()
+        limits.days = keepDays.map(Int.init) ?? limits.days
+        limits.totalMiB = keepMib.map(Int.init) ?? limits.totalMiB
+        limits.fileMiB = keepFileMib.map(Int.init) ?? limits.fileMiB
+        return limits
+    }
+
+    /// Verifies each sync tool's ignore rules, and offers to write them.
+    private func ignoreRules(of candidate: FolderCandidate) throws -> [String] {
+        try SyncTool.carrying(candidate.root).map { tool in
+            let name = tool.kind.rawValue
+            if tool.ignoresMarkers { return "The rules of \(name) ignore marker files." }
+            let consequence = "so your editor programs will not warn you of colleagues' locks"
+            guard let file = tool.rulesFile else {
+                return "Marker files cannot be kept out of \(name), \(consequence)."
+            }
+            let question = "\(name) must ignore marker files. Add the rules to \(file)? [Y/n]"
+            guard
+                writeIgnores
+                    || Prompt.ask(question).map({ ["", "y", "yes"].contains($0.lowercased()) })
+                        == true
+            else {
+                return "The rules of \(name) do not ignore marker files, \(consequence). Run this "
+                    + "command again with --write-ignores."
+            }
+            try tool.writeRules()
+            return tool.ignoresMarkers
+                ? "Added the rules for marker files to \(file)."
+                : "Added rules to \(file), but \(name) does not confirm them, \(consequence)."
+        }
+    }
+
+    private func doubt(about mode: FolderMode, of candidate: FolderCandidate) -> String? {
+        let tool = SyncTool.carrying(candidate.root).first { $0.kind != .git }
+        if mode == .share, let tool {
+            return "\(tool.kind.rawValue) syncs this directory; if every machine has its own "
+                + "files, add it again with --copy"
+        }
+        guard mode == .copy, tool == nil, candidate.isOnNetwork else { return nil }
+        return "this directory is on a network file system; if colleagues open the same files, add "
+            + "it again with --share"
+    }
+
+    /// Has systemd start the watcher; gives what the editor must know of it.
+    private func startWatcher(at location: HomeLocation) async -> String {
+        var isRunning = WatcherLock.isTaken(home: location)
+        if !isRunning, location.hasUnit {
+            isRunning = await UserUnit.control("start", UserUnit.watcher)
+        }
+        return isRunning
+            ? "Opening a document there now claims it."
+            : "Start the watcher with `byline folder watch\(location.option)`; opening a document "
+                + "then claims it."
+    }
+}

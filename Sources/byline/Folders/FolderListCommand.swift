@@ -1,0 +1,79 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+
+struct FolderListCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "Show your folders, their warnings, and the latest alerts about files.",
+        discussion: """
+            Also lists the documents on a share that are open outside Byline: they have a marker \
+            of another user or machine, but nobody has claimed them.
+
+            EXAMPLES
+              byline folder list
+              byline folder list --json
+            """)
+
+    /// The answer for programs.
+    private struct Listing: Encodable {
+        let watching: Bool
+        let folders: [FolderReport]
+        let alerts: [Event]
+    }
+
+    @OptionGroup var daemon: DaemonOptions
+
+    func run() async throws {
+        let location = try daemon.home.location()
+        let settings = try FolderSettings.load(from: location)
+        let isWatching = WatcherLock.isTaken(home: location)
+        let list = try? await daemon.home.ask { try await $0.folders() }
+        let reports = isWatching ? list?.folders ?? [] : []
+        let folders = settings.folders.map { entry in
+            reports.first { $0.path == entry.path }
+                ?? FolderReport(
+                    name: (try? Folder.at(entry.path))?.name ?? "", path: entry.path,
+                    mode: entry.mode)
+        }
+        let alerts = list?.alerts ?? []
+        if daemon.json {
+            return try Output.json(Listing(watching: isWatching, folders: folders, alerts: alerts))
+        }
+        guard !folders.isEmpty else {
+            return try Output.lines(["No folder is watched. Add one with `byline folder add DIR`."])
+        }
+        try Output.table(
+            ["FOLDER", "KIND", "FILES", "DIRECTORY"],
+            folders.map { folder in
+                [
+                    Cell(folder.name.isEmpty ? "-" : folder.name, .strong),
+                    Cell(folder.mode.rawValue),
+                    Cell(reports.contains(folder) ? "\(folder.fileCount)" : "-"), Cell(folder.path),
+                ]
+            })
+        let now = Clock.now()
+        try Output.lines(
+            folders.flatMap(\.openOutside).map(\.sentence)
+                + alerts.map { "\($0.at?.minute(now: now) ?? "")  \($0.text)" })
+        for warning in folders.flatMap(\.warnings) + outages(isWatching, list != nil, location) {
+            Output.error("byline: warning: \(warning)")
+        }
+    }
+
+    private func outages(_ hasWatcher: Bool, _ hasDaemon: Bool, _ home: HomeLocation) -> [String] {
+        [
+            ("the folder watcher", hasWatcher, home.watcherCommand),
+            ("the daemon", hasDaemon, home.startCommand),
+        ]
+        .filter { !$0.1 }
+        .map { "\($0.0) is not running, so nothing is claimed; start it with `\($0.2)`" }
+    }
+}
+
+extension FolderReport.OpenOutside {
+    /// "a.docx is open outside Byline, in Microsoft Office (Jo)."
+    var sentence: String {
+        "\(article) is open outside Byline, in \(program)\(user.map { " (\($0))" } ?? "")."
+    }
+}

@@ -1,0 +1,76 @@
+internal import BylineClient
+internal import Folders
+
+/// Chooses a folder's name so that two machines do not give one folder two names.
+struct FolderNaming {
+    private let candidate: FolderCandidate
+    /// The colleagues' folders that this machine does not have yet, with the editors who use them.
+    private let offers: [(name: String, editors: String)]
+
+    init(candidate: FolderCandidate, members: [Presence], settings: FolderSettings) {
+        self.candidate = candidate
+        let others = members.filter { !$0.isSelf }
+        let taken = settings.folders.filter { $0.path != candidate.root }
+            .compactMap { try? Folder.at($0.path)?.name }
+        offers = Set(others.flatMap { $0.folders ?? [] }).subtracting(taken).sorted()
+            .filter { (try? FolderName.validated($0)) != nil }
+            .map { name in
+                let editors = others.filter { $0.folders?.contains(name) == true }.map(\.editor)
+                return (name, Set(editors).sorted().joined(separator: ", ").withoutControls)
+            }
+    }
+
+    /// - Parameter given: the value of `--name`.
+    func choose(given: String?) throws -> String {
+        let given = try given.map(FolderName.validated)
+        if let existing = candidate.existing {
+            guard given ?? existing.name != existing.name else { return existing.name }
+            throw Failure(
+                .usage,
+                "\(existing.root) is already the folder \(existing.name); to rename it, edit its "
+                    + "\(Folder.nameFile) on every machine")
+        }
+        let own = candidate.directoryName
+        if let name = given
+            ?? offers.first(where: { $0.name.lowercased() == own.lowercased() })?.name
+        {
+            return name
+        }
+        guard !offers.isEmpty else { return try validated(own) }
+        let list = offers.enumerated().map { "  \($0 + 1)  \($1.name) (\($1.editors))\n" }.joined()
+        let question =
+            "Colleagues use these folders:\n\(list)Type the number of the one that this is, or a "
+            + "name for a new folder:"
+        guard let answer = Prompt.ask(question), !answer.isEmpty else {
+            throw Failure(
+                .usage,
+                "colleagues use \(offerList); say with --name which of them this is, or give a new "
+                    + "folder its own name")
+        }
+        guard let number = Int(answer), (1...offers.count).contains(number) else {
+            return try FolderName.validated(answer)
+        }
+        return offers[number - 1].name
+    }
+
+    /// A warning if an existing `.byline` has a name that no colleague uses.
+    func doubt(about name: String) -> String? {
+        guard candidate.existing != nil, !offers.isEmpty,
+            !offers.contains(where: { $0.name == name })
+        else { return nil }
+        return "no colleague uses the name \(name), but \(offerList); if this is the same folder, "
+            + "write that name into its \(Folder.nameFile)"
+    }
+
+    private var offerList: String {
+        offers.map { "\($0.name) (\($0.editors))" }.joined(separator: ", ")
+    }
+
+    private func validated(_ directoryName: String) throws(Obstacle) -> String {
+        do {
+            return try FolderName.validated(directoryName)
+        } catch {
+            throw Obstacle("\(error), with --name")
+        }
+    }
+}

@@ -1,0 +1,37 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+
+struct FolderRemoveCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "remove",
+        abstract: "Stop watching a folder.",
+        discussion: """
+            Its open documents are released, and the markers that Byline put there are removed. \
+            The documents, the file .byline and your kept versions stay.
+
+            EXAMPLES
+              byline folder remove ~/Articles
+            """)
+
+    @Argument(help: "The folder's directory.", completion: .directory)
+    var directory: String
+
+    @OptionGroup var home: HomeOption
+
+    func run() throws {
+        let location = try home.location()
+        var settings = try FolderSettings.load(from: location)
+        guard let entry = settings.entry(of: directory) else {
+            throw Failure(
+                .other, "\(directory) is not one of your folders; `byline folder list` shows them")
+        }
+        // A watcher that runs does this itself.
+        if !WatcherLock.isTaken(home: location) {
+            try FolderWatcher(home: location) { _ in }.cleanUp(entry.path)
+        }
+        settings.remove(entry)
+        try settings.save(in: location)
+        try Output.lines(["\(entry.path) is no longer watched."])
+    }
+}

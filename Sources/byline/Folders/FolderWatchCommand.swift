@@ -1,0 +1,86 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+internal import FoundationEssentials
+internal import Glibc
+internal import UnixSignals
+
+struct FolderWatchCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "watch",
+        abstract: "Run the folder watcher in the foreground.",
+        discussion: """
+            With systemd, the unit byline-folders.service runs this at every login. It prints a \
+            line for each thing that happens, follows `byline folder add` and `remove`, and \
+            outlasts restarts of the daemon. If it is started again within 10 s of its end, the \
+            locks of open documents are not interrupted.
+
+            EXAMPLES
+              byline folder watch
+            """)
+
+    /// Only remove the markers of a watcher that has crashed.
+    @Flag(name: .long, help: .private)
+    var cleanUp = false
+
+    @OptionGroup var home: HomeOption
+
+    func run() async throws {
+        let location = try home.location()
+        if cleanUp {
+            guard let lock = try WatcherLock(home: location) else { return }
+            defer { withExtendedLifetime(lock) {} }
+            return try FolderWatcher(home: location) { _ in }.cleanUp()
+        }
+        guard try !FolderSettings.load(from: location).folders.isEmpty else {
+            throw Failure(.other, "there is no folder to watch; add one with `byline folder add`")
+        }
+        let lock = try await lock(location)
+        defer { withExtendedLifetime(lock) {} }
+        let guardian = startGuardian(location)
+        let signals = await UnixSignalsSequence(trapping: [.sigint, .sigterm, .sighup])
+        try await withThrowingTaskGroup { group in
+            group.addTask { for await _ in signals { return } }
+            group.addTask { try await FolderWatcher(home: location, log: Self.log).run() }
+            try await group.next()
+            group.cancelAll()
+            try await group.waitForAll()
+        }
+        write(guardian, "\n", 1)
+    }
+
+    @Sendable private static func log(_ text: String) {
+        // A full disk or a closed pipe must not end the protection.
+        try? Output.lines(["\(Clock.now().second)  \(text)"])
+    }
+
+    /// Waits briefly, because the markers of a crashed watcher may just be being removed.
+    private func lock(_ location: HomeLocation) async throws -> WatcherLock {
+        let end = ContinuousClock.now + CommandLimits.watcherLock
+        repeat {
+            if let lock = try WatcherLock(home: location) { return lock }
+            try await Task.sleep(for: .milliseconds(50))
+        } while .now < end
+        throw Failure(
+            .other,
+            "a folder watcher already runs for this home; `byline folder list` shows its state")
+    }
+
+    /// Starts a shell that removes the planted markers if this process is killed.
+    ///
+    /// - Returns: the descriptor on which a line tells the shell that there is nothing to do.
+    private func startGuardian(_ location: HomeLocation) -> Int32 {
+        var ends: [Int32] = [-1, -1]
+        guard
+            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0,
+            let program = try? FileManager.default.destinationOfSymbolicLink(
+                atPath: "/proc/self/exe")
+        else { return -1 }
+        defer { close(ends[0]) }
+        let script = #"trap '' INT TERM HUP; read -r _ || exec "$0" "$@""#
+        let command = ["/bin/sh", "-c", script, program, "folder", "watch", "--clean-up"]
+        _ = try? ChildProcess(
+            command + (location.named.map { ["--home", $0] } ?? []), [ends[0]: STDIN_FILENO])
+        return ends[1]
+    }
+}

@@ -1,0 +1,72 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+
+struct VersionsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "versions",
+        abstract: "List the copies of a file that this machine has kept.",
+        discussion: """
+            The folder watcher keeps a private copy of each version that you opened or saved, and \
+            of both sides of an overwrite. `byline restore` writes one beside the document. The \
+            file itself may have been deleted.
+
+            EXAMPLES
+              byline versions budget.odt
+              byline versions Articles/budget.odt --json
+            """)
+
+    @OptionGroup var file: FileArgument
+    @OptionGroup var daemon: DaemonOptions
+
+    func run() throws {
+        let location = try daemon.home.location()
+        let article = try file.resolved(in: location).article
+        let versions = VersionStore(in: location.state).versions(of: article)
+        if daemon.json { return try Output.json(versions) }
+        guard !versions.isEmpty else {
+            return try Output.lines(["This machine has kept no version of \(article)."])
+        }
+        let now = Clock.now()
+        try Output.table(
+            ["VERSION", "KEPT", "BYTES", "WHY"],
+            versions.map {
+                [
+                    Cell($0.revision, .strong), Cell(Clock.since($0.at, now: now)),
+                    Cell("\($0.bytes)"), Cell(Self.explain($0.reason)),
+                ]
+            })
+    }
+
+    private static func explain(_ reason: VersionStore.Reason) -> String {
+        switch reason {
+        case .opened: "you opened it"
+        case .saved: "you saved it"
+        case .replaced: "it was overwritten or deleted"
+        case .conflicting: "it overwrote the holder's text"
+        }
+    }
+}
+
+/// A file in a folder, by its path or its article's id.
+struct FileArgument: ParsableArguments {
+    @Argument(help: "The file's path, or its article's id.", completion: .file())
+    var file: String
+
+    /// The article, and where its file is or was.
+    func resolved(in home: HomeLocation) throws -> (article: String, path: String) {
+        if let found = try FolderFile.named(file) { return (found.article, found.path) }
+        for entry in try FolderSettings.load(from: home).folders {
+            if let path = try? Folder.at(entry.path)?.path(ofArticle: file) {
+                return (try ArticleName.normalized(file), path)
+            }
+        }
+        guard let found = try FolderFile.at(file) else {
+            throw Failure(
+                .other,
+                "\(file) is not in a folder, so no versions of it are kept; `byline folder list` "
+                    + "shows your folders")
+        }
+        return (found.article, found.path)
+    }
+}

@@ -1,0 +1,63 @@
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Folders
+
+@Suite struct FolderTreeTests {
+    @Test(arguments: [false, true])
+    func `after random changes it equals a fresh reading`(pollsOnly: Bool) async throws {
+        let scratch = try Scratch()
+        let tree = FolderTree(root: scratch.root, pollsOnly: pollsOnly) {}
+        var table = MarkerTable(folder: Folder(root: scratch.root, name: "A"))
+        let places = ["a", "b", "a/a", "a/b", "b/a", "a/a/b"]
+        var script: [String] = []
+        for _ in 0..<12 {
+            let steps = (0..<12).map { _ in
+                let (one, other) = (places.shuffled()[0], places.shuffled()[0])
+                return [
+                    "mkdir -p \(one)", "mkdir -p \(one)", "mv -T \(one) \(other)", "rm -r \(one)",
+                    "touch \(one)/x.md \(one)/.x.md.swp", "touch \(one)/y.md",
+                    "rm \(one)/.x.md.swp",
+                    "mv \(one)/.x.md.swp \(other)/",
+                ].shuffled()[0]
+            }
+            script += steps
+            try scratch.sh("set +e; { \(steps.joined(separator: "; ")); } 2>/dev/null; true")
+            table.refresh(tree.update().markers)
+        }
+        let fresh = FolderTree(root: scratch.root, pollsOnly: true) {}
+        let markers = fresh.update().markers
+        try await eventually("it has caught up with \(script)", within: .seconds(30)) {
+            table.refresh(tree.update().markers)
+            return Set(table.markers.keys) == markers && tree.fileCount == fresh.fileCount
+                && places.allSatisfy { tree.has(directory: $0) == fresh.has(directory: $0) }
+                && Set(tree.recent.newest.map(\.path)) == Set(fresh.recent.newest.map(\.path))
+        }
+    }
+
+    @Test func `links, hidden directories and inner folders are left out`() throws {
+        let scratch = try Scratch()
+        for name in ["in/a.md", "in/a.md~", "in/.git/b", "in/sub/.byline", "in/sub/c", "out/d"] {
+            try scratch.write(name)
+        }
+        try scratch.sh(#"ln -s ../out in/link; touch "in/$(printf '\351')""#)
+        let tree = FolderTree(root: scratch.root + "/in", pollsOnly: false) {}
+        #expect(tree.fileCount == 1 && !tree.has(directory: "link") && !tree.has(directory: ".."))
+        #expect(tree.problems.count == 2 && tree.problems[0].contains("not UTF-8"))
+        try scratch.sh("rm -r in")
+    }
+
+    @Test func `the newest files are listed, of however many`() throws {
+        let scratch = try Scratch()
+        for number in (1...1_500).shuffled() {
+            try FileManager.default.setAttributes(
+                [.modificationDate: Date(timeIntervalSince1970: Double(number))],
+                ofItemAtPath: try scratch.write("\(number % 7)/\(number)"))
+        }
+        let newest = FolderTree(root: scratch.root, pollsOnly: true) {}.recent.newest
+        #expect(
+            newest.prefix(200).map(\.path) == (1_301...1_500).reversed().map { "\($0 % 7)/\($0)" })
+    }
+}

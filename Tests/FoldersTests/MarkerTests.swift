@@ -1,0 +1,92 @@
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Folders
+
+@Suite struct MarkerTests {
+    private func lock(_ holder: Holder) -> Lock {
+        Lock(
+            article: "a", state: .held, holder: holder, term: 1, token: 1, claim: "1-aa",
+            since: .now, established: true)
+    }
+
+    @Test(
+        arguments: [
+            (".~lock.a b.odt#", .libreOffice, "a b.odt"), (".a.md.swp", .swap, "a.md"),
+            (".a.md.swo", .swap, "a.md"), (".#a.md", .emacs, "a.md"),
+            (".a.md.kate-swp", .kate, "a.md"), ("~$a.docx", .microsoftOffice, "a.docx"),
+            (".\u{301}a.swp", .swap, "\u{301}a"),
+        ] as [(String, MarkerName.Kind, String)])
+    func `a name tells the format and the document`(
+        name: String, kind: MarkerName.Kind, document: String
+    ) {
+        #expect(MarkerName(name) == MarkerName(kind, of: document))
+    }
+
+    @Test(arguments: ["a.swp", ".a.swx", ".swp", ".~lock.#", ".byline", "~a", ".#"])
+    func `other names are no markers`(name: String) { #expect(MarkerName(name) == nil) }
+
+    @Test func `a name that Office has cut finds its document`() {
+        let names = ["Annual report.docx", "minutes.doc", "memo.docx", "Annual report.xlsx"]
+        let markers = ["~$nual report.docx", "~$inutes.doc", "~$memo.docx", "~$Annual report.xlsx"]
+        #expect(markers.map { MarkerName($0)?.document(among: names) } == names)
+        #expect(MarkerName("~$gone.docx")?.document(among: names) == nil)
+    }
+
+    @Test func `planted markers name any holder, and every truncation is refused`() throws {
+        let holder = Holder(member: "aa", editor: #"Zoë, "Z"; a\b@c"#, device: "d.1", isSelf: false)
+        let planted = PlantedMarker.all(for: lock(holder), at: "/a/b.md")
+        #expect(planted.map(\.name.fileName) == [".~lock.b.md#", ".b.md.swp", ".#b.md"])
+        #expect(PlantedMarker.all(for: lock(holder), at: "/a/b.ODT").count == 1)
+        for one in planted {
+            let marker = try #require(Marker(one.name.kind, bytes: one.bytes))
+            #expect(marker.author == .planted && marker.user?.hasPrefix(holder.editor) == true)
+            for length in one.bytes.indices {
+                let cut = Marker(one.name.kind, bytes: Array(one.bytes[..<length]))
+                #expect(cut == nil || one.name.kind == .emacs && cut?.author == .editor)
+            }
+        }
+    }
+
+    @Test func `a replacement carries the original marker`() {
+        let original = Array(#"A\, B,ada,host-1,01.02.2026 10:00,file:///profile;"#.utf8)
+        #expect(Marker(.libreOffice, bytes: original)?.user == "A, B")
+        let bytes = PlantedMarker.replacement(
+            of: original, revision: "12ab", for: .ada, since: .now)
+        #expect(
+            Marker(.libreOffice, bytes: bytes)?.author
+                == .replaced(original: original, revision: "12ab"))
+    }
+
+    @Test func `a host is this one with a domain, or cut to a field's length`() {
+        let user = LocalUser(login: "ada", host: String(repeating: "h", count: 45))
+        #expect(user.isOn(host: user.host.uppercased() + ".example.org"))
+        #expect(user.isOn(host: String(user.host.prefix(39))) && !user.isOn(host: "hhh"))
+    }
+
+    @Test("Kate's marker counts while a process has it open, and Emacs's not for another program")
+    func liveness() async throws {
+        let scratch = try Scratch()
+        let (folder, user) = (Folder(root: scratch.root, name: "A"), LocalUser.current)
+        let child = try Child(["tail", "-f", try scratch.write(".a.md.kate-swp")])
+        defer { child.send(SIGKILL) }
+        try scratch.sh("ln -s me@\(user.host).\(child.pid) '.#a.md'; mkfifo .a.md.swp")
+        var table = MarkerTable(folder: folder)
+        table.refresh([".a.md.kate-swp", ".#a.md", ".a.md.swp"])
+        func document(_ path: String) -> OpenDocument? {
+            table.markers[path].flatMap { OpenDocument($0, at: path, in: folder, user: user) }
+        }
+        let kate = try await eventually("it is open") { document(".a.md.kate-swp") }
+        #expect(
+            kate.changes == .unsaved && document(".#a.md") == nil && document(".a.md.swp") == nil)
+        kate.update(nil, in: folder, quietTime: .seconds(100))
+        #expect(kate.changes == .unchanged && kate.closed == nil)
+        kate.update(nil, in: folder, quietTime: .zero)
+        #expect(kate.closed != nil)
+        child.send(SIGKILL)
+        child.wait()
+        #expect(document(".a.md.kate-swp") == nil)
+    }
+}

@@ -1,0 +1,24 @@
+import Dispatch
+import TestSupport
+import Testing
+
+@testable import Folders
+
+@Suite struct RootProbeTests {
+    @Test func `a server that blocks is an outage until it answers`() async throws {
+        let scratch = try Scratch()
+        try scratch.write(".byline", "Articles")
+        let server = DispatchSemaphore(value: 0)
+        let probe = RootProbe(root: scratch.root, isOnNetwork: true) { _ in
+            server.wait()
+            server.signal()
+        }
+        for _ in 1...2 {
+            let result = await probe.read(within: .milliseconds(50))
+            let outage = #expect(throws: RootProbe.Outage.self) { try result.get() }
+            #expect(outage?.isHung == true)
+        }
+        server.signal()
+        try await eventually("it is back") { try await probe.read().get().name == "Articles" }
+    }
+}

@@ -1,0 +1,67 @@
+import BylineClient
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Folders
+
+@Suite struct VersionStoreTests {
+    private let scratch: Scratch
+    private var store: VersionStore
+
+    init() throws {
+        scratch = try Scratch()
+        store = VersionStore(in: scratch.root + "/state")
+    }
+
+    @discardableResult
+    private func save(_ text: String, of article: String = "a", daysAgo: Int64 = 0) throws
+        -> VersionStore.Content
+    {
+        let content = try store.capture(
+            try scratch.write("a.md", text), size: Int64(text.utf8.count))
+        let time = Timestamp(milliseconds: Timestamp.now.milliseconds - daysAgo * 86_400_000)
+        try store.keep(content, of: article, because: .saved, at: time)
+        return content
+    }
+
+    private var objects: [String] { Files.names(in: scratch.root + "/state/versions/objects") }
+
+    @Test func `equal contents are stored once, and privately`() throws {
+        for text in ["abc", "abc", "other", "abc"] { try save(text) }
+        try save("abc", of: "b")
+        let versions = store.versions(of: "a")
+        #expect(versions.count == 3 && versions[0].revision == "ba7816bf8f01cfea")
+        #expect(objects.count == 2)
+        #expect(FileStamp(scratch.root + "/state/versions").map { $0.mode & 0o077 } == 0)
+    }
+
+    @Test mutating func `the oldest go first, by age and by size`() throws {
+        store.limits.totalMiB = 1
+        try save("too old", daysAgo: 15)
+        let contents = try ["a", "b", "c"].map { try save(String(repeating: $0, count: 400_000)) }
+        let inUse = try store.capture(try scratch.write("b.md", "in use"), size: 6)
+        store.prune(sparing: [inUse.digest])
+        #expect(store.versions(of: "a").map(\.revision) == contents.suffix(2).map(\.revision))
+        #expect(Set(objects) == Set((contents.suffix(2) + [inUse]).map(\.digest)))
+    }
+
+    @Test mutating func `a file over the limit has a revision but no copy`() throws {
+        store.limits.fileMiB = 0
+        let content = try store.capture(try scratch.write("a.md", "abc"), size: 3)
+        #expect(content.revision == "ba7816bf8f01cfea" && objects.isEmpty)
+        #expect(throws: FolderError.self) { try store.keep(content, of: "a", because: .saved) }
+    }
+
+    @Test func `a restore replaces nothing, and refuses a damaged copy`() throws {
+        try save("abc")
+        let (version, document) = (store.versions(of: "a")[0], try scratch.write("a.md", "new"))
+        try scratch.sh("ln -s a.md a.restored-ba7816bf.md")
+        let path = try store.restore(version, beside: document)
+        #expect(path == scratch.root + "/a.restored-ba7816bf-2.md")
+        #expect(Files.text(of: path) == "abc" && Files.text(of: document) == "new")
+        try scratch.sh("chmod u+w \(version.path); echo x > \(version.path)")
+        #expect(throws: FolderError.self) { try store.restore(version, beside: document) }
+        #expect(FileStamp(scratch.root + "/a.restored-ba7816bf-3.md") == nil)
+    }
+}

@@ -1,0 +1,73 @@
+import Foundation
+import TestSupport
+
+/// A program in a terminal on a workstation.
+struct Terminal {
+    private let station: Workstation
+    private let socket: String
+
+    /// Starts a shell command in the folder.
+    init(_ station: Workstation, _ command: String) throws {
+        (self.station, socket) = (station, "\(station.home)/tmux-\(UUID().uuidString.prefix(8))")
+        try station.sh(#"tmux -u -S "$1" new-session -d -x 200 -y 50 "exec $2""#, socket, command)
+    }
+
+    static func vim(_ station: Workstation, _ name: String) throws -> Terminal {
+        try Terminal(station, "vim -u NONE -N -i NONE '\(name)'")
+    }
+
+    /// Types keys as tmux names them: a text, or `Enter`, `Escape` or `C-x`.
+    func type(_ keys: String...) throws {
+        for key in keys { try station.sh(#"tmux -S "$1" send-keys "$2""#, socket, key) }
+    }
+
+    /// Waits until the screen contains a text.
+    func shows(_ text: String, line: Int = #line, file: String = #fileID) async throws {
+        try await eventually(
+            "the screen shows \(text)", within: .seconds(25), line: line, file: file
+        ) {
+            let screen = try station.sh(#"tmux -S "$1" capture-pane -p -J"#, socket)
+            guard screen.contains(text) else { throw NotAsExpected(description: screen) }
+            return true
+        }
+    }
+
+    /// Ends the program as a crash does.
+    func kill() throws {
+        try station.sh(#"kill -9 "$(tmux -S "$1" display-message -p '#{pane_pid}')""#, socket)
+    }
+}
+
+/// A headless LibreOffice on a workstation, with one document at a time.
+struct Office {
+    private let station: Workstation
+    private let pipe = "byline\(UUID().uuidString.prefix(8))"
+    private let process: Child
+
+    init(_ station: Workstation) throws {
+        self.station = station
+        process = try station.start([
+            "soffice", "--headless", "--norestore", "--accept=pipe,name=\(pipe);urp;",
+        ])
+    }
+
+    /// Runs a command of `office.py`, and gives its answer.
+    @discardableResult
+    func callAsFunction(_ verb: String, _ argument: String = "") async throws -> String {
+        // Its first start creates a profile, which takes long on a busy machine.
+        try await eventually("LibreOffice answers", within: .seconds(100)) { () -> String? in
+            let outcome = try station.attempt(
+                #"/usr/bin/python3 "$(dirname "$(command -v byline)")/office.py" "$@""#, pipe, verb,
+                argument)
+            guard outcome.status == 0 else { throw NotAsExpected(description: "\(outcome)") }
+            return outcome.output.trimmingCharacters(in: .newlines)
+        }
+    }
+
+    /// Ends it as a crash does. Its processes have the group of the one that was started.
+    func kill() {
+        killpg(process.pid, SIGKILL)
+        process.wait()
+        _ = try? Command.run("sh", "-c", "rm -f /tmp/OSL_PIPE_*_\(pipe)")
+    }
+}

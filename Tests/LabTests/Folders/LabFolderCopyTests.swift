@@ -1,0 +1,176 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension LabSuite {
+    /// Text editors on two copies, which the test syncs late.
+    @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
+    struct FolderCopy {
+        @Test("Vim, nano and Emacs name the holder, and the markers go when her text has arrived")
+        func planted() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                let vim = try Terminal.vim(ada, "story.md")
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                let second = try Terminal.vim(grace, "story.md")
+                try await second.shows("user name: Ada   host name: host-1")
+                try await grace.isTold("fileHeld", "Ada on host-1 has held Articles/story.md")
+                try second.type("q")
+                let nano = try Terminal(grace, "nano --locking story.md")
+                try await nano.shows("is being edited by Ada (with Byline")
+                try nano.type("n")
+                let emacs = try Terminal(grace, "emacs -nw -Q story.md")
+                try await emacs.shows("First draft.")
+                try emacs.type("x")
+                try await emacs.shows("locked by Ada@host-1")
+                try emacs.kill()
+                #expect(ada.markers == [".story.md.swp"] && grace.markers.count == 3)
+
+                try vim.type("A More.", "Escape", ":w", "Enter")
+                try await grace.sees("Ada", holding: "story.md", as: "saved")
+                try ada.sync("story.md", to: grace)
+                try await steadily("her save raises no alarm", for: .seconds(3)) {
+                    try grace.alerts("fileChanged").isEmpty
+                }
+                try vim.type("A Last.", "Escape", ":wq", "Enter")
+                try await grace.seesFree("story.md")
+                try await steadily("they wait for the text", for: .seconds(2)) {
+                    grace.markers.count == 3
+                }
+                try ada.sync("story.md", to: grace)
+                try await eventually("they go") { grace.markers.isEmpty }
+                #expect(try ada.listing().alerts.isEmpty)
+            }
+        }
+
+        @Test("a stale copy is reported until the text arrives, and an outside change is not stale")
+        func stale() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                grace.signalWatcher(SIGTERM)
+                let vim = try Terminal.vim(ada, "story.md")
+                try await grace.sees("Ada", holding: "story.md")
+                try vim.type("A More.", "Escape", ":wq", "Enter")
+                try await grace.seesFree("story.md")
+                try await grace.startWatcher()
+                let early = try Terminal.vim(grace, "story.md")
+                try await grace.isTold("fileStale", "Ada on host-1 saved a newer version")
+                try early.type(":q", "Enter")
+                try await ada.seesFree("story.md")
+                try ada.sync("story.md", to: grace)
+                try await grace.isTold("fileArrived", "that Ada on host-1 saved has arrived")
+
+                try ada.sh("echo 'Outside Byline.' >> story.md")
+                try ada.sync("story.md", to: grace)
+                let late = try Terminal.vim(grace, "story.md")
+                try late.type("A Mine.", "Escape", ":w", "Enter")
+                try await ada.seesSave(of: "story.md", on: grace)
+                #expect(try grace.listing().alerts.map(\.event) == ["fileStale", "fileArrived"])
+            }
+        }
+
+        @Test("a write, rename or deletion of a colleague's file tells both before any sync")
+        func intrusion() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                _ = try Terminal.vim(ada, "story.md")
+                try await eventually("Grace knows") { grace.markers.count == 3 }
+                let first = try grace.revision(of: "story.md")
+                let changes = [
+                    "echo Overwritten > story.md": "was overwritten",
+                    "mv story.md moved.md": "was renamed to Articles/moved.md",
+                ]
+                for (command, result) in changes.sorted(by: <) {
+                    try grace.sh(command)
+                    try await grace.isTold("fileChanged", "\(result) on this machine while Ada")
+                    try await ada.isTold("fileChanged", "\(result) by Grace on host-2 while you")
+                }
+                #expect(try grace.versions(of: "story.md").first == "replaced \(first)")
+                try ada.sh("cp \"$1\" story.md", grace.path("moved.md"))
+                try await eventually("the arrival is kept, and is no save of hers") {
+                    try ada.versions(of: "story.md").last
+                        == "conflicting \(ada.revision(of: "story.md"))"
+                }
+                #expect(try ada.alerts("fileChanged").count == 2)
+            }
+        }
+
+        @Test("planted markers go with a killed watcher, a removed folder, and a last known lock")
+        func cleanUp() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                try ada.sh("byline claim story.md")
+                let endings: [() throws -> Void] = [
+                    { grace.signalWatcher(SIGKILL) }, { grace.signalWatcher(SIGTERM) },
+                ]
+                for end in endings {
+                    try await eventually("they are planted") { grace.markers.count == 3 }
+                    try end()
+                    try await eventually("they go") { grace.markers.isEmpty }
+                    try await grace.startWatcher()
+                }
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                #expect(try grace.attempt("byline folder watch").errors.contains("already runs"))
+                try grace.sh("byline folder remove .")
+                try await eventually("they go") { grace.markers.isEmpty }
+                try grace.sh("byline folder add . --copy")
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                try grace.sh("mv .byline ~")
+                try await eventually("they go") { grace.markers.isEmpty }
+                try grace.sh("mv ~/.byline .")
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                try ada.host.lab.unplug(2)
+                try await eventually("they go", within: .seconds(30)) { grace.markers.isEmpty }
+                #expect(try grace.host.lock("Articles/story.md") != nil)
+            }
+        }
+
+        @Test("in a git work tree nothing is planted before git ignores it, and a push is refused")
+        func git() async throws {
+            try await Lab.withFolder("--copy") { station in
+                try station.sh("git init -q .; git init -q --bare ~/remote")
+            } _: { ada, grace in
+                try ada.sh("byline claim story.md")
+                try await grace.isWarned("git may carry markers")
+                try await grace.sees("Ada", holding: "story.md")
+                #expect(grace.markers.isEmpty)
+                #expect(
+                    try grace.sh("byline folder add . --write-ignores").contains("info/exclude"))
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                #expect(try grace.sh("git status --porcelain") == "?? .byline\n?? story.md\n")
+                let hook = Command.root.appendingPathComponent("scripts/hooks/pre-push").path
+                try Command.run("install", hook, grace.path(".git/hooks"))
+                let push = try grace.attempt(
+                    "git add .; git -c user.name=G -c user.email=g@example.org commit -qm One; "
+                        + "git push ~/remote HEAD")
+                #expect(push.status != 0)
+                #expect(push.errors.contains("Ada on host-1 holds Articles/story.md"), "\(push)")
+            }
+        }
+
+        @Test("the button Wait gets the article in its turn, and closing the file releases it")
+        func buttons() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                let desktop = try await SessionBus(grace.host)
+                defer { desktop.end() }
+                try ada.sh("byline claim story.md")
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                let reader = try Terminal(grace, "tail -f story.md")
+                try await eventually("it has buttons") {
+                    desktop.buttons == ["ask", "Ask", "wait", "Wait"]
+                }
+                desktop.press("wait")
+                try await eventually("she is in line") {
+                    try ada.host.lock("Articles/story.md")?.line.count == 1
+                }
+                try reader.kill()
+                try ada.sh("byline release story.md")
+                try await ada.sees("Grace", holding: "story.md")
+                try grace.sh("echo 'Without a marker.' >> story.md")
+                try await ada.seesSave(of: "story.md", on: grace)
+                try await eventually("they go") { grace.markers.isEmpty }
+                let vim = try Terminal.vim(grace, "story.md")
+                try vim.type("A More.", "Escape")
+                try await ada.sees("Grace", holding: "story.md", as: "unsaved")
+                try vim.type(":q!", "Enter")
+                try await ada.seesFree("story.md")
+            }
+        }
+    }
+}

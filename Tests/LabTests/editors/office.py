@@ -1,0 +1,61 @@
+"""Drive a running LibreOffice as its user would.
+
+usage: office.py PIPE new | open PATH | type TEXT | save | save-as PATH | text | close
+
+LibreOffice must have been started with --accept='pipe,name=PIPE;urp;'. Run this with Debian's
+Python, which has the module uno.
+"""
+
+import sys
+import time
+
+import uno
+from com.sun.star.beans import PropertyValue
+from com.sun.star.connection import NoConnectException
+
+
+def connect(pipe):
+    local = uno.getComponentContext()
+    resolver = local.ServiceManager.createInstance("com.sun.star.bridge.UnoUrlResolver")
+    deadline = time.monotonic() + 10
+    while True:
+        try:
+            return resolver.resolve(f"uno:pipe,name={pipe};urp;StarOffice.ComponentContext")
+        except NoConnectException:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.2)
+
+
+def main(pipe, verb, argument=""):
+    services = connect(pipe).ServiceManager
+    desktop = services.createInstance("com.sun.star.frame.Desktop")
+    if verb == "open":
+        document = desktop.loadComponentFromURL(uno.systemPathToFileUrl(argument), "_blank", 0, ())
+        print("refused" if not document else "read-only" if document.isReadonly() else "editable")
+        return
+    if verb == "new":
+        desktop.loadComponentFromURL("private:factory/swriter", "_blank", 0, ())
+        return
+    document = desktop.Components.createEnumeration().nextElement()
+    if verb == "type":
+        document.Text.insertString(document.Text.End, argument, False)
+    elif verb == "save":
+        # The call store() stays broken after one refusal; the menu's command recovers.
+        dispatcher = services.createInstance("com.sun.star.frame.DispatchHelper")
+        dispatcher.executeDispatch(document.CurrentController.Frame, ".uno:Save", "", 0, ())
+        print("unsaved" if document.isModified() else "saved")
+    elif verb == "save-as":
+        options = (PropertyValue(Name="FilterName", Value="writer8"),)
+        document.storeAsURL(uno.systemPathToFileUrl(argument), options)
+    elif verb == "text":
+        print(document.Text.String)
+    elif verb == "close":
+        document.setModified(False)
+        document.close(True)
+    else:
+        sys.exit(__doc__)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,96 @@
+"""What the folder watcher costs in a small and a large folder, and how soon it claims a document."""
+
+import argparse
+import importlib
+import os
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+from typing import Any
+
+# This module has no type annotations.
+newsroom: Any = importlib.import_module("newsroom")
+
+FILES_PER_DIRECTORY = 25
+IDLE_SECONDS = 20
+
+
+def fill(root: Path, count: int) -> None:
+    for number in range(count):
+        group = number // FILES_PER_DIRECTORY
+        directory = root / f"desk-{group // 50}" / f"week-{group}"
+        directory.mkdir(parents=True, exist_ok=True)
+        (directory / f"story-{number}.md").write_text(f"Story {number}\n")
+
+
+def processor_seconds(pid: int) -> float:
+    tasks = Path(f"/proc/{pid}/task").iterdir()
+    return sum(int((task / "schedstat").read_text().split()[0]) for task in tasks) / 1e9
+
+
+def peak_mib(pid: int) -> float:
+    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
+    return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) / 1024
+
+
+def open_and_close(colleague: Any, file: Path) -> float:
+    """Milliseconds from the moment at which Vim writes its marker until the colleague sees the lock."""
+    vim = subprocess.Popen(
+        [newsroom.LAB, "exec", "1", "vim", "--not-a-term", "-u", "NONE", "-N", "-i", "NONE", str(file)],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.DEVNULL,
+    )
+    try:
+        newsroom.wait("the colleague sees the lock", lambda: colleague.ask("/v1/locks"), pause=0.002)
+        return 1000 * (time.time() - file.with_name(f".{file.name}.swp").stat().st_mtime)
+    finally:
+        vim.communicate(b":q!\n")
+        newsroom.wait("the lock ends", lambda: not colleague.ask("/v1/locks"), pause=0.02)
+
+
+def measure(daemons: list[Any], root: Path, count: int, mode: str, claims: int) -> str:
+    newsroom.on(1, "byline", "folder", "add", str(root), "--share", mode)
+    start = time.monotonic()
+    watcher = newsroom.begin(1, "byline", "folder", "watch")
+    try:
+        newsroom.wait(
+            "the watcher is ready",
+            lambda: [(one["path"], one["fileCount"]) for one in daemons[0].ask("/v1/folders")["folders"]]
+            == [(str(root), count)],
+            pause=0.01,
+        )
+        ready = time.monotonic() - start
+        time.sleep(5)
+        before = processor_seconds(watcher.pid)
+        time.sleep(IDLE_SECONDS)
+        idle = 100 * (processor_seconds(watcher.pid) - before) / IDLE_SECONDS
+        directory = root / "desk-0" / "week-0"
+        times = [open_and_close(daemons[1], directory / f"story-{n % 25}.md") for n in range(claims)]
+        lock = f"{newsroom.percentile(times, 0.5):.0f} / {max(times):.0f}"
+        return f"{ready:<9.2f}{peak_mib(watcher.pid):<6.0f}{idle:<8.2f}{lock}"
+    finally:
+        watcher.terminate()
+        watcher.wait()
+        newsroom.on(1, "byline", "folder", "remove", str(root))
+
+
+def bench(chosen: argparse.Namespace) -> None:
+    claims = max(1, chosen.claims // 10)
+    print(f"{FILES_PER_DIRECTORY} files a directory, in the page cache; {claims} documents opened")
+    print("files   changes  ready s  MiB   idle %  lock seen, ms: median / slowest")
+    daemons = []
+    try:
+        newsroom.lab("up", "2")
+        daemons = newsroom.found(2)
+        for name, mode in (("inotify", "--no-poll"), ("polling", "--poll")):
+            for count in (5_000, 50_000):
+                with tempfile.TemporaryDirectory(prefix="byline-bench-", dir="/var/tmp") as scratch:
+                    root = Path(os.path.realpath(scratch)) / "Articles"
+                    fill(root, count)
+                    print(f"{count:<8}{name:9}{measure(daemons, root, count, mode, claims)}", flush=True)
+    finally:
+        for daemon in daemons:
+            daemon.process.terminate()
+            daemon.process.wait()
+        newsroom.lab("down")

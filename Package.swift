@@ -54,7 +54,6 @@ let package = Package(
         .target(name: "Vocabulary", swiftSettings: strict),
         .target(
             name: "Newsroom", dependencies: ["Redux", "Replication", "Vocabulary"],
-            exclude: ["Newsroom.docc"],
             swiftSettings: strict),
         .target(
             name: "Wire",
@@ -97,7 +96,7 @@ let package = Package(
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
             ],
             exclude: [
-                "LocalAPI.docc", "openapi.yaml", "redux/package.json", "redux/byline-redux.d.ts",
+                "openapi.yaml", "redux/package.json", "redux/byline-redux.d.ts",
                 "redux/testing.js", "redux/testing.d.ts",
             ],
             // In the program itself: only the two executables are installed.
@@ -135,7 +134,6 @@ let package = Package(
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
-            exclude: ["bylined.docc"],
             swiftSettings: strict),
         .executableTarget(
             name: "byline",
@@ -143,7 +141,6 @@ let package = Package(
                 "BylineClient", "Folders", "StandardStreams", "Vocabulary", argumentParser,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
-            exclude: ["byline.docc"],
             swiftSettings: strict),
         .target(
             name: "Simulator",
@@ -151,7 +148,6 @@ let package = Package(
                 "Newsroom", "Redux", "Replication", "Wire",
                 .product(name: "HeapModule", package: "swift-collections"),
             ],
-            exclude: ["Simulator.docc"],
             swiftSettings: strict),
         .executableTarget(
             name: "simulate",

@@ -1,6 +1,7 @@
 /// Every cap of the local side that server, client and CLI must agree on.
 public enum Limits {
-    /// Bytes of UTF-8 in an article id: fits a claim into one multicast packet (DESIGN 5).
+    /// Maximum UTF-8 bytes in an article id, so that a claim fits in one multicast packet.
+    /// See Architecture.md, Transport.
     public static let articleBytes = 256
     /// Bytes in a Unix socket's path: `sockaddr_un.sun_path` holds 108, one of them the NUL.
     public static let socketPathBytes = 107

@@ -21,7 +21,8 @@ public enum NewsroomLimits {
     /// The JSON that an application attaches to a claim. With it, the largest claim still fits the
     /// statement size that every released version accepts.
     public static let contextBytes = 1_024
-    /// How long a holder's programs get to save before the lock moves. DESIGN section 12.
+    /// How long a holder's programs get to save before the lock moves.
+    /// See Architecture.md, Hand-over.
     public static let yieldDeadline = Span.seconds(5)
     /// Yield requests in one status entry. Further take-overs wait for the deadline.
     public static let yieldRequests = 32

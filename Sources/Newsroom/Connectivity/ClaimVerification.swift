@@ -14,7 +14,8 @@ public struct Departure: Hashable, Sendable, Codable {
     }
 }
 
-/// Tracks what this node may have missed while it was off, asleep or cut off. DESIGN section 10.
+/// Tracks what this node may have missed while it was off, asleep or cut off.
+/// See Architecture.md, Connectivity.
 struct ClaimVerification: Hashable, Sendable {
     private(set) var departure = Departure()
     /// What the disk was given last.

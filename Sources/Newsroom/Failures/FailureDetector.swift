@@ -216,8 +216,8 @@ public struct FailureDetector: Hashable, Sendable {
         return changes
     }
 
-    /// The last one in the office works on, for the others are known to be gone; but only as long
-    /// as it is still in the office (DESIGN section 3).
+    /// Records a network change. The last editor in the office may keep working because the others
+    /// are known to be gone, but only on the same network. See Architecture.md, Connectivity.
     mutating func changeNetwork(_ roster: Roster, at now: Moment) -> Changes {
         isElsewhere = true
         watch.lookAgain(for: .judging)

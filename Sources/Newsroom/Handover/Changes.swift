@@ -1,5 +1,5 @@
 /// What a holder's programs have reported about an article's text. A claim without a report means
-/// "unknown", never "saved". DESIGN section 12.
+/// "unknown", never "saved". See Architecture.md, Hand-over.
 public struct Changes: Hashable, Sendable, Codable {
     /// Whether there is anything to save.
     public enum State: String, Hashable, Sendable, Codable, CaseIterable {

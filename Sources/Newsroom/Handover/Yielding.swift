@@ -32,7 +32,8 @@ struct Handovers: Hashable, Sendable {
     var requesters: Set<MemberID> = []
 }
 
-/// Lets a holder's programs save before a lock with unsaved changes moves. DESIGN section 12.
+/// Lets a holder's programs save before a lock with unsaved changes moves.
+/// See Architecture.md, Hand-over.
 ///
 /// A taker publishes a request in its status, and waits. The holder answers in its claim: the
 /// changes become saved, or `yielded` says that they cannot be. Only then does the taker claim, so

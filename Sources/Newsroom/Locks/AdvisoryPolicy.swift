@@ -21,7 +21,8 @@ public enum Settlement: Hashable, Sendable {
     case claimAgain(naming: [StampID])
 }
 
-/// The policy `advisory`: it never blocks anyone and decides in any partition. DESIGN section 2.
+/// The `advisory` policy, which never waits for peers and picks a holder in any partition.
+/// See Architecture.md, Advisory policy.
 public enum AdvisoryPolicy {
     /// The claim, of one a member, that decides the article: the highest term; within a term an
     /// established claim; then the lowest Lamport stamp; then the lowest member id.

@@ -2,7 +2,7 @@ internal import Replication
 
 /// Why a claim holds its article, and which claims lost to it.
 public struct Decision: Hashable, Sendable {
-    /// The rule that decided. DESIGN section 2.
+    /// The rule that selected the holder. See Architecture.md, Lock rules.
     public enum Rule: String, Hashable, Sendable, CaseIterable {
         /// No other claim was in the way.
         case unopposed

@@ -1,7 +1,7 @@
 internal import Replication
 
-/// How a claim comes to be established under the policy `advisory`: a majority tells its claimant
-/// that it decides, and the claimant says so in its own signed word. DESIGN section 2.
+/// Establishes claims under the `advisory` policy. Once a majority has acknowledged a claim, the
+/// claimant signs it again, marked as established. See Architecture.md, Advisory policy.
 ///
 /// A member gathers for `NewsroomLimits.gathering` what it has to acknowledge: many claims cost it
 /// one transaction and one packet, and no claim's way to the others waits for either.

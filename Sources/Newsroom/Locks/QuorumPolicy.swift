@@ -22,9 +22,10 @@ public struct Obstacles: Hashable, Sendable, Codable {
     }
 }
 
-/// The policy `quorum`: a claim counts only with the acks of a majority, and acks are promises.
-/// DESIGN section 2. In the words of Lamport's "Paxos Made Simple" (2001): a term is a ballot, the
-/// promise is the acceptor's, and naming a claim stands in for proposing its value again.
+/// The `quorum` policy: a claim counts only with the acks of a majority, and acks are promises. In
+/// the terms of Lamport's "Paxos Made Simple" (2001), a term is a ballot, the promise is the
+/// acceptor's, and naming a claim replaces proposing its value again.
+/// See Architecture.md, Quorum policy.
 ///
 /// Two majorities share a member, and a member acknowledges one claim a term: so one claim a term
 /// is certified. Majorities are of the voters, whom only a majority of the voters before can change

@@ -1,6 +1,7 @@
 public import Replication
 
-/// What a node remembers of its newsroom between runs, beside its own claims. DESIGN section 11.
+/// The newsroom state that a node keeps across restarts, in addition to its own claims.
+/// See Architecture.md, Durability.
 public struct Memory: Hashable, Sendable, Codable {
     /// The peers' newest entries, by member and then by version.
     public var peerEntries: [NewsroomEntry] = []

@@ -1,7 +1,8 @@
 internal import Replication
 
-/// The latest saves of every article. They belong to the newsroom, so they stay when the claim that
-/// reported them is replaced or forgotten, or its member is removed. DESIGN section 11.
+/// The latest saves of every article. They belong to the newsroom, so they remain when the claim
+/// that reported them is replaced or expires, or its member is removed.
+/// See Architecture.md, Revisions.
 struct RevisionLedger: Hashable, Sendable {
     /// By article, in the order of their positions.
     private(set) var saves: [ArticleID: [Save]] = [:]

@@ -1,4 +1,5 @@
-/// Who on this machine has an own claim open: it is released once nobody has. DESIGN section 3.
+/// The local owners of one of this member's claims. The claim is released when no owner remains.
+/// See Architecture.md, Sessions.
 public struct ClaimOwners: Hashable, Sendable, Codable {
     /// The editor claimed it outside of any session: it stays until it is released by hand.
     public internal(set) var isLasting: Bool

@@ -32,8 +32,9 @@ public struct SessionID: Hashable, Comparable, Sendable, Codable, CustomStringCo
     }
 }
 
-/// A program at work on this machine, such as a browser tab or a `byline edit`. Its claims are
-/// released `NewsroomLimits.sessionGrace` after its last connection closed. DESIGN section 3.
+/// A program running on this machine, such as a browser tab or `byline edit`. Its claims are
+/// released `NewsroomLimits.sessionGrace` after its last connection closes.
+/// See Architecture.md, Sessions.
 public struct Session: Hashable, Sendable {
     /// How many connections keep it open.
     public internal(set) var connections = 0

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// Holds back what the disk must know first. DESIGN section 6.
+/// Delays effects until the writes they depend on are durable. See Architecture.md, Durability.
 ///
 /// The records of one action are one write, and writes are numbered. What rests on any of them
 /// waits until all writes up to the newest are on disk. That is the whole rule for stamps,

@@ -5,7 +5,7 @@ internal import Wire
 /// What must come to pass once faults have stopped: a connected core converges in ten seconds, and
 /// in the end every lock has one living, acknowledged holder.
 final class Liveness: Checker {
-    /// How long a new entry may take to reach everybody (DESIGN section 9).
+    /// How long a new entry may take to reach every node. See Architecture.md, Invariants.
     private static let propagation = Delay.seconds(2)
 
     /// When a holder last answered an ask. Asks time out by themselves, also after the faults.

@@ -1,8 +1,9 @@
 internal import Newsroom
 internal import Replication
 
-/// The lock rules once more, slow and obvious, written from DESIGN section 2 and not from the
-/// production code: it sorts whole lists where that keeps minima, and counts acks one by one.
+/// A slow, simple implementation of the lock rules, written independently of the production code.
+/// It sorts whole lists instead of tracking minima, and counts acks one by one.
+/// See Architecture.md, Lock rules.
 struct Oracle {
     let policy: LockPolicy
     let members: [MemberID]

@@ -1,7 +1,7 @@
 internal import Newsroom
 
-/// What sessions claimed is released in time after the last connection of the last of them closed,
-/// and not before, by its own count of connections and claims. DESIGN section 3.
+/// Checks that a claim is released on time after its last session disconnects, and not earlier. The
+/// checker counts connections and claims itself. See Architecture.md, Sessions.
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>

@@ -112,7 +112,7 @@ final class Tokens: Checker {
                     .tokens,
                     "\(TraceText.name(rival)) still stands against \(TraceText.name(lock))")
             }
-            // What a removed member showed counts no more (Found.md, Open).
+            // Ignore the tokens of removed members. See Simulation.md, Open failures.
             let members = state.roster.members
             let highest = shown[article]?.filter {
                 $0.member != lock.member && members[$0.member] != nil

@@ -64,7 +64,7 @@ public struct Violation: Sendable, CustomStringConvertible {
     }
 }
 
-/// What must hold: DESIGN section 8.
+/// The properties that the simulator checks. See Architecture.md, Invariants.
 public enum Invariant: String, Sendable, CaseIterable {
     /// The same entries and facts give the same derived state.
     case sameState = "I1"

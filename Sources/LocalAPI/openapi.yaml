@@ -173,7 +173,7 @@ paths:
         '200': { description: 'The report. It lists no folders while the watcher is not running', content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
     post:
       summary: Replaces the folder watcher's report, and announces the folder names to colleagues. The report is removed when the session ends.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [session, folders], properties: { session: { type: string }, folders: { type: array, maxItems: 16, items: { $ref: '#/components/schemas/FolderReport' } } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [session, folders], properties: { session: { $ref: '#/components/schemas/SessionID' }, folders: { type: array, maxItems: 16, items: { $ref: '#/components/schemas/FolderReport' } } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The new state, content: { application/json: { schema: { $ref: '#/components/schemas/FolderList' } } } }
@@ -182,7 +182,7 @@ paths:
     post:
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
       description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged] }, article: { type: string }, text: { type: string, maxLength: 2048 }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
@@ -583,10 +583,10 @@ components:
       type: object
       required: [name, path, mode, fileCount, files, openOutside, warnings]
       properties:
-        name: { type: string, description: 'The prefix of the folder''s article ids, at most 64 bytes; empty if it has not been read yet' }
+        name: { type: string, maxLength: 64, pattern: '^[^\x00-\x1F\x7F-\x9F]*$', description: 'The prefix of the folder''s article ids, at most 64 bytes; empty if it has not been read yet' }
         path: { type: string }
         mode: { type: string, examples: [share, copy] }
-        fileCount: { type: integer }
+        fileCount: { type: integer, minimum: 0, maximum: 9007199254740991 }
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] } } } }
         warnings: { type: array, items: { type: string } }

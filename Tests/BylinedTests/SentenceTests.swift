@@ -202,6 +202,7 @@ import Testing
 
     @Test func `each announcement has one sentence, and the API's description names it`() throws {
         var names: Set = ["snapshot", "session", "overflow", "pending", "refreshed"]
+        names.formUnion(FileAlert.names.map(\.rawValue))
         var last: Announcement?
         while let (announcement, text) = next(after: last) {
             let event = views.event(announcement)

@@ -8,9 +8,11 @@ final class FolderTree {
     /// What the kernel has reported about a file.
     struct Activity {
         var wasChanged = false
-        /// A sync tool has moved its download there.
-        var wasDownloaded = false
+        /// Whether the last write was a sync tool's moving its download there; nil without a write.
+        var wasDownloaded: Bool?
         var wasOpened = false
+        /// Reports may be missing, because the folder was away or the kernel dropped some.
+        var hasGap = false
     }
 
     private struct Directory {
@@ -197,9 +199,8 @@ final class FolderTree {
             recent.note(path, FileStamp(Path.join(root, path)))
         }
         activity[path, default: Activity()].wasChanged = true
-        if event.has(IN_MOVED_TO), event.cookie == download {
-            activity[path]?.wasDownloaded = true
-        }
+        guard !event.has(IN_ATTRIB) else { return }
+        activity[path]?.wasDownloaded = event.has(IN_MOVED_TO) && event.cookie == download
     }
 
     /// Reads a directory, and those below it that are new.

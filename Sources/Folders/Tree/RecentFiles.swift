@@ -3,6 +3,8 @@ struct RecentFiles {
     /// Modification times by directory and name. Twice the listed number leaves room for deletions.
     private var times: [String: [String: Duration]] = [:]
     private var count = 0
+    /// Rises whenever the list may have changed.
+    private(set) var version = 0
     /// Files that are not newer than this have been dropped.
     private var floor: Duration?
 
@@ -15,6 +17,7 @@ struct RecentFiles {
     /// Notes a change of one path; `stamp` is nil if it is gone.
     mutating func note(_ path: String, _ stamp: FileStamp?) {
         let (directory, name) = Path.split(path)
+        version += 1
         if times[directory]?.removeValue(forKey: name) != nil { count -= 1 }
         guard let stamp, stamp.isFile, floor.map({ stamp.modified > $0 }) ?? true else { return }
         times[directory, default: [:]][name] = stamp.modified
@@ -30,6 +33,7 @@ struct RecentFiles {
     /// Reads the times of all documents in one directory.
     mutating func replace(directory: String, of root: String, with names: [String]) {
         count -= times.removeValue(forKey: directory)?.count ?? 0
+        version += 1
         if count < FolderLimits.listedFiles { floor = nil }
         let absolute = Path.join(root, directory)
         for name in names {

@@ -8,7 +8,7 @@ extension WatchedFile {
         let written = documents.map(\.process.bytesWritten)
         let now = currentStamp
         guard now != stamp else {
-            change = nil
+            (change, activity) = (nil, .init(wasOpened: activity.wasOpened))
             for (document, bytes) in zip(documents, written) {
                 document.noteUnchanged(now, revision: content?.revision, bytesWritten: bytes)
             }
@@ -30,7 +30,9 @@ extension WatchedFile {
     /// Takes a colleague's message about this file.
     func take(_ report: NewsroomMirror.Report) async {
         let notice = report.notice
-        guard reportedChanges.insert(notice.outcome).inserted, isMine else { return }
+        reportedChanges.insert(notice.outcome)
+        // A fast sync may have brought the change first.
+        guard isMine, exchange(&unattributedChange, with: nil) != notice.outcome else { return }
         let isKept = keep(content, because: .replaced)
         await context.alert(
             .fileChanged, article,
@@ -39,8 +41,8 @@ extension WatchedFile {
     }
 
     private var origin: ChangeOrigin {
-        if activity.wasDownloaded { return .remote }
-        guard folder.tellsLocalChanges(of: path) else { return .unknown }
+        if activity.wasDownloaded == true { return .remote }
+        guard !activity.hasGap, folder.tellsLocalChanges(of: path) else { return .unknown }
         return activity.wasChanged ? .local : .remote
     }
 
@@ -126,8 +128,10 @@ extension WatchedFile {
         let predatesLock =
             lock.openedRevision.map { $0 == new.revision }
             ?? (stamp.modified < lock.since.since1970)
-        // A file that did not exist here has overwritten nothing.
-        facts.isLateArrival = content == nil || folder.mode == .copy && (isKnown || predatesLock)
+        facts.isLateArrival =
+            folder.mode == .copy && (isKnown || predatesLock)
+            // A new file has overwritten nothing, unless the holder's text is known to differ.
+            || content == nil && lock.openedRevision == nil
         facts.holderRecordsSaves = folder.isWatched(by: lock.holder)
         return facts
     }
@@ -178,7 +182,7 @@ extension WatchedFile {
         guard let lock, reportedChanges.insert(notice.outcome).inserted else { return }
         // On a share of unknown origin, every watcher sees the change and none can claim it.
         let isHere = isLocal || folder.mode == .copy && !isRemote
-        if isHere { await broadcast(notice) }
+        if isHere { await broadcast(notice) } else { unattributedChange = notice.outcome }
         let text =
             lock.holder.isSelf
             ? "\(article) \(notice.passive)\(culprit(isRemote: isRemote)) while you hold it"

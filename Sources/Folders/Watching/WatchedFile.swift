@@ -32,6 +32,8 @@ final class WatchedFile {
     var activity = FolderTree.Activity()
     /// The outcomes of the changes that a watcher has reported during this tenure.
     var reportedChanges: Set<String> = []
+    /// The outcome of the last change that this watcher has reported without knowing its author.
+    var unattributedChange: String?
     /// The colleague's save that this copy lacks, and since when the editor knows.
     var awaitedSave: (save: Revision, since: ContinuousClock.Instant)?
     /// The article whose lock this one mirrors, after a rename under `byline edit`.

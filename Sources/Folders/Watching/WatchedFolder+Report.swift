@@ -7,10 +7,15 @@ extension WatchedFolder {
         var report = FolderReport(name: folder.name, path: folder.root, mode: mode)
         guard let tree else { return report }
         report.fileCount = tree.fileCount
-        report.files = tree.recent.newest.prefix(FolderLimits.listedFiles).map {
-            FolderReport.File(
-                article: folder.article(of: $0.path), modified: Timestamp(since1970: $0.modified))
+        if listed?.version != tree.recent.version {
+            let files = tree.recent.newest.prefix(FolderLimits.listedFiles).map {
+                FolderReport.File(
+                    article: folder.article(of: $0.path),
+                    modified: Timestamp(since1970: $0.modified))
+            }
+            listed = (tree.recent.version, files)
         }
+        report.files = listed?.files ?? []
         return report
     }
 

@@ -11,6 +11,8 @@ final class WatchedFolder {
     private(set) var table: MarkerTable
     /// By article.
     private(set) var files: [String: WatchedFile] = [:]
+    /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
+    var listed: (version: Int, files: [FolderReport.File])?
 
     private var isHung = false
     private var rootIdentity: FileStamp.Identity?
@@ -69,11 +71,14 @@ final class WatchedFolder {
 
     private func readDisk(isAvailable: Bool) {
         let identity = isAvailable ? FileStamp(folder.root)?.identity : nil
-        if exchange(&rootIdentity, with: identity) != identity {
+        let (isNewTree, overflow) = (
+            exchange(&rootIdentity, with: identity) != identity, tree?.lastOverflow
+        )
+        if isNewTree {
             tree = identity.map { _ in
                 FolderTree(root: folder.root, pollsOnly: entry.poll == true, wake: context.wake)
             }
-            table = MarkerTable(folder: folder)
+            (table, listed) = (MarkerTable(folder: folder), nil)
             for file in files.values where file.shownLock != nil { reportOpens(of: file.path) }
         }
         guard let tree else {
@@ -91,6 +96,7 @@ final class WatchedFolder {
         }
         findOpenDocuments()
         for file in files.values {
+            if isNewTree || tree.lastOverflow != overflow { file.activity.hasGap = true }
             let directories = Path.ancestors(from: Path.split(file.path).directory)
             if directories.contains(where: { activity[$0] != nil }) {
                 file.activity.wasChanged = true
@@ -98,7 +104,7 @@ final class WatchedFolder {
             guard let new = activity[file.path] else { continue }
             file.activity.wasOpened = file.activity.wasOpened || new.wasOpened
             file.activity.wasChanged = file.activity.wasChanged || new.wasChanged
-            file.activity.wasDownloaded = file.activity.wasDownloaded || new.wasDownloaded
+            file.activity.wasDownloaded = new.wasDownloaded ?? file.activity.wasDownloaded
         }
     }
 
@@ -221,7 +227,9 @@ final class WatchedFolder {
     /// Whether the kernel reports exactly this machine's changes of a file.
     func tellsLocalChanges(of path: String) -> Bool {
         guard let tree, mode == .share, tree.isOnNetwork else { return false }
-        return tree.isWatched(directory: Path.split(path).directory)
+        // The file's own directory may have gone with it.
+        let directory = Path.ancestors(from: Path.split(path).directory).first(where: tree.has)
+        return tree.isWatched(directory: directory ?? "")
     }
 
     /// Whether the watcher has replaced a document's marker.

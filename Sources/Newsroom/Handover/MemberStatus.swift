@@ -75,6 +75,11 @@ extension NewsroomState {
         publishStatus(&out)
     }
 
+    mutating func withdrawFoldersIfUnwatched(_ out: inout Outbox) {
+        guard let folderSession, workplace.sessions[folderSession] == nil else { return }
+        setFolders([], of: nil, &out)
+    }
+
     mutating func publishStatus(_ out: inout Outbox) {
         guard !isOutsider, !cloneWatch.isYielding, ownStatus != status(of: member) else { return }
         publish([write(.status(ownStatus), .status, &out)], &out)

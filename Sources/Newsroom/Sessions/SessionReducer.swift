@@ -23,7 +23,6 @@ extension NewsroomState {
             return close(article, in: id, &out) || isAwaited
         }
         workplace.end(id)
-        if id == folderSession { setFolders([], of: nil, &out) }
         return over
     }
 

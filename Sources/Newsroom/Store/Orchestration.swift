@@ -102,6 +102,7 @@ extension NewsroomState {
         beginBallotIfDue(&out)
         // What a session left behind is released, not pursued.
         for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
+        withdrawFoldersIfUnwatched(&out)
         pursue(&out)
         remind(&out)
         keepDurable(&out)

@@ -111,7 +111,8 @@ extension LabSuite {
                 try await ada.host.stop()
                 try grace.sh(
                     "byline take story.odt --yes --now --offline; "
-                        + "byline edit story.odt -- sh -c 'echo >> story.odt'; byline release story.odt"
+                        + "byline edit story.odt -- sh -c 'echo >> story.odt'; "
+                        + "byline release story.odt"
                 )
                 try await ada.host.start()
                 try await eventually("it is replaced", within: .seconds(25)) {

@@ -45,7 +45,8 @@ extension LabSuite {
                 try await grace.seesSave(of: "story.md", on: ada)
                 try await grace.sees("Ada", holding: "story.md", as: "unsaved")
                 try vim.type(
-                    ":sleep 1 | call writefile(['Other'], 'story.md') | exe 'normal A Three' | preserve",
+                    ":sleep 1 | call writefile(['Other'], 'story.md') | ",
+                    "exe 'normal A Three' | preserve",
                     "Enter")
                 try await ada.isTold("fileChanged", "overwritten outside Vim")
             }

@@ -74,7 +74,8 @@ extension LabSuite {
                 #expect(try (ada.listing().alerts + grace.listing().alerts).map(\.text) == [])
 
                 try grace.sh("echo Overwritten > latest.md")
-                try await ada.isTold("fileChanged", "overwritten by Grace on host-2")
+                try await ada.isTold("fileChanged", "overwritten")
+                try await grace.isTold("fileChanged", "overwritten on this machine")
                 try await arrives("Overwritten", in: "latest.md", on: ada)
                 try vim.type(":q!", "Enter")
                 try await eventually("they go", within: .seconds(20)) { grace.markers.isEmpty }

@@ -1,6 +1,5 @@
 import Foundation
 import TestSupport
-import Testing
 
 /// A lab host whose editor is an ordinary user, with a folder and its watcher.
 final class Workstation {
@@ -15,8 +14,10 @@ final class Workstation {
     private let account: String
     private let programs: String
     private var watcher: Child?
+    /// The process that answers for a mounted folder.
+    private(set) var fileServer: Child?
 
-    fileprivate init(_ host: Host, folder: String, in scratch: String) throws {
+    init(_ host: Host, folder: String, in scratch: String) throws {
         (self.host, self.folder) = (host, folder)
         (account, programs) = (Self.accounts[host.number - 1], "\(scratch)/bin")
         home = "\(scratch)/\(account)"
@@ -75,6 +76,16 @@ final class Workstation {
             .filter { $0.hasPrefix(".~") || $0.hasPrefix(".#") || $0.hasSuffix(".swp") }.sorted()
     }
 
+    /// Mounts a directory through FUSE. As with NFS, the kernel then reports only the changes that
+    /// go through this mount.
+    func mount(_ directory: String) async throws {
+        try Command.run("install", "-d", "-m", "2775", "-g", "users", directory)
+        fileServer = try Command.start(
+            ["scripts/lab", "exec", "\(host.number)", "bindfs", "-f", directory, folder],
+            lab: host.lab.name, output: host.log, errors: host.log)
+        try await eventually("it is mounted") { try host.run("mountpoint", folder).status == 0 }
+    }
+
     // MARK: The watcher
 
     /// Starts the watcher, and waits until it has reported to the daemon.
@@ -98,7 +109,7 @@ final class Workstation {
         watcher = nil
     }
 
-    fileprivate var watcherHasDied: Bool { watcher?.isRunning == false }
+    var watcherHasDied: Bool { watcher?.isRunning == false }
 
     /// What `byline folder list --json` gives.
     struct Listing: Decodable {
@@ -189,50 +200,4 @@ final class Workstation {
 
     /// Several suites and LibreOffice share the processors.
     private var patience: Duration { .seconds(25) }
-}
-
-extension Lab {
-    /// Whether the editor programs of these tests are installed.
-    static let hasEditors = ["soffice", "vim", "nano", "emacs", "tmux", "syncthing"]
-        .allSatisfy { FileManager.default.isExecutableFile(atPath: "/usr/bin/\($0)") }
-
-    /// Ada and Grace, each with a watcher on the folder Articles, which has the file story.md.
-    ///
-    /// - Parameters:
-    ///   - options: those of `byline folder add`. With `--share` both use one directory.
-    ///   - prepare: runs on each workstation before its folder is added.
-    static func withFolder(
-        _ options: String..., policy: String = "advisory",
-        prepare: (Workstation) throws -> Void = { _ in },
-        _ body: (_ ada: Workstation, _ grace: Workstation) async throws -> Void
-    ) async throws {
-        // Vim saves differently below /tmp, and the checkout may be closed to other users.
-        let scratch = "/var/tmp/byline-folders-\(UUID().uuidString.prefix(8))"
-        defer { _ = try? Command.run("rm", "-rf", scratch) }
-        try Command.run("install", "-d", "-m", "755", scratch, "\(scratch)/bin")
-        let programs =
-            ["byline", "bylined"].map { "\(Programs.directory.path)/\($0)" }
-            + ["\(Command.root.path)/Tests/LabTests/editors/office.py", "\(scratch)/bin"]
-        if (try? Command.run(["cp", "-l"] + programs)) == nil {
-            try Command.run(["cp", "-f"] + programs)
-        }
-        try await with(hosts: 2) { lab in
-            try await lab.found(["Ada", "Grace"], policy: policy)
-            let stations = try lab.hosts.map { host in
-                let place = options.contains("--share") ? "server" : "\(host)"
-                return try Workstation(host, folder: "\(scratch)/\(place)/Articles", in: scratch)
-            }
-            for station in stations { try station.host.launch() }
-            try await lab.meet()
-            if policy == "quorum" { try await lab.vote() }
-            for station in stations {
-                try station.sh("[ -e story.md ] || echo 'First draft.' > story.md")
-                try prepare(station)
-                try station.sh("byline folder add . " + options.joined(separator: " "))
-            }
-            for station in stations { try await station.startWatcher() }
-            try await body(stations[0], stations[1])
-            #expect(stations.map(\.watcherHasDied) == [false, false])
-        }
-    }
 }

@@ -1,0 +1,62 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension LabSuite {
+    /// A share that each host mounts, so that inotify misses the other host's changes.
+    @Suite(.enabled(if: Lab.hasEditors && Lab.hasMounts, "needs the editors, bindfs and FUSE"))
+    struct FolderMounts {
+        @Test(
+            "the writer of an overwrite is named, and the holder's saves and renames alarm nobody")
+        func origins() async throws {
+            try await Lab.withFolder("--share", isMounted: true) { ada, grace in
+                let vim = try Terminal.vim(ada, "story.md")
+                try vim.type("A More.", "Escape", ":w", "Enter")
+                try await grace.sees("Ada", holding: "story.md", as: "saved")
+                try vim.type(":q", "Enter")
+                try await grace.seesFree("story.md")
+
+                try ada.sh("mkdir desk; echo One > desk/a.md; byline claim desk/a.md")
+                try await eventually("it is watched") { try !ada.versions(of: "desk/a.md").isEmpty }
+                try ada.sh("echo Two > desk/a.md")
+                try await eventually("it is saved") { try ada.versions(of: "desk/a.md").count == 2 }
+                try ada.sh("mv desk politics")
+                let lock = try await grace.sees("Ada", holding: "politics/a.md")
+                try await steadily("nobody is alarmed", for: .seconds(4)) {
+                    try (ada.listing().alerts + grace.listing().alerts).isEmpty
+                }
+                try grace.sh("echo Three > politics/a.md")
+                try await grace.isTold("fileChanged", "overwritten on this machine while Ada")
+                try await ada.isTold("fileChanged", "overwritten")
+                try await eventually("both texts are kept") {
+                    try ada.versions(of: "politics/a.md").suffix(2).map { $0.prefix { $0 != " " } }
+                        == ["replaced", "conflicting"]
+                }
+                #expect(try ada.host.lock(lock.article)?.lastRevision == lock.lastRevision)
+                #expect(try ada.alerts("fileChanged").count == 1)
+            }
+        }
+
+        @Test("a server that hangs is reported, keeps the open document, and works when it is back")
+        func hanging() async throws {
+            try await Lab.withFolder("--share", isMounted: true) { ada, grace in
+                let vim = try Terminal.vim(ada, "story.md")
+                let lock = try await grace.sees("Ada", holding: "story.md")
+                defer { ada.fileServer?.send(SIGCONT) }
+                // The hang may begin in the middle of a pass, which the watcher cannot report.
+                try await eventually("it is reported", within: .seconds(60)) {
+                    ada.fileServer?.send(SIGSTOP)
+                    let reported: Void? = try? await eventually("", within: .seconds(8)) {
+                        try ada.host.byline("status").output.contains("does not answer")
+                    }
+                    ada.fileServer?.send(SIGCONT)
+                    return reported != nil
+                }
+                try vim.type("A More.", "Escape", ":w", "Enter")
+                #expect(
+                    try await grace.sees("Ada", holding: "story.md", as: "saved").token
+                        == lock.token)
+            }
+        }
+    }
+}

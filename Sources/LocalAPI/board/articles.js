@@ -10,7 +10,7 @@ const agoFor = 10_000;
 
 /** What a button says, and what it says of its article to whoever hears it instead. */
 const labels = {
-  release: ["Release", ""], withdraw: ["Withdraw", "your claim of "],
+  release: ["Release", ""], withdraw: ["Withdraw", "your claim on "],
   give: ["Give to…", "a colleague: "], ask: ["Ask…", "for "], wait: ["Wait", "in line for "],
   unwait: ["Leave the line", "for "], take: ["Take over…", ""], claim: ["Claim", ""],
 };
@@ -158,7 +158,7 @@ class Row {
   constructor(lock, shared) {
     this.#shared = shared;
     this.history = new History(lock.article, shared.ask);
-    this.#saved = make("input", { class: "revision", maxlength: 128, placeholder: "revision saved",
+    this.#saved = make("input", { class: "revision", maxlength: 128, placeholder: "Saved revision",
       "aria-label": `Revision of ${words.clean(lock.article)} that you saved` });
     const cell = (name, ...parts) => make("td", { role: "cell", class: name }, ...parts);
     this.element = make("tr", { role: "row", "data-key": keyOf(lock) },

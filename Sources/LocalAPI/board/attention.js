@@ -54,7 +54,7 @@ export class Attention {
 
   #notice(notice) {
     const when = make("time", { class: "faint" });
-    const seen = make("button", { type: "button", text: "Seen" });
+    const seen = make("button", { type: "button", text: "Mark as seen" });
     seen.addEventListener("click", () => this.#handlers.onSeen([notice.notice]));
     const undo = make("button", { type: "button", text: "Take back", "data-verb": "undo",
       "aria-label": `Take back ${words.clean(notice.article)}` });
@@ -82,8 +82,8 @@ export class Attention {
   #question(question) {
     const text = make("p");
     const time = make("p", { class: "faint", role: "timer" });
-    const message = make("input", { "aria-label": `A word to ${words.holder(question.by)}`,
-      placeholder: "A word to them", maxlength: 256 });
+    const message = make("input", { "aria-label": `Message to ${words.holder(question.by)}`,
+      placeholder: "Message (optional)", maxlength: 256 });
     const outcome = make("p", { class: "outcome", role: "alert" });
     const buttons = answers.map(({ answer, label, seconds, style }) => {
       const button = make("button", { type: "button", text: label, class: style,
@@ -111,12 +111,13 @@ function warningsOf(board) {
   const doubtful = board.locks.filter((lock) => lock.holder.self && lock.state === "unverified")
     .map((lock) => words.clean(lock.article));
   const advice = board.daemon?.connectivity === "alone"
-    ? "check that your text is the newest, then claim it again" : "save nothing of it until it is";
+    ? "Check that you have the latest text, then claim again"
+    : "Do not save until the lock is verified";
   const doubt = doubtful.length === 0 ? [] : [
-    `unverified: this machine cannot tell whether you still hold ${doubtful.join(", ")}; ${advice}`,
+    `unverified: this machine cannot confirm that you still hold ${doubtful.join(", ")}. ${advice}`,
   ];
   const now = board.daemon?.version ?? version;
-  const upgrade = now === version ? [] : [`bylined is now of version ${now}; reload this page`];
+  const upgrade = now === version ? [] : [`the daemon now runs version ${now}. Reload this page`];
   return [...(board.daemon?.warnings ?? []), ...doubt, ...upgrade];
 }
 
@@ -124,6 +125,6 @@ function warningsOf(board) {
 function timeLeft(question) {
   if (question.until === null) return "";
   const seconds = Math.max(0, Math.ceil((question.until - Date.now()) / 1000));
-  if (seconds === 0) return "The time is over";
+  if (seconds === 0) return "Time is up";
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} left`;
 }

@@ -78,9 +78,9 @@ class Board {
     this.#setLive(false);
     if (status === "connecting") return;
     const isOut = code === "unauthorized";
-    const text = isOut ? `The daemon does not know this page any more (${words.clean(cause)}). Run `
+    const text = isOut ? `This page is no longer signed in (${words.clean(cause)}). Run `
       + "`byline board` again." : `${words.clean(cause)}.`;
-    sayAway(this.#lastLook ? `${text} What you see is from ${words.clock(this.#lastLook)}.` : text,
+    sayAway(this.#lastLook ? `${text} Last updated at ${words.clock(this.#lastLook)}.` : text,
       !isOut);
   }
 
@@ -214,7 +214,7 @@ class Board {
     } catch (error) {
       const isOpen = !(error instanceof Refused);
       const text = `${words.capital(words.clean(causeOf(error)))}.`
-        + (isOpen ? " Look at whether it was done." : "");
+        + (isOpen ? " Check whether the request took effect." : "");
       return { isDone: false, text };
     }
   }
@@ -301,7 +301,7 @@ function giveUp(error) {
   for (const fieldset of document.querySelectorAll("fieldset")) fieldset.disabled = true;
   document.body.classList.add("old");
   const cause = words.clean(error?.message ?? error);
-  refuse(`This page failed (${cause}). Reload it, and please report it.`);
+  refuse(`This page stopped working (${cause}). Reload it, and please report the error.`);
 }
 
 // One without an error is of somebody else's script, such as a browser's extension.
@@ -318,11 +318,11 @@ async function start() {
     try {
       await redeem(code);
     } catch (error) {
-      return refuse(`This link does not open the board: ${words.clean(causeOf(error))}.`);
+      return refuse(`Could not open the board with this link: ${words.clean(causeOf(error))}.`);
     }
   }
   if (kept() === null) {
-    return refuse("The board opens by a link of your daemon's: run `byline board` in a terminal.");
+    return refuse("You need a sign-in link to open the board. Run `byline board` in a terminal.");
   }
   new Board().run();
 }

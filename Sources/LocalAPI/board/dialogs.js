@@ -60,7 +60,7 @@ class Dialog {
 /** The titles of the changes of a member's place, and what their buttons say. */
 const changes = {
   promote: { title: (who) => `Make ${who} an admin`, label: "Make admin" },
-  remove: { title: (who) => `Remove ${who}`, label: "Remove for good" },
+  remove: { title: (who) => `Remove ${who}`, label: "Remove permanently" },
 };
 
 /** The dialogs. */
@@ -113,8 +113,8 @@ export class Dialogs {
       text: words.Holder(one) + (inLine.includes(one.member) ? " (in line)" : ""),
     }));
     this.#give.open(lock, `Give ${words.clean(lock.article)}`, here.length === 0
-      ? "Nobody else is here to take it; release it instead."
-      : "It is theirs at once; nobody else can get it in between.");
+      ? "No colleague is online to receive this article. Release it instead."
+      : "The lock passes directly to the recipient. Nobody else can claim it in between.");
     this.#give.field("to").replaceChildren(...options);
   }
 
@@ -125,14 +125,15 @@ export class Dialogs {
   take(lock) {
     const isAtWork = lock.holder.kind !== "agent" && lock.state === "held"
       && lock.activity !== "idle";
-    const active = lock.lastActive ? `was at work ${words.ago(lock.lastActive)}` : "may be at work";
-    const saving = lock.state === "held" ? "They get 5 s to save first." : "Those changes stay on their machine.";
+    const active = lock.lastActive ? `was active ${words.ago(lock.lastActive)}` : "may be active";
+    const saving = lock.state === "held" ? "The holder gets 5 seconds to save first."
+      : "The changes stay on the holder's machine.";
     const unsaved = words.isUnsaved(lock) ? ` ${words.capital(words.changes(lock))}. ${saving}` : "";
     this.#terms = { confirmed: isAtWork, offline: false };
-    this.#take.label(isAtWork ? "Take it over all the same" : "Take over");
-    this.#take.open(lock, `Take ${words.clean(lock.article)} over`,
-      `${words.heldBy(lock)}${isAtWork ? `, and ${active}` : ""}. Whoever has it is told at once, `
-      + `and why.${unsaved}`);
+    this.#take.label(isAtWork ? "Take over anyway" : "Take over");
+    this.#take.open(lock, `Take over ${words.clean(lock.article)}`,
+      `${words.heldBy(lock)}${isAtWork ? `. The holder ${active}` : ""}. `
+      + `Taking over notifies the holder immediately and shows your reason.${unsaved}`);
   }
 
   async #sendTake(dialog, perform) {
@@ -140,7 +141,7 @@ export class Dialogs {
     if (now && now.holder.member !== dialog.subject.holder.member) {
       // The question was about somebody else.
       this.take(now);
-      return { isDone: false, text: `Meanwhile ${words.heldBy(now)}.` };
+      return { isDone: false, text: `The holder has changed: ${words.heldBy(now)}.` };
     }
     const from = dialog.subject.holder.member;
     const body = { reason: dialog.text("reason"), from, ...this.#terms };
@@ -148,7 +149,7 @@ export class Dialogs {
     // The daemon's message asks; pressing again is the answer.
     if (result.refusal === "needsConfirmation") this.#terms.confirmed = true;
     if (result.refusal === "cutOff") this.#terms.offline = true;
-    if (result.refusal) dialog.label("Take it over all the same");
+    if (result.refusal) dialog.label("Take over anyway");
     return result;
   }
 }

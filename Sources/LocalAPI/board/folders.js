@@ -86,7 +86,7 @@ function rowsOf({ files, openOutside }, locks) {
     ...files.filter(({ article }) => !outside.has(article)).map(({ article, modified }) => {
       const lock = held.get(article);
       const state = lock ? `Held by ${words.holder(lock.holder)}` : "Free";
-      return { article, isFree: !lock, state: `${state}; written ${words.ago(modified)}` };
+      return { article, isFree: !lock, state: `${state}; modified ${words.ago(modified)}` };
     }),
   ];
 }
@@ -102,8 +102,8 @@ function folderView(onClaim) {
       setText(title, words.clean(folder.name || folder.path));
       const count = `${folder.fileCount} ${folder.fileCount === 1 ? "file" : "files"}`;
       const rest = folder.fileCount > shown
-        ? ` The newest are shown; Find searches the newest ${folder.files.length}.` : "";
-      setText(about, `A ${folder.mode} at ${words.clean(folder.path)}, with ${count}.${rest}`);
+        ? ` Only the newest are shown. Use Find to search the newest ${folder.files.length}.` : "";
+      setText(about, `${count} in ${words.clean(folder.path)} (${folder.mode} mode).${rest}`);
       reconcile(list, views, rows.slice(0, shown), (/** @type {Row} */ row) => row.article,
         (/** @type {Row} */ row) => rowView(row.article, onClaim));
     },

@@ -55,7 +55,7 @@ export class FreeArticles {
       (past) => this.#row(past));
     byID("free").hidden = free.length === 0;
     const more = free.length - shown;
-    setText(byID("more-free"), more > 0 ? `${more} more; type more of the name` : "");
+    setText(byID("more-free"), more > 0 ? `${more} more. Type more of the name to narrow the list.` : "");
   }
 
   #row(past) {

@@ -60,8 +60,8 @@ export class History {
     const newest = tenures.slice(-told).reverse();
     const lines = newest.map((past) => make("li", { text: words.capital(past.text) }));
     const more = tenures.length - newest.length;
-    if (more > 0) lines.push(make("li", { text: `${more} more; see \`byline history\`` }));
-    if (lines.length === 0) lines.push(make("li", { text: "Nobody had it before." }));
+    if (more > 0) lines.push(make("li", { text: `${more} more. Run \`byline history\` to see them.` }));
+    if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));
     this.#list.replaceChildren(...lines);
     this.#day.value = words.day(new Date());
     this.#drawDay();
@@ -83,7 +83,7 @@ export class History {
     const names = parts.map(({ past, begin, end }) =>
       `${words.holder(past.holder)} ${words.minute(new Date(begin))} to ${words.minute(new Date(end))}`);
     this.#picture.setAttribute("aria-label", names.length
-      ? `Who had it on ${this.#day.value}: ${names.join(", ")}` : `Nobody had it on ${this.#day.value}`);
+      ? `Holders on ${this.#day.value}: ${names.join(", ")}` : `No holders on ${this.#day.value}`);
     this.#picture.replaceChildren(
       ...hours.map((hour) => {
         const time = new Date(from);

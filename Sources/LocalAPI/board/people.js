@@ -50,11 +50,11 @@ class Person {
     const tags = [one.self && "you", one.kind === "agent" && "agent", isAdmin && "admin"]
       .filter((tag) => tag);
     setText(this.#name, words.clean(one.editor) + (tags.length ? ` (${tags.join(", ")})` : ""));
-    const yours = one.own ? ", yours too" : "";
+    const yours = one.own ? ", your linked device" : "";
     setText(this.#device, `on ${words.clean(one.device)}${yours}`);
     setText(this.#state, one.state);
     this.#state.dataset.state = one.state;
-    const heard = one.lastHeard ? `last heard ${words.ago(one.lastHeard)}` : "never heard";
+    const heard = one.lastHeard ? `last seen ${words.ago(one.lastHeard)}` : "never seen";
     const isSilent = !one.self && one.state !== "here";
     const parts = [words.away(one), words.activity(one), isSilent && heard].filter((part) => part);
     setText(this.#activity, parts.join(", "));
@@ -85,8 +85,8 @@ function work(one) {
     words.clean(agent(article) ? `${article} (${agent(article)})` : article));
   const views = one.viewing.map(words.clean);
   return [
-    edits.length ? `edits ${list(edits)}` : "",
-    views.length ? `views ${list(views)}` : "",
+    edits.length ? `editing ${list(edits)}` : "",
+    views.length ? `viewing ${list(views)}` : "",
   ].filter((part) => part).join("; ");
 }
 

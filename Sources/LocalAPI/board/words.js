@@ -59,7 +59,7 @@ export function holder(who) {
 
 /** "Grace on host-2, you (asks)". */
 export const names = (line) =>
-  line.map((waiter) => holder(waiter.who) + (waiter.asks ? " (asks)" : "")).join(", ");
+  line.map((waiter) => holder(waiter.who) + (waiter.asks ? " (asking)" : "")).join(", ");
 
 /** "active", "idle 1 h", or nothing where nothing is known. */
 export function activity(one) {
@@ -91,7 +91,7 @@ export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.
 
 /** "budget is held by Grace on host-2 since 14:03 (3 min ago), idle 1 h". */
 export function heldBy(lock) {
-  const note = lock.note ? `, who says "${clean(lock.note)}"` : "";
+  const note = lock.note ? `, with the note "${clean(lock.note)}"` : "";
   const idle = lock.activity === "idle" ? `, ${activity(lock)}` : "";
   const verb = lock.state === "pending" ? "claimed" : "held";
   return `${clean(lock.article)} is ${verb} by ${holder(lock.holder)} since ${since(lock.since)}`
@@ -102,7 +102,7 @@ export function heldBy(lock) {
 export function missing(lock) {
   if (!lock.missing) return "";
   const who = lock.missing.members.map(holder).join(", ");
-  return `needs ${lock.missing.count} of: ${who}`;
+  return `needs acknowledgement from ${lock.missing.count} of: ${who}`;
 }
 
 /** What became of a request: `answer` is a LockAnswer. */

@@ -1,13 +1,15 @@
 public import Replication
 
-/// What takes this member's private key: the signed bytes of what the node says, and newsroom keys
-/// that were sealed to it. A pure function of a key and a value (Ed25519 is deterministic, RFC
-/// 8032), so reducers may call it; the core itself knows no bytes. A recorded run keeps the
-/// results, and is replayed without the key.
+/// The operations that need this member's private key: signing the node's messages, and opening
+/// newsroom keys sealed to it.
+///
+/// Each is a pure function of the key and its input (Ed25519 is deterministic, RFC 8032), so
+/// reducers may call it, and the core needs no encoding. A recording stores the results, and
+/// replays without the key.
 public protocol Signing: Sendable {
-    /// Signs one write of this member.
+    /// Signs one of this member's entries.
     ///
-    /// - Parameter census: what counts of the run after this write.
+    /// - Parameter census: the summary of the run's live entries after this write.
     func sign(
         _ body: EntryBody, key: EntryKey, instance: Instance, version: Version,
         lamport: LamportStamp, census: Census
@@ -25,17 +27,18 @@ public protocol Signing: Sendable {
         article: ArticleID, term: Term, claim: StampID, rosterDigest: Bytes32, rosterSize: Int
     ) -> Ack
 
-    /// Signs a fact of this member: a grant, a removal, a rotation of the newsroom's key.
+    /// Signs a fact of this member, such as a grant, a removal or a rotation of the newsroom key.
     func sign(_ body: FactBody, lamport: LamportStamp) -> Fact
 
-    /// Shows by a greeting's tag that this newcomer holds an invite; nil if it holds none.
+    /// Returns a proof, bound to a greeting's tag, that this newcomer has an invite; nil if it has
+    /// none.
     func proveInvite(over tag: Bytes32) -> InviteProof?
 
-    /// The newsroom key that was sealed to this member; nil if it does not open.
+    /// Decrypts a newsroom key that was sealed to this member; nil if decryption fails.
     ///
-    /// - Parameter author: whose rotation brought it.
+    /// - Parameter author: the member whose rotation contains the key.
     func openKey(_ box: KeyBox, generation: UInt32, by author: MemberID) -> NewsroomKey?
 
-    /// The SHA-256 digest of `bytes`.
+    /// Returns the SHA-256 digest of `bytes`.
     func hash(_ bytes: [UInt8]) -> Bytes32
 }

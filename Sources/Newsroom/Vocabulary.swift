@@ -1,2 +1,2 @@
-// What the core is about is written in these words, so whoever imports it can read them.
+// The core's API uses these types, so they are re-exported to its importers.
 @_exported public import Vocabulary

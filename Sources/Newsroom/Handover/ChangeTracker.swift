@@ -4,9 +4,9 @@ public struct ChangeReport: Hashable, Sendable, Codable {
     public var state: Changes.State
     /// The program's session; nil for a script without one.
     public var session: SessionID?
-    /// Rises with each report of the session, so that a late one is ignored; nil to count always.
+    /// A per-session counter, used to ignore late reports; nil if the report always applies.
     public var sequence: UInt64?
-    /// It answers a yield: the changes cannot be saved now.
+    /// Whether this answers a yield by reporting that the changes cannot be saved now.
     public var cannotSave: Bool
 
     /// Creates a report.
@@ -27,20 +27,21 @@ struct ChangeTracker: Hashable, Sendable {
     private struct Unsaved: Hashable, Sendable {
         let changes: Changes
         var cannotSave = false
-        /// It was assumed at a restart, and the program has not confirmed it.
+        /// Whether the changes were assumed at a restart, and the program has not confirmed them.
         var isAssumed = false
     }
 
-    /// By session; nil stands for scripts.
+    /// The unsaved changes by session. The nil key is for scripts.
     private var unsaved: [SessionID?: Unsaved] = [:]
     private var sequences: [SessionID?: UInt64] = [:]
-    /// What holds once nothing is unsaved.
+    /// The state to report once nothing is unsaved.
     private var clean: Changes?
-    /// The sessions that `clean` speaks for. The text of any other is in an unknown state.
+    /// The sessions that `clean` covers. The state of any other session's text is unknown.
     private var reporters: Set<SessionID> = []
     private var hasSavedInYield = false
 
-    /// Continues from a stored claim. Which session had the changes is not stored, so all may.
+    /// Resumes from a stored claim. The claim does not record which session had the changes, so all
+    /// are assumed to have them.
     init(continuing changes: Changes? = nil, sessions: [SessionID] = []) {
         guard let changes else { return }
         guard changes.state.isUnsaved else {
@@ -53,9 +54,9 @@ struct ChangeTracker: Hashable, Sendable {
         }
     }
 
-    /// The oldest certain change, else the oldest possible one, else the last save.
+    /// Returns the oldest certain change, else the oldest possible change, else the last save.
     ///
-    /// - Parameter sessions: those that have the article open.
+    /// - Parameter sessions: the sessions that have the article open.
     func summary(of sessions: [SessionID]) -> Changes? {
         // order-free: a minimum
         let oldest = unsaved.values.map(\.changes).min {
@@ -67,7 +68,7 @@ struct ChangeTracker: Hashable, Sendable {
         return oldest
     }
 
-    /// Whether every program has saved, or has said that it cannot.
+    /// Whether every program has saved or reported that it cannot.
     var hasAnsweredYield: Bool {
         // order-free: all of them
         unsaved.values.allSatisfy(\.cannotSave)
@@ -78,9 +79,9 @@ struct ChangeTracker: Hashable, Sendable {
         hasSavedInYield = false
     }
 
-    /// Takes a report; `revision` names what a report of a save has saved.
+    /// Applies a report. For a save, `revision` is the saved revision.
     ///
-    /// A script's save speaks for the `sessions` that report nothing, such as the `byline edit`
+    /// A script's save also covers the `sessions` that report nothing, such as the `byline edit`
     /// that runs the script.
     mutating func apply(
         _ report: ChangeReport, revision: Text? = nil, isYielding: Bool, sessions: [SessionID],
@@ -114,9 +115,11 @@ struct ChangeTracker: Hashable, Sendable {
         hasSavedInYield = true
     }
 
-    /// A session has closed the article. Unless it was clean, what became of its text is unknown.
+    /// Records that a session has closed the article. Unless it was clean, the state of its text
+    /// becomes unknown.
     ///
-    /// - Parameter isLast: the claim ends with it, so certain changes stay as a warning.
+    /// - Parameter isLast: whether the claim ends with this session. If so, certain changes remain
+    ///   as a warning.
     mutating func close(_ session: SessionID, isLast: Bool) {
         sequences[session] = nil
         let (state, hasReported) = (
@@ -128,7 +131,7 @@ struct ChangeTracker: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Takes a program's report about an article that it has open.
+    /// Handles a program's report about an article that it has open.
     mutating func reportChanges(
         of article: ArticleID, _ report: ChangeReport, _ out: inout Outbox
     ) {
@@ -142,12 +145,13 @@ extension NewsroomState {
         out.answer(.reported(mine))
     }
 
-    /// Whether a session has an own article open. A script without a session always has.
+    /// Returns whether a session has this member's article open. Always true for a script without a
+    /// session.
     func hasOpen(_ article: ArticleID, _ session: SessionID?) -> Bool {
         session.map(sessions(with: article).contains) ?? true
     }
 
-    /// Applies a report to an own claim; true if the claim has changed.
+    /// Applies a report to this member's claim, and returns whether the claim changed.
     @discardableResult
     mutating func track(_ report: ChangeReport, revision: Text? = nil, in mine: inout Claim) -> Bool
     {
@@ -159,7 +163,7 @@ extension NewsroomState {
         }
     }
 
-    /// Changes an own claim's tracker; true if the claim has changed.
+    /// Updates the tracker of this member's claim, and returns whether the claim changed.
     @discardableResult
     mutating func track(_ mine: inout Claim, _ change: (inout ChangeTracker) -> Void) -> Bool {
         var tracker = handovers.trackers[mine.article] ?? ChangeTracker()
@@ -173,7 +177,7 @@ extension NewsroomState {
         workplace.claimOwners[article]?.sessions ?? []
     }
 
-    /// Takes up the reports in the claims of the last run.
+    /// Restores the trackers from the previous run's claims.
     mutating func restoreChanges(of claims: [Claim]) {
         for claim in claims where claim.isHeld && claim.changes != nil {
             handovers.trackers[claim.article] = ChangeTracker(

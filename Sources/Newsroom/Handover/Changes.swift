@@ -18,13 +18,13 @@ public struct Changes: Hashable, Sendable, Codable {
 
     /// The state.
     public let state: State
-    /// When it began, by the holder's wall clock.
+    /// When the state began, by the holder's wall clock.
     public let since: WallTime
     /// The revision of a save, if it has a name.
     public let revision: Text?
     /// Whether a script has unsaved changes. The holder's daemon needs this after a restart.
     public var isByScript = false
-    /// Whether a session has unsaved changes, likewise.
+    /// Whether a session has unsaved changes. This is also needed after a restart.
     public var isBySession = false
 
     /// Creates a report.
@@ -51,7 +51,7 @@ public struct Handover: Hashable, Sendable, Codable {
         self.note = note
     }
 
-    /// The hand-over that a claim describes at its end.
+    /// Creates the hand-over that describes how a claim ended.
     init(endOf claim: Claim) {
         self.init(from: claim.id, changes: claim.changes, note: claim.handoverNote)
     }
@@ -63,18 +63,20 @@ extension Claim {
 }
 
 extension NewsroomState {
-    /// The hand-over for a new claim that follows `last`; nil if there is nothing to report.
+    /// Returns the hand-over for a new claim that follows `last`; nil if there is nothing to
+    /// report.
     func handover(after last: Claim) -> Handover? {
         let handover = Handover(endOf: last)
         guard handover.note == nil else { return handover }
         guard last.member != member else { return nil }
         let isOffered = last.offer?.member == member
-        // An ordinary release to the first in line is no news unless it reports something.
+        // An ordinary release to the first in line is reported only if it has a change report.
         let wasMoved = last.isHeld || isOffered && (last.loss != nil || last.offer?.wish == nil)
         return wasMoved || last.isUnsaved || isOffered && handover.changes != nil ? handover : nil
     }
 
-    /// How a claim's predecessor ended. Its withdrawal may know more than the claim did.
+    /// Returns how a claim's predecessor ended. The predecessor's release is preferred, because it
+    /// may be more recent than the claim's copy.
     public func handover(before claim: Claim) -> Handover? {
         guard let handover = claim.handover else { return nil }
         let last = lockTable.claim(of: claim.article, by: handover.from.member)
@@ -82,10 +84,10 @@ extension NewsroomState {
             ?? handover
     }
 
-    /// Whether a lock's holder is gone with unsaved changes, so that only a take-over moves it.
+    /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.
     public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && isOrphaned(lock) }
 
-    /// When an own loss can no longer be undone; nil if it cannot be now.
+    /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now.
     public func undoDeadline(of article: ArticleID) -> WallTime? {
         guard let loss = lockTable.claim(of: article, by: member)?.loss else { return nil }
         let deadline = loss.at.deadline(after: NewsroomLimits.undoWindow)

@@ -18,7 +18,7 @@ public struct Away: Hashable, Sendable, Codable {
 public struct YieldRequest: Hashable, Sendable, Codable {
     /// The holder's claim.
     public let claim: StampID
-    /// When it was asked; it tells one request from the next.
+    /// The stamp of the request, which distinguishes successive requests.
     public let lamport: LamportStamp
 
     /// Creates a request.
@@ -28,7 +28,7 @@ public struct YieldRequest: Hashable, Sendable, Codable {
     }
 }
 
-/// What a member publishes about itself. It is one entry, so it never needs a tombstone.
+/// The status that a member publishes about itself. It is one entry, so it never needs a tombstone.
 public struct MemberStatus: Hashable, Sendable, Codable {
     /// Its editor's away note.
     public let away: Away?
@@ -48,10 +48,10 @@ public struct MemberStatus: Hashable, Sendable, Codable {
 }
 
 extension NewsroomState {
-    /// A member's away note.
+    /// Returns a member's away note.
     public func away(of other: MemberID) -> Away? { status(of: other).away }
 
-    /// The names of the folders that a member watches.
+    /// Returns the names of the folders that a member watches.
     public func folders(of other: MemberID) -> [Text] { status(of: other).folders ?? [] }
 
     func status(of other: MemberID) -> MemberStatus {
@@ -85,7 +85,7 @@ extension NewsroomState {
         publish([write(.status(ownStatus), .status, &out)], &out)
     }
 
-    /// The entry that a new instance, or a new floor, needs again.
+    /// Rewrites the status entry for a new instance or floor.
     mutating func writtenStatus(_ out: inout Outbox) -> [NewsroomEntry] {
         ownStatus == .empty ? [] : [write(.status(ownStatus), .status, &out)]
     }

@@ -1,15 +1,15 @@
 internal import Replication
 
-/// The locks with unsaved changes that are about to move. None of this is stored: a restart ends
-/// the requests that wait for it.
+/// The locks with unsaved changes that are about to move. This state is not persisted, because a
+/// restart ends the requests that wait for it.
 struct Handovers: Hashable, Sendable {
-    /// A move of an own lock that waits for a yield to end.
+    /// A transfer of this member's lock that waits for a yield to end.
     enum Move: Hashable, Sendable {
         case gift(RequestID?, to: MemberID, note: Text?)
         case unansweredAsk(Wish)
     }
 
-    /// This member's programs have been asked to save an article.
+    /// A period in which this member's programs have been asked to save an article.
     struct Yield: Hashable, Sendable {
         let started: Moment
         var moves: [Move] = []
@@ -32,16 +32,17 @@ struct Handovers: Hashable, Sendable {
     var requesters: Set<MemberID> = []
 }
 
-/// Lets a holder's programs save before a lock with unsaved changes moves.
-/// See Architecture.md, Hand-over.
+/// Lets a holder's programs save before a lock with unsaved changes moves. See Architecture.md,
+/// Hand-over.
 ///
-/// A taker publishes a request in its status, and waits. The holder answers in its claim: the
-/// changes become saved, or `yielded` says that they cannot be. Only then does the taker claim, so
-/// the lock rules are the same with and without a yield, and a silent holder costs the deadline.
+/// The taker publishes a request in its status and waits. The holder answers in its claim: either
+/// the changes become saved, or `yielded` reports that they cannot be. Only then does the taker
+/// claim, so a yield does not change the lock rules. If the holder does not answer, the taker waits
+/// until the deadline.
 extension NewsroomState {
     // MARK: The taker
 
-    /// Defers a take-over until the holder has saved; false if there is no reason to wait.
+    /// Defers a take-over until the holder has saved. Returns false if there is no reason to wait.
     mutating func awaitYield(
         of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: Insistence,
         _ out: inout Outbox
@@ -51,7 +52,7 @@ extension NewsroomState {
         else { return false }
         var next = details
         next.yieldedBy = lock.member
-        // The save makes an idle holder look active, which must not call for a confirmation.
+        // The save makes an idle holder appear active, which must not trigger a confirmation.
         if insistence < .confirmed { next.from = lock.member }
         handovers.takeovers.append(
             Handovers.Takeover(
@@ -88,7 +89,7 @@ extension NewsroomState {
 
     // MARK: The holder
 
-    /// Asks this member's programs to save, unless they are at it already.
+    /// Asks this member's programs to save, unless a yield is already in progress.
     mutating func beginYield(
         of lock: Claim, to heir: MemberID, then move: Handovers.Move?, _ out: inout Outbox
     ) {
@@ -100,12 +101,12 @@ extension NewsroomState {
         if let move { handovers.yields[lock.article]?.moves.append(move) }
     }
 
-    /// The own locks for which a colleague waits, with that colleague.
+    /// This member's locks that have an open yield request, each with its requester.
     private var requestedLocks: [(lock: Claim, by: MemberID)] {
         handovers.requesters.sorted().filter(isReachable).flatMap { requester in
             status(of: requester).yieldRequests.compactMap { request in
                 guard request.claim.member == member else { return nil }
-                // order-free: a claim is of one article
+                // order-free: a claim belongs to one article
                 let lock = handovers.trackers.keys.lazy.compactMap { lockTable.lock(of: $0) }
                     .first { $0.id == request.claim && $0.isUnsaved }
                 return lock.flatMap {
@@ -142,7 +143,7 @@ extension NewsroomState {
 
     // MARK: Both
 
-    /// Begins and ends yields, and completes what waited for them.
+    /// Begins and ends yields, and completes the transfers that waited for them.
     mutating func tendHandovers(_ out: inout Outbox) {
         guard !isStopping else { return }
         if !handovers.requesters.isEmpty, standing.isActive, !cloneWatch.isYielding {
@@ -156,7 +157,7 @@ extension NewsroomState {
         if !handovers.takeovers.isEmpty { completeTakeovers(&out) }
     }
 
-    /// Notes whether another member's new status has yield requests.
+    /// Records whether another member's new status has yield requests.
     mutating func indexStatus(of other: MemberID) {
         if other == member || status(of: other).yieldRequests.isEmpty {
             handovers.requesters.remove(other)

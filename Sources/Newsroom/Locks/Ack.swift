@@ -1,8 +1,9 @@
 public import Replication
 
-/// A member's signed promise to a claim, one a term, under the policy `quorum`; see ``PlainAck``.
+/// A member's signed acknowledgement of a claim under the `quorum` policy. It is a promise, and a
+/// member gives one per term. See also ``PlainAck``.
 public struct Ack: Hashable, Sendable, Codable {
-    /// Who acknowledges.
+    /// The acknowledging member.
     public let member: MemberID
     /// The article.
     public let article: ArticleID
@@ -10,17 +11,17 @@ public struct Ack: Hashable, Sendable, Codable {
     public let term: Term
     /// The claim.
     public let claim: StampID
-    /// The SHA-256 digest of the roster that the member knew; under the policy `quorum`, the id of
-    /// the configuration under which it voted.
+    /// The SHA-256 digest of the roster known to the member. Under the `quorum` policy, the id of
+    /// the voter configuration under which it voted.
     public let rosterDigest: Bytes32
-    /// How many members that roster or configuration had.
+    /// The number of members in that roster or configuration.
     public let rosterSize: Int
     /// The signed bytes.
     public let statement: SignedStatement
-    /// The 32-byte newsroom id that an ack of format 1 signs; nil for any other.
+    /// The 32-byte newsroom id that a format 1 ack signs; nil for other formats.
     public var format1Newsroom: Bytes32?
 
-    /// An ack by all its parts.
+    /// Creates an ack.
     public init(
         member: MemberID, article: ArticleID, term: Term, claim: StampID, rosterDigest: Bytes32,
         rosterSize: Int, statement: SignedStatement
@@ -34,35 +35,36 @@ public struct Ack: Hashable, Sendable, Codable {
         self.statement = statement
     }
 
-    /// Whether this is an ack of exactly that claim.
+    /// Returns whether this ack matches the claim's id, article and term.
     public func acknowledges(_ claim: Claim) -> Bool {
         self.claim == claim.id && article == claim.article && term == claim.term
     }
 }
 
-/// The acks of a majority for one claim, as its claimant gathered them.
+/// The acks of a majority for one claim, collected by its claimant.
 public struct Certificate: Hashable, Sendable, Codable {
-    /// At most one ack a member, by member, all of one claim and of one roster digest.
+    /// The acks, sorted by member, at most one each. All have the same claim and roster digest.
     public let acks: [Ack]
 
-    /// A certificate of these acks; the first names the roster that they all must name to count.
+    /// Creates a certificate. Only acks that name the same roster as the first ack count.
     public init(_ acks: [Ack]) { self.acks = acks }
 
-    /// Whether these acks are a majority of the roster that they were given under.
+    /// Returns whether the acks include the claimant's and form a majority of their roster.
     ///
-    /// The roster is the one that the acks name, not the one known here: whether a claim is
-    /// established may not flip because somebody joined later. Acks of keys outside
-    /// `members` (removed since) do not count.
+    /// The roster is the one that the acks name, not this node's, so that a later join cannot
+    /// change whether a claim is established. Acks from keys outside `members` (removed since) do
+    /// not count.
     public func establishes(_ claim: Claim, among members: some Collection<MemberID>) -> Bool {
         majority(for: claim, among: members).contains(claim.member)
     }
 
-    /// The same, whoever claims: under the policy `quorum` a newcomer may, and does not vote yet.
+    /// Like `establishes`, but does not require the claimant's own ack: under the `quorum` policy a
+    /// newcomer can claim before it is a voter.
     func hasMajority(for claim: Claim, among members: some Collection<MemberID>) -> Bool {
         !majority(for: claim, among: members).isEmpty
     }
 
-    /// Who acknowledged a claim, if these are a majority; else nobody.
+    /// Returns the members that acknowledged the claim, or an empty set if they are no majority.
     private func majority(
         for claim: Claim, among members: some Collection<MemberID>
     ) -> Set<MemberID> {

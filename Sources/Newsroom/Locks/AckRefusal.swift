@@ -1,24 +1,24 @@
 public import Replication
 
-/// Why a member may not acknowledge a pending claim, and what its claimant needs to know to claim
-/// afresh. Nobody signs it: at worst it makes a claimant claim once more than it need.
+/// A voter's refusal to acknowledge a pending claim, with the information that the claimant needs
+/// to retry. It is unsigned, because a forgery causes at most one unnecessary new claim.
 public struct AckRefusal: Hashable, Sendable, Codable {
-    /// Who refuses.
+    /// The refusing member.
     public let member: MemberID
     /// The article.
     public let article: ArticleID
     /// The claim.
     public let claim: StampID
-    /// What stands in the way.
+    /// The reasons for the refusal.
     public let obstacles: Obstacles
-    /// The highest term that the member promised.
+    /// The highest term that the member has promised.
     public let term: Term
-    /// The member's clock, above every stamp that it promised.
+    /// The member's Lamport clock, which is above every stamp that it has promised.
     public let lamport: LamportStamp
-    /// Claims of the article that the member holds, at most `NewsroomLimits.refusalEntries`.
+    /// The article's claims in the member's replica; at most `NewsroomLimits.refusalEntries`.
     public let entries: [NewsroomEntry]
 
-    /// A refusal by all its parts.
+    /// Creates a refusal.
     public init(
         member: MemberID, article: ArticleID, claim: StampID, obstacles: Obstacles, term: Term,
         lamport: LamportStamp, entries: [NewsroomEntry]
@@ -32,7 +32,7 @@ public struct AckRefusal: Hashable, Sendable, Codable {
         self.entries = entries
     }
 
-    /// The same refusal with the first `count` entries only.
+    /// Returns a copy with only the first `count` entries.
     public func keeping(_ count: Int) -> AckRefusal {
         AckRefusal(
             member: member, article: article, claim: claim, obstacles: obstacles, term: term,

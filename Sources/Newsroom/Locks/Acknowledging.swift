@@ -1,13 +1,14 @@
 internal import Replication
 
-/// Signed acks, and the certificates that claimants make of them, under the policy `quorum`.
+/// Handles signed acks and builds certificates from them under the `quorum` policy.
 extension NewsroomState {
-    /// The pending claim that an ack is of, if it still waits for some.
+    /// Returns the claim with this id if it is still pending.
     private func counted(_ claim: StampID, of article: ArticleID) -> Claim? {
         pendingClaim(article, of: claim.member).flatMap { $0.id == claim ? $0 : nil }
     }
 
-    /// Counts the ack of an own claim, whose promise is on disk now: a certificate may rest on it.
+    /// Counts this member's ack of its own claim. Called once the promise is durable, so that a
+    /// certificate can rely on it.
     mutating func countOwnAck(of id: StampID, _ article: ArticleID, _ out: inout Outbox) {
         guard needsMajority else { return countOwnWord(for: id, article, &out) }
         guard roster.includes(member), let claim = counted(id, of: article),
@@ -16,8 +17,8 @@ extension NewsroomState {
         count(makeAck(claim, out.signing), &out)
     }
 
-    /// Gives the acks of this action, in one message where that is possible: a promise is on disk
-    /// before the ack leaves.
+    /// Sends the acks produced by the current action, batched where possible. They leave only after
+    /// their promises are durable.
     mutating func sendAcks(_ out: inout Outbox) {
         guard !out.acks.isEmpty else { return }
         let direct = Set(linkTable.greeted().compactMap { linkTable.links[$0]?.member })
@@ -31,8 +32,9 @@ extension NewsroomState {
         }
     }
 
-    /// Gives again the acks that this member promised, in its own current roster: after a change of
-    /// the roster, or to a link whose other side may have missed them, with all acks heard.
+    /// Resends this member's acks, signed under its current roster. Called after a roster change,
+    /// or for a link whose peer may have missed them. That peer also gets the acks received from
+    /// others.
     mutating func acknowledgeAgain(to link: LinkID?, _ out: inout Outbox) {
         guard !isOutsider else { return }
         guard needsMajority else {
@@ -43,7 +45,7 @@ extension NewsroomState {
             (lockTable.contests[article]?.pending ?? []).sorted { $0.member < $1.member }
         }
         for claim in claims {  // order-free: a list
-            // The own ack of an own claim is given once the promise is on disk, not before.
+            // This member acknowledges its own claim only after the promise is durable.
             let isGiven =
                 claim.member != member
                 || lockTable.tally(of: claim.id, for: claim.article)?.acks[member] != nil
@@ -65,7 +67,7 @@ extension NewsroomState {
         out.send(.acks(acks), to: link.map { [$0] } ?? linkTable.greeted(), resting: .onAllWrites)
     }
 
-    /// Counts others' acks; relays those that were new.
+    /// Counts other members' acks and relays the new ones.
     mutating func receive(_ acks: [Ack], on source: LinkID?, _ out: inout Outbox) {
         for ack in acks {
             guard roster.includes(ack.member), ack.member != member else {
@@ -83,15 +85,16 @@ extension NewsroomState {
         }
     }
 
-    /// Passes an ack on: only its claimant needs it.
+    /// Relays an ack towards its claimant, the only member that needs it.
     func relay(_ ack: Ack, from source: LinkID?, _ out: inout Outbox) {
         guard ack.claim.member != member else { return }
         out.send(
             .acks([ack]), to: relayLinks(of: ack.member, towards: ack.claim.member, from: source))
     }
 
-    /// Whether an ack says more than the one held of its member: it is of a later configuration.
-    /// Two acks of one claim that replaced each other would be relayed for ever.
+    /// Returns whether an ack is its member's first, or is from a later configuration than the
+    /// stored one. If two acks of one claim could replace each other, they would be relayed
+    /// forever.
     func isNews(_ ack: Ack, besides held: Ack?) -> Bool {
         guard let held else { return true }
         return facts.voters.place(of: held) < facts.voters.place(of: ack)
@@ -110,7 +113,7 @@ extension NewsroomState {
             rosterSize: voters?.configuration.voters.count ?? roster.members.count)
     }
 
-    /// Counts an ack; a majority for an own claim certifies it.
+    /// Counts an ack, and certifies this member's claim if that completes a majority.
     mutating func count(_ ack: Ack, _ out: inout Outbox) {
         let tally = lockTable.tally(pending: ack)
         guard ack.claim.member == member, let tally, let mine = counted(ack.claim, of: ack.article)
@@ -118,12 +121,12 @@ extension NewsroomState {
         certify(mine, by: tally, &out)
     }
 
-    /// Writes an own claim again with its certificate, if these acks make one.
+    /// Republishes this member's claim with a certificate, if the acks are sufficient.
     mutating func certify(_ mine: Claim, by tally: AckTally, _ out: inout Outbox) {
         let acks = tally.acks.keys.sorted().compactMap { tally.acks[$0] }.filter {
             out.rules.isCurrent($0, facts)
         }
-        // The own ack must be among them, if it counts; in all as many as a majority needs.
+        // Choose exactly a majority, including this member's own ack if it is valid.
         let own = acks.filter { $0.member == member }
         let majority =
             facts.voters.current?.configuration.majority ?? roster.members.count / 2 + 1

@@ -1,31 +1,31 @@
 internal import Replication
 
-/// A claim as it competes for its article.
+/// A claim that competes for an article, with its acknowledgement status.
 public struct Contender: Hashable, Sendable {
     /// The claim.
     public let claim: Claim
-    /// Whether a majority of the roster acknowledged it: its claimant says so, or, under the policy
-    /// `quorum`, its certificate shows it.
+    /// Whether a majority has acknowledged the claim, as stated by its claimant (`advisory`) or
+    /// proved by its certificate (`quorum`).
     public let isEstablished: Bool
-    /// Whether a majority acknowledged the claim's past one (policy `quorum`).
+    /// Whether a majority acknowledged `claim.past` (`quorum` policy).
     public internal(set) var isPastEstablished = false
 }
 
-/// What a holder or claimant does once it has learned something about its article.
+/// The action that a holder or claimant takes after the claims of its article change.
 public enum Settlement: Hashable, Sendable {
-    /// Nothing: all is as it should be.
+    /// Keep the claim unchanged.
     case keep
-    /// The claim no longer decides: release it and tell the editor who has the article.
+    /// The claim no longer decides. Release it and notify the editor of the winner.
     case withdraw(to: Claim, LossReason)
-    /// The claim stands, but a rival's may get in its way: claim again, at the next term.
+    /// The claim is still valid, but a rival claim conflicts with it. Claim again at the next term.
     case claimAgain(naming: [StampID])
 }
 
 /// The `advisory` policy, which never waits for peers and picks a holder in any partition.
 /// See Architecture.md, Advisory policy.
 public enum AdvisoryPolicy {
-    /// The claim, of one a member, that decides the article: the highest term; within a term an
-    /// established claim; then the lowest Lamport stamp; then the lowest member id.
+    /// Returns the deciding claim, given one claim per member. The highest term wins, then an
+    /// established claim, then the lowest Lamport stamp, then the lowest member id.
     public static func deciding(_ contenders: some Sequence<Contender>) -> Contender? {
         contenders.min { first, second in
             if first.claim.term != second.claim.term { return first.claim.term > second.claim.term }
@@ -34,7 +34,7 @@ public enum AdvisoryPolicy {
         }
     }
 
-    /// What the owner of the held claim `mine` does in view of all contenders.
+    /// Returns the action that the owner of the held claim `mine` must take, given all contenders.
     public static func settle(
         _ mine: Claim, among contenders: some Sequence<Contender>
     ) -> Settlement {
@@ -42,15 +42,15 @@ public enum AdvisoryPolicy {
         guard decider.id == mine.id else {
             return .withdraw(to: decider, reason(mine, lostTo: decider))
         }
-        // At the end of the number space there is nothing to rise to; claiming again for ever
-        // would only make noise.
+        // Once the term or stamp is at its maximum, claiming again cannot raise it and would repeat
+        // forever.
         let stampCanRise = mine.id.lamport < .max
         let termCanRise = mine.term.next > mine.term
         let isThreatened = contenders.contains { contender in
             let rival = contender.claim
             guard rival.member != mine.member else { return false }
             if rival.term == mine.term { return termCanRise || stampCanRise }
-            // An equal token does not beat the rival's either.
+            // A token equal to the rival's does not beat it.
             return stampCanRise && rival.id.lamport >= mine.id.lamport
                 && !mine.supersedes.contains(rival.id)
         }
@@ -58,7 +58,7 @@ public enum AdvisoryPolicy {
     }
 
     private static func reason(_ mine: Claim, lostTo winner: Claim) -> LossReason {
-        // Whoever names an own claim beside this one held the article all along.
+        // A winner that also supersedes its own earlier claim held the article all along.
         let isOlder = winner.supersedes.contains { $0.member == winner.member }
         if winner.supersedes.contains(mine.id) { return isOlder ? .tie : .takenOver }
         return winner.term > mine.term ? .away : .tie

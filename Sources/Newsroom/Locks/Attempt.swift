@@ -1,18 +1,18 @@
-/// How an own pending claim fares on its way to a certificate.
+/// The retry state of one of this member's pending claims.
 public struct Attempt: Hashable, Sendable {
     /// The claim.
     public internal(set) var claim: StampID
-    /// The claims that were said to stand in the way of this or an earlier attempt.
+    /// The conflicting claims reported for this or an earlier attempt.
     public internal(set) var obstacles: Set<StampID> = []
-    /// Somebody promised a claim of this term or a higher one, or of this stamp or a later one.
+    /// Whether a voter has promised a claim with an equal or higher term or stamp.
     public internal(set) var isOutranked = false
-    /// The highest term that anyone said to have promised.
+    /// The highest term that any voter has reported promising.
     var term = Term.zero
-    /// Counts what was tried, for pauses that grow.
+    /// The number of retries so far, used for backoff.
     var round = 0
-    /// What is to be tried next is not to be tried before.
+    /// The earliest time for the next retry.
     var next: Moment
-    /// Who waits for the certificate, where it takes but this node's disk.
+    /// The request that waits for the certificate, if that needs only a write to this node's disk.
     var request: RequestID?
 
     mutating func heed(_ found: Obstacles) {

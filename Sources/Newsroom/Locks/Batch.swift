@@ -1,8 +1,8 @@
-/// The result for one article of a claim or release of several.
+/// The result for one article in a batch claim or release.
 public struct BatchItem: Hashable, Sendable {
     /// The article.
     public let article: ArticleID
-    /// The reply that a request about it alone would get.
+    /// The reply that a request for this article alone would get.
     public let reply: Reply
 
     /// Creates an item.
@@ -12,8 +12,8 @@ public struct BatchItem: Hashable, Sendable {
     }
 }
 
-/// Claims and releases of several articles: all or none, by what this node knows. Afterwards each
-/// claim stands alone, so losing one in a tie keeps the others.
+/// Batch claims and releases. A batch succeeds or fails as a whole, based on this node's state.
+/// Afterwards the claims are independent, so losing one in a tie does not affect the others.
 extension NewsroomState {
     mutating func claimAll(
         _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox

@@ -1,37 +1,38 @@
 public import Replication
 
-/// A certified claim that its claimant released and then replaced by a pending one: it goes on to
-/// decide, or a claim that it took the article over from would again.
+/// A certified claim that its claimant released and then replaced with a pending claim. It
+/// continues to decide the article; otherwise a claim that it superseded would decide again.
 public struct PastClaim: Hashable, Sendable, Codable {
-    /// Its stamp.
+    /// The claim's stamp.
     public let lamport: LamportStamp
-    /// Its term.
+    /// The claim's term.
     public let term: Term
 
-    /// A past claim by its parts.
+    /// Creates a past claim.
     public init(lamport: LamportStamp, term: Term) {
         self.lamport = lamport
         self.term = term
     }
 }
 
-/// A member's signed wish to edit an article.
+/// A member's signed request to hold an article.
 public struct Claim: Hashable, Sendable, Codable {
-    /// Whether the member still wants it.
+    /// Whether a claim is held or released.
     public enum Status: Hashable, Sendable, Codable {
-        /// It does.
+        /// The member still wants the article.
         case held
-        /// It gave the article up; the claim stays as a tombstone so that its term is remembered.
+        /// The member has released the article. The claim stays as a tombstone to preserve its
+        /// term.
         case released
     }
 
-    /// How a claim ended that its editor did not give up.
+    /// The details of a claim that ended without its editor releasing it.
     public struct Loss: Hashable, Sendable, Codable {
-        /// Nil for a reason that only a later version knows.
+        /// The reason; nil if only a later version of Byline knows it.
         public let reason: LossReason?
-        /// When the claimant learned of it, by its wall clock.
+        /// When the claimant learned of the loss, by its wall clock.
         public let at: WallTime
-        /// The `since` of the claim that won, which identifies its tenure; nil if none did.
+        /// The `since` of the winning claim, which identifies its tenure; nil if no claim won.
         public let winnerSince: WallTime?
 
         /// Creates a loss.
@@ -42,59 +43,60 @@ public struct Claim: Hashable, Sendable, Codable {
         }
     }
 
-    /// What is claimed.
+    /// The claimed article.
     public let article: ArticleID
-    /// The claim's id: its stamp is the fencing token, its member the claimant.
+    /// The claim's id. Its stamp is the fencing token, and its member is the claimant.
     public let id: StampID
-    /// The tenure that it begins.
+    /// The term that the claim begins.
     public let term: Term
-    /// The claims that it takes over from, by name; at most `NewsroomLimits.supersedes`.
+    /// The ids of the claims that this claim supersedes; at most `NewsroomLimits.supersedes`.
     public let supersedes: [StampID]
-    /// Whether it still stands.
+    /// Whether the claim is held or released.
     public var status: Status
-    /// Whether a majority has acknowledged it, by its claimant's word (policy `advisory`).
+    /// Whether the claimant reports that a majority has acknowledged it (`advisory` policy).
     public var isEstablished = false
-    /// The acks of a majority, which establish it under the policy `quorum`; those of `past` while
-    /// there is one.
+    /// The majority's acks that establish the claim under the `quorum` policy. While `past` is set,
+    /// they certify `past` instead.
     public var certificate: Certificate?
-    /// The claimant's last certified claim of the article, which this one replaces while it has no
-    /// certificate of its own (policy `quorum`).
+    /// The claimant's last certified claim of the article, carried until this claim has its own
+    /// certificate (`quorum` policy).
     public var past: PastClaim?
-    /// Whom its claimant left the article to, if it was released to somebody.
+    /// The next holder, if the release named one.
     public var offer: Offer?
     /// The article's desk, such as `sports`.
     public let desk: Text?
     /// The article's title.
     public let title: Text?
-    /// A word for colleagues.
+    /// A note for colleagues.
     public let note: Text?
     /// When the claimant got the article, by its wall clock.
     public let since: WallTime
-    /// Why it took the article over, for whoever had it.
+    /// The reason for a take-over, shown to the previous holder.
     public let reason: Text?
-    /// The program that claims, such as a linter; nil for a person.
+    /// The name of the claiming program, such as a linter; nil for a person.
     public let agent: Text?
-    /// The last known save of the article: an earlier holder's, or one under this claim.
+    /// The last known save of the article, by an earlier holder or under this claim.
     public var revision: Revision?
-    /// Whether its tenure began by taking the article from a holder who may have been at work. Any
-    /// other claimant knew of none, and whoever was at work all the same keeps the article.
+    /// Whether the tenure began by taking the article from a holder who may have been active. Any
+    /// other claim assumes that there is no active holder; if there is one, that holder keeps the
+    /// article.
     public let isTakeover: Bool
     /// JSON that the claimant's application attached. The core never reads it.
     public var context: [UInt8]?
-    /// Set once the claim is lost. Daemons before 0.4.0 leave it out.
+    /// Set once the claim is lost. Daemons before 0.4.0 omit it.
     public var loss: Loss?
     /// The state of the holder's text; nil if it is unknown.
     public var changes: Changes?
-    /// The yield requests up to this stamp have ended without a save.
+    /// Yield requests up to this stamp have ended without a save.
     public var yielded: LamportStamp?
-    /// How the tenure before this one ended, as far as that is worth reporting.
+    /// How the previous tenure ended, if that is worth reporting.
     public var handover: Handover?
-    /// Of a released claim: a note for the next holder.
+    /// A note for the next holder, set on release.
     public var handoverNote: Text?
     /// True if the take-over undoes its claimant's loss.
     public var takesBack: Bool?
 
-    /// A claim by all its parts.
+    /// Creates a claim.
     public init(
         article: ArticleID, id: StampID, term: Term, supersedes: [StampID] = [],
         status: Status = .held, certificate: Certificate? = nil, past: PastClaim? = nil,
@@ -120,10 +122,11 @@ public struct Claim: Hashable, Sendable, Codable {
         self.isTakeover = isTakeover
     }
 
-    /// Who claims.
+    /// The claimant.
     public var member: MemberID { id.member }
 
-    /// The claim that the certificate is of: this one, or its past one as its claimant left it.
+    /// The claim that the certificate covers: `past`, as a released claim, if it is set, and
+    /// otherwise this claim.
     public var certified: Claim {
         guard let past else { return self }
         return Claim(

@@ -1,28 +1,28 @@
 public import Replication
 
-/// What a claim says besides the article.
+/// The parameters of a claim request, other than the article.
 public struct ClaimDetails: Hashable, Sendable, Codable {
     /// The article's desk.
     public var desk: Text?
     /// The article's title.
     public var title: Text?
-    /// A word for colleagues.
+    /// A note for colleagues.
     public var note: Text?
-    /// The session that it ends with, which must be open; nil for a claim of the daemon.
+    /// The open session with which the claim ends; nil for a claim outside a session.
     public var session: SessionID?
-    /// Why the article is taken over.
+    /// The reason for a take-over.
     public var reason: Text?
-    /// Whom the asker knows to hold it, and has confirmed to take it from; nil for anybody.
+    /// The holder from whom the caller has confirmed the take-over; nil for any holder.
     public var from: MemberID?
-    /// The program that asks; nil for a person, or for the session's program.
+    /// The requesting program; nil for a person, or to use the session's program.
     public var agent: Text?
     /// When a wait in line ends; nil for no time limit.
     public var waitDeadline: WallTime?
-    /// The revision that the claimant's text was made from.
+    /// The base revision of the claimant's text.
     public var revision: Text?
-    /// A token that the claim must exceed, because a store has seen it.
+    /// A token that the claim must exceed, because an external store has already seen it.
     public var above: LamportStamp?
-    /// True if a person has just asked for this claim of a session.
+    /// True if a person has just requested this claim in a session.
     public var isExplicit: Bool?
     /// JSON that the application attaches to the claim.
     public var context: [UInt8]?
@@ -32,12 +32,12 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var skipsYield: Bool?
     /// True if a take-over undoes a recent loss.
     public var takesBack: Bool?
-    /// The holder for whose yield a take-over has waited already.
+    /// The holder whose yield this take-over has already waited for.
     var yieldedBy: MemberID?
-    /// The article is taken from a holder who may be at work.
+    /// Whether the article is taken from a holder who may be active.
     var isTakeover = false
 
-    /// All are optional.
+    /// Creates claim details. All parameters are optional.
     public init(
         desk: Text? = nil, title: Text? = nil, note: Text? = nil, session: SessionID? = nil,
         reason: Text? = nil, from: MemberID? = nil, agent: Text? = nil

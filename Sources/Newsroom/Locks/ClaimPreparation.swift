@@ -1,9 +1,9 @@
 internal import Replication
 
-/// What a request to claim does besides claiming, whether it claims, takes or waits.
+/// Preparatory steps shared by claim, take and wait requests.
 extension NewsroomState {
-    /// Moves the clock to a token that a store has seen, so that the next claim is above it. False
-    /// if peers would refuse such a step.
+    /// Advances the clock to a token that an external store has seen, so that the next claim
+    /// exceeds it. Returns false if peers would reject such a large step.
     mutating func raiseClock(to token: LamportStamp) -> Bool {
         guard token <= clock.now.advanced(by: NewsroomLimits.clockAdvance), token < .max else {
             return false
@@ -11,7 +11,7 @@ extension NewsroomState {
         return clockPushes.push(&clock, to: token, by: member, at: moment)
     }
 
-    /// Applies a request to the claim that this member has already, if it has one.
+    /// Applies a request to this member's existing claim of the article, if it holds one.
     mutating func renewOwnClaim(of article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox)
     {
         guard let mine = lockTable.claim(of: article, by: member), mine.isHeld else { return }

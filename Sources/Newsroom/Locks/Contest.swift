@@ -1,15 +1,15 @@
 public import Replication
 
-/// All claims of one article that this node holds, and the one that decides.
+/// All claims of one article that this node knows, and the deciding claim.
 public struct Contest: Hashable, Sendable {
     /// Each member's newest claim.
     public private(set) var contenders: [MemberID: Contender] = [:]
-    /// The claim that decides the article; held or released.
+    /// The claim that decides the article, whether held or released.
     public private(set) var deciding: Contender?
-    /// The claims that wait for the acks of a majority, the one that goes before the others first.
+    /// The claims that are waiting for a majority's acks, in order of precedence.
     public private(set) var pending: [Claim] = []
 
-    /// The deciding claim while it is held: the lock.
+    /// The lock: the deciding claim, if it is held.
     public var lock: Contender? { deciding.flatMap { $0.claim.isHeld ? $0 : nil } }
 
     /// The highest term among the claims.
@@ -18,7 +18,7 @@ public struct Contest: Hashable, Sendable {
         contenders.values.map(\.claim.term).max() ?? .zero
     }
 
-    /// Replaces a member's claim, or removes it.
+    /// Replaces or removes a member's claim.
     public mutating func set(_ member: MemberID, to contender: Contender?, under rules: LockRules) {
         contenders[member] = contender
         let all = Array(contenders.values)  // order-free: a minimum, and sorted claims
@@ -27,12 +27,13 @@ public struct Contest: Hashable, Sendable {
     }
 }
 
-/// The acks heard for a pending claim (policy `quorum`).
+/// The acks received for a pending claim (`quorum` policy).
 public struct AckTally: Hashable, Sendable {
     /// The claim.
     public let claim: StampID
     /// The newest ack of each member.
     public var acks: [MemberID: Ack] = [:]
-    /// Who refused, since the claim was last written: each refusal is relayed once.
+    /// The members that have refused since the claim was last written, so that each refusal is
+    /// relayed only once.
     var refusers: Set<MemberID> = []
 }

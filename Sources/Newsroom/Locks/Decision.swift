@@ -4,19 +4,19 @@ internal import Replication
 public struct Decision: Hashable, Sendable {
     /// The rule that selected the holder. See Architecture.md, Lock rules.
     public enum Rule: String, Hashable, Sendable, CaseIterable {
-        /// No other claim was in the way.
+        /// There was no competing claim.
         case unopposed
-        /// It took the article from a holder, naming that claim.
+        /// The claim took the article from a holder and superseded that holder's claim.
         case takeover
-        /// Its term is above the others'.
+        /// The claim has the highest term.
         case highestTerm
-        /// Of simultaneous claims, a majority had acknowledged it.
+        /// Among simultaneous claims, this one was acknowledged by a majority.
         case established
-        /// Of simultaneous claims, it has the lowest Lamport stamp.
+        /// Among simultaneous claims, this one has the lowest Lamport stamp.
         case lowestStamp
-        /// Of simultaneous claims with one stamp, its member has the lowest id.
+        /// Among simultaneous claims with equal stamps, this one has the lowest member id.
         case lowestMember
-        /// A majority of the voters certified it (policy `quorum`).
+        /// A majority of the voters certified the claim (`quorum` policy).
         case majority
     }
 
@@ -27,7 +27,7 @@ public struct Decision: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Explains the lock of an article; nil if it is free.
+    /// Returns the explanation of an article's lock; nil if the article is free.
     public func decision(of article: ArticleID) -> Decision? {
         guard let contest = lockTable.contests[article], let lock = contest.lock?.claim else {
             return nil
@@ -51,7 +51,7 @@ extension NewsroomState {
         if lock.isTakeover { return .takeover }
         guard let rival = losers.first(where: { $0.term == lock.term || $0.loss?.reason == .tie })
         else { return losers.isEmpty ? .unopposed : .highestTerm }
-        // The winner of a tie claims again, naming the claim that won.
+        // The winner of a tie claims again and supersedes its own winning claim.
         let won = lock.supersedes.first { $0.member == lock.member && rival.term < lock.term }
         let id = won ?? lock.id
         if id > rival.id { return .established }

@@ -3,16 +3,16 @@ internal import Replication
 /// Establishes claims under the `advisory` policy. Once a majority has acknowledged a claim, the
 /// claimant signs it again, marked as established. See Architecture.md, Advisory policy.
 ///
-/// A member gathers for `NewsroomLimits.gathering` what it has to acknowledge: many claims cost it
-/// one transaction and one packet, and no claim's way to the others waits for either.
+/// A member batches its acks for `NewsroomLimits.ackBatchDelay`. Many claims then cost one
+/// transaction and one packet, and neither delays the propagation of a claim.
 extension NewsroomState {
-    /// Notes that whoever holds an article is to hear from this member, once in each of its runs.
+    /// Queues an ack for the article's holder, once per run of the holder's daemon.
     mutating func oweAck(of article: ArticleID, _ out: inout Outbox) {
         guard let (_, ack) = due(article), lockTable.owe(ack, of: article) else { return }
         out.add(.gather)
     }
 
-    /// Another member's lock, and the ack that it gets.
+    /// Returns the article's lock and the ack that is due for it, if another member holds it.
     private func due(_ article: ArticleID) -> (claim: Claim, ack: GivenAck)? {
         guard let claim = lockTable.lock(of: article), claim.member != member,
             let run = replica.namespaces[claim.member]?.current?.instance
@@ -20,11 +20,11 @@ extension NewsroomState {
         return (claim, GivenAck(claim: claim.id, run: run))
     }
 
-    /// Gives the acks that were gathered, each a promise that is on disk first: of one term a
-    /// member acknowledges one claim.
+    /// Sends the queued acks. Each is a promise that is persisted first, because a member
+    /// acknowledges only one claim per term.
     ///
-    /// A promise to a removed member is void. Its claim has vanished, so a claimant that never saw
-    /// it uses the same term again.
+    /// A promise to a removed member is void. That member's claim has been discarded, so a claimant
+    /// that never saw it reuses the term.
     mutating func giveAcks(_ out: inout Outbox) {
         let articles = lockTable.takeOwed()
         guard !isOutsider, !cloneWatch.isYielding, roster.includes(member) else { return }
@@ -50,7 +50,8 @@ extension NewsroomState {
         send(acks, &out)
     }
 
-    /// Sends each claimant its acks, over the link to it; all others in one message to all.
+    /// Sends each claimant its acks over a direct link. Acks for claimants without a link go out in
+    /// one multicast message.
     private func send(_ acks: [PlainAck], _ out: inout Outbox) {
         var others: [PlainAck] = []
         // order-free: sorted
@@ -67,13 +68,13 @@ extension NewsroomState {
         }
     }
 
-    /// Has this member acknowledge again what it may have told in vain: all locks of `holder`, who
-    /// has come back on a link and is not known to have its majority, or everybody's.
+    /// Queues acks again that may have been lost: for the unestablished locks of `holder`, which
+    /// has reconnected, or for all locks if `holder` is nil.
     mutating func oweAcksAgain(to holder: MemberID?, _ out: inout Outbox) {
         for article in lockTable.forgetGivenAcks(to: holder) { oweAck(of: article, &out) }
     }
 
-    /// Counts what a member says of this one's claims. Others' are none of this node's business.
+    /// Counts a member's acks of this member's claims. Acks of other members' claims are ignored.
     mutating func receive(
         _ acks: [PlainAck], by voter: MemberID, on source: LinkID?, _ out: inout Outbox
     ) {
@@ -92,8 +93,8 @@ extension NewsroomState {
         establish(articles, &out)
     }
 
-    /// Writes own claims again that a majority has acknowledged, this member included: in one
-    /// transaction and one message.
+    /// Republishes this member's claims as established if a majority, including this member, has
+    /// acknowledged them. Uses one transaction and one message.
     mutating func establish(_ articles: [ArticleID], _ out: inout Outbox) {
         var entries: [NewsroomEntry] = []
         var records: [Record] = []
@@ -111,7 +112,7 @@ extension NewsroomState {
         detector.relaxBeacon()
     }
 
-    /// Counts this member's own word for a claim of its own, which is on disk now.
+    /// Counts this member's ack of its own claim, which is now durable.
     mutating func countOwnWord(for claim: StampID, _ article: ArticleID, _ out: inout Outbox) {
         guard roster.includes(member), lockTable.lock(of: article)?.id == claim else { return }
         lockTable.count(member, for: PlainAck(article: article, claim: claim))

@@ -1,15 +1,17 @@
 internal import Replication
 
-/// What is kept of released claims, and what of them when they are forgotten: one stamp a member.
+/// Garbage collection of released claims (tombstones). Only one stamp per member remains of them.
 ///
-/// A tombstone has its article's term remembered, so that no older claim counts again. After the
-/// horizon nobody is left who could make one count. A program that claims and releases article
-/// after article leaves too many before that; then the oldest go that no other member's held claim
-/// can meet, and their member says, and keeps, up to which stamp it has forgotten something. No
-/// term is above its claim's stamp, so whoever claims next takes a term above that.
+/// A tombstone preserves its article's term, so that no older claim can decide again. After the
+/// horizon, no member can still have such a claim. A program that claims and releases many articles
+/// can exceed the tombstone limit sooner. The oldest tombstones that cannot conflict with another
+/// member's held claim are then deleted, and their member publishes and persists the highest stamp
+/// that it has forgotten. No term exceeds its claim's stamp, so the next claimant chooses a term
+/// above that stamp.
 extension NewsroomState {
-    /// Forgets released claims, spent wishes and what was promised of either: live entries are
-    /// written again above them, then the presence raises the floor under which all is dead.
+    /// Deletes released claims, obsolete wait requests and the related promises. Live entries are
+    /// rewritten at new versions, then the presence entry raises the floor, which invalidates all
+    /// entries below it.
     mutating func collectTombstones(_ out: inout Outbox) {
         let isCrowded =
             lockTable.releases.count > lockTable.keeping.releases || lockTable.hasManyPromises
@@ -19,7 +21,7 @@ extension NewsroomState {
         // order-free: any of them
         let isOld = lockTable.releases.values.contains { moment - $0 > NewsroomLimits.horizon }
         guard isCrowded || isOld || waitQueue.isToCollect(at: moment) else { return }
-        // order-free: a set comes out
+        // order-free: the result is a set
         var dead = Set(
             lockTable.releases.filter {
                 moment - $0.value > NewsroomLimits.horizon && !isGift($0.key)
@@ -29,7 +31,7 @@ extension NewsroomState {
             dead.formUnion(harmlessReleases)
         }
         let records = forgetPromises() + lockTable.forget(dead, of: member)
-        // Others' terms may be anything; what is said of them is within what the clock says.
+        // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
         if !records.isEmpty { clock.merge(lockTable.forgotten) }
         guard !records.isEmpty || waitQueue.isToCollect(at: moment) else { return }
         lockTable.collect(at: moment)
@@ -45,14 +47,15 @@ extension NewsroomState {
         publish(batch, recording: records, &out)
     }
 
-    /// Whether this member has just written anew what is live: that is still on its way to others.
+    /// Whether this member has just rewritten its live entries, which may still be propagating.
     package var isCollecting: Bool {
         lockTable.lastCollection.map { moment - $0 < NewsroomLimits.beaconPeriod * 2 } ?? false
     }
 
-    /// The oldest released claims over the cap of which no other member's held claim is known, nor
-    /// one that they took over from and that its member has not ended. Who has just started or was
-    /// cut off does not know yet what the others hold, and waits while there is any room.
+    /// The oldest tombstones over the limit that are safe to delete: the article has no known held
+    /// claim, and every claim that the tombstone superseded has been ended by its owner. A node
+    /// that has just started or was cut off does not know the others' claims yet, so it waits as
+    /// long as it has room.
     private var harmlessReleases: [ArticleID] {
         let excess = lockTable.releases.count - lockTable.keeping.releases / 2
         let isInformed =
@@ -80,8 +83,8 @@ extension NewsroomState {
             }
     }
 
-    /// Whether another member's release still leaves the article to this one. Were the claim
-    /// forgotten that answered it, this member would take the article again.
+    /// Returns whether another member's release still offers the article to this member. If the
+    /// claim that accepted the offer were deleted, this member would claim the article again.
     private func isGift(_ article: ArticleID) -> Bool {
         // order-free: any of them
         lockTable.contests[article]?.contenders.contains { giver, contender in
@@ -95,10 +98,10 @@ extension NewsroomState {
         return heard
     }
 
-    /// Forgets what was promised of articles of which no claim is left, where that is much. After a
-    /// restart promises are known before the claims: each must have been ended by its owner's word.
+    /// Deletes the promises for articles without claims, once there are too many. After a restart,
+    /// promises are known before claims, so each promised claim must have been ended by its owner.
     private mutating func forgetPromises() -> [Record] {
-        // An ack may be on its way to the disk with its promise.
+        // An ack may still be waiting for its promise to be persisted.
         guard lockTable.hasManyPromises, gate.hasWrittenOwnWord else { return [] }
         let (roster, heard) = (roster, heardOfAll)
         return lockTable.forgetPromises {
@@ -106,7 +109,7 @@ extension NewsroomState {
         }
     }
 
-    /// The highest term that any member may have forgotten of any article.
+    /// The highest term that any member may have forgotten for any article.
     var forgottenTerm: Term {
         // order-free: a maximum
         let others = replica.namespaces.values.compactMap(\.current).map(Self.forgotten)
@@ -119,10 +122,11 @@ extension NewsroomState {
         log.entries[.presence]?.payload.presence?.forgotten ?? .zero
     }
 
-    /// Whether another member may have had this member's article and forgotten it, without ever
-    /// having heard of this claim: that counts as a rival whose token was higher. Under the policy
-    /// `advisory` a majority that has acknowledged the claim need not have met that rival. Of what
-    /// an earlier run established it is not known any more who else has acknowledged it.
+    /// Returns whether another member may have held this article and deleted its tombstone without
+    /// ever seeing `mine`. That counts as a rival with a higher token.
+    ///
+    /// Under the `advisory` policy, the majority that acknowledged the claim may not have seen that
+    /// rival. For a claim established in an earlier run, the acknowledging members are unknown.
     func mayHaveMissedRival(of mine: Claim) -> Bool {
         let isEstablished = lockTable.contests[mine.article]?.lock?.isEstablished ?? true
         let voters = lockTable.voters(for: mine) ?? []
@@ -138,16 +142,17 @@ extension NewsroomState {
     }
 }
 
-/// How much is kept of what is over; less in the simulator, which has no week's time.
+/// Limits on retained tombstones and promises. The simulator lowers them, because its runs are much
+/// shorter than the horizon.
 package struct Keeping: Hashable, Sendable {
-    /// Released claims within the horizon.
+    /// The number of released claims kept within the horizon.
     package var releases = NewsroomLimits.releases
-    /// Articles of which something was promised and no claim is left.
+    /// The number of articles without claims whose promises are kept.
     package var promises = NewsroomLimits.promisedArticles
 
     package init() {}
 
-    /// Next to nothing: for tests.
+    /// The smallest limits, for tests.
     package static let little: Keeping = {
         var keeping = Keeping()
         (keeping.releases, keeping.promises) = (0, 0)

@@ -1,10 +1,10 @@
 public import Replication
 
-/// What this member's editor was told and has not seen.
+/// The notices that this member's editor has not yet marked as seen.
 public struct Inbox: Hashable, Sendable {
     /// Losses that the editor has not seen.
     public private(set) var notices: [StampID: Notice] = [:]
-    /// Answers that the editor has not seen, by the question's stamp.
+    /// Answers that the editor has not seen, by the ask's stamp.
     public private(set) var answers: [LamportStamp: HeardAnswer] = [:]
     /// Facts about this member that the editor has seen.
     private(set) var seenFacts: Set<FactID> = []
@@ -21,7 +21,7 @@ public struct Inbox: Hashable, Sendable {
         Self.keep(heard, as: heard.answer.ask, in: &answers)
     }
 
-    /// Beyond the cap the oldest goes.
+    /// Stores a notice. At the limit, the oldest is dropped.
     private static func keep<ID: Hashable & Comparable, News>(
         _ news: News, as id: ID, in kept: inout [ID: News]
     ) {

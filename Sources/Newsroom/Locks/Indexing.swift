@@ -1,15 +1,15 @@
 internal import Replication
 
-/// Keeps the lock table and the wait queue in step with the replica.
+/// Keeps the lock table and the wait queue in sync with the replica.
 extension NewsroomState {
-    /// Brings the tenures and the actions to deliver up to date with a member's changed keys.
+    /// Updates the locks, wait lines and undelivered actions from a member's changed keys.
     mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox) {
         let log = replica.namespaces[member]?.current
         if actionWindow.note(changed, of: member, in: log) { out.authors.insert(member) }
         if member != self.member { peerCache.note(changed, of: member) }
         if changed.contains(.status) { indexStatus(of: member) }
         var claimed: [ArticleID] = []
-        // order-free: wishes are each on their own, claims are sorted
+        // order-free: wait requests are independent, and claims are sorted
         for key in changed {
             if case .wish(let article) = key {
                 var wish: Wish?
@@ -19,11 +19,12 @@ extension NewsroomState {
             }
             if case .claim(let article) = key { claimed.append(article) }
         }
-        // What others have forgotten may concern whatever is held here.
+        // The presence entry has the member's forgotten stamp, which may affect any claim held
+        // here.
         if member != self.member, changed.contains(.presence) {
             out.touched.formUnion(ownClaims.filter(\.isHeld).map(\.article))
         }
-        // In order: an own claim that waits draws when to ask again.
+        // Sorted, because a pending claim of this member draws a random retry time.
         for article in claimed.sorted() {
             var contender: Contender?
             if let entry = replica.entry(member, .claim(article)),
@@ -37,9 +38,9 @@ extension NewsroomState {
             }
             let lock = lockTable.lock(of: article)
             lockTable.set(member, to: contender, for: article, under: out.rules)
-            // A holder's new run may be a copy's, which knows nothing of what was claimed since.
-            // Then the first one's follows in a moment, and nobody should be told, or be given the
-            // article, in between. Whoever gives an article up says so.
+            // A holder's new run may come from a copy of its home, which lacks the newer claims.
+            // The original then follows shortly, and in between no event should be emitted and the
+            // article should not move. A real release is always explicit.
             let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
             lockTable.follow(isOthers == true ? lock : nil, of: article, at: moment)
             lockTable.forgetAcks(of: article)

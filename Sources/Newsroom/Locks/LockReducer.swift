@@ -11,11 +11,11 @@ extension NewsroomState {
         switch availability(of: article, for: details, offline: offline, out.rules) {
         case .free(let names): stake(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
-        case .held, .kept: preconditionFailure("these are obstacles")
+        case .held, .kept: preconditionFailure("a held or reserved article is refused above")
         }
     }
 
-    /// The refusal that an ordinary claim would get; nil if it can be made.
+    /// Returns the refusal that an ordinary claim would get; nil if the claim can be made.
     func obstacle(
         toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: LockRules
     ) -> Reply? {
@@ -25,7 +25,7 @@ extension NewsroomState {
         }
         switch availability(of: article, for: details, offline: offline, rules) {
         case .free:
-            // An orphan is taken from nobody.
+            // Claiming an orphan needs no confirmation.
             guard let lock = lockTable.lock(of: article) else { return nil }
             return objection(to: details, taking: lock, .confirmed).map { .refused(lock, $0) }
         case .mine: return nil
@@ -68,17 +68,17 @@ extension NewsroomState {
         }
         guard lock.member == member else { return out.answer(.refused(lock, .heldByOther)) }
         giveUp(lock, saved: revision, note: note, isAnswered: true, &out)
-        // Whoever gives up a claim that waits for acks does not wait in line either.
+        // Releasing a pending claim also leaves the line.
         leaveLine(article, &out)
     }
 
-    /// Releases an own claim by its editor's word, or because its session is over: to whom it is
-    /// given, else to the first in line.
+    /// Releases this member's claim at its editor's request or at the end of its session. The
+    /// article is offered to `heir`, or else to the first member in line.
     mutating func giveUp(
         _ mine: Claim, to heir: Offer? = nil, saved name: Text? = nil, note: Text? = nil,
         isAnswered: Bool = false, _ out: inout Outbox
     ) {
-        // A claim that waits for acks is nobody's to leave.
+        // A pending claim is not a lock, so it cannot be offered to the line.
         let isLock =
             ownPending(mine.article) == nil
             && lockTable.lock(of: mine.article)?.id == mine.id
@@ -98,16 +98,16 @@ extension NewsroomState {
         publish([released.entry], recording: [.ownClaim(released.claim, written: now.wall)], &out)
     }
 
-    /// Claims an article, for a request or because it is this member's turn: answered first, sent
-    /// at once, written to disk last. Desk and title belong to the article, so they stay unless the
-    /// claimant names others.
+    /// Creates a claim, for a request or because it is this member's turn. The reply comes first,
+    /// then the broadcast, then the disk write. Desk and title belong to the article, so they carry
+    /// over unless the claimant supplies new ones.
     mutating func stake(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID],
         _ out: inout Outbox
     ) {
         let isNew = lockTable.contests[article]?.contenders[member] == nil
         let count = replica.namespaces[member]?.current?.count ?? 0
-        // The count holds all else, too: only beyond the cap is it worth telling them apart.
+        // `count` includes all kinds of entries, so held claims are counted only above the limit.
         guard
             !isNew || count <= NewsroomLimits.ownClaims
                 || ownClaims.filter(\.isHeld).count < NewsroomLimits.ownClaims
@@ -117,7 +117,7 @@ extension NewsroomState {
             desk: details.desk ?? last?.desk, title: details.title ?? last?.title,
             note: details.note, reason: details.reason, agent: details.agent)
         all.context = details.context
-        // An editor goes on elsewhere, or takes while cut off.
+        // Also a take-over: an editor continues on another device, or claims while cut off.
         all.isTakeover =
             details.isTakeover
             || last.map { $0.isHeld && $0.member != member && !isOrphaned($0) } ?? false
@@ -136,14 +136,15 @@ extension NewsroomState {
         keep(claim, entry, &out)
     }
 
-    /// The next claim of an article: a term above all that is known or promised, a fresh stamp.
+    /// Returns the next claim of an article, with a new stamp and a term above every known or
+    /// promised term.
     mutating func makeClaim(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID], since: WallTime
     ) -> Claim {
         let known = max(
             lockTable.contests[article]?.highestTerm ?? .zero, revisions.highestTerm(of: article))
         let promised = lockTable.promises[article]?.keys.max() ?? .zero
-        // What earlier voters promised may be known to none who vote now.
+        // The current voters may not know the promises of earlier voters.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
         var claim = Claim(
@@ -161,9 +162,9 @@ extension NewsroomState {
         return claim
     }
 
-    /// Brings a new own claim to the disk, with the promise of it if this member may give it: a
-    /// claimant's own ack obeys the rule for all. That ack follows from there (`countOwnAck`), so a
-    /// claim costs one signature before it is out.
+    /// Publishes and persists this member's new claim, and promises it if the usual ack rules
+    /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
+    /// broadcast.
     private mutating func keep(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
         let owners = workplace.claimOwners[claim.article].map {
             Record.claimOwners(claim.article, $0)
@@ -183,13 +184,13 @@ extension NewsroomState {
         out.write(records)
     }
 
-    /// Writes a changed own claim under its old id, so that its token stays.
+    /// Republishes this member's modified claim under the same id, so that its token is unchanged.
     mutating func amend(_ mine: Claim, _ out: inout Outbox) {
         let entry = write(.claim(mine), .claim(mine.article), &out)
         publish([entry], recording: [.ownClaim(mine, written: now.wall)], &out)
     }
 
-    /// Does what each touched article asks of this member: withdraw, claim again, acknowledge.
+    /// Applies the lock rules to each changed article: withdraws, claims again or acknowledges.
     mutating func settle(_ articles: some Sequence<ArticleID>, _ out: inout Outbox) {
         let acknowledges = !isOutsider && !cloneWatch.isYielding
         for article in Set(articles).sorted() {
@@ -202,13 +203,13 @@ extension NewsroomState {
         guard let contest = lockTable.contests[article],
             let mine = contest.contenders[member]?.claim, mine.isHeld
         else { return }
-        // The orphan that a pending claim was made for may turn out to have unsaved changes.
+        // A pending claim's target may turn out to be an orphan with unsaved changes.
         if !mine.isTakeover, out.rules.protectsUnsaved, let lock = contest.lock?.claim,
             lock.member != member, lock.isUnsaved, contest.pending.contains(mine)
         {
             return lose(mine, to: lock, .outvoted, &out)
         }
-        // order-free: minima and tests of any
+        // order-free: only minima and `contains` tests
         switch out.rules.settle(mine, Array(contest.contenders.values)) {
         case .keep:
             guard mayHaveMissedRival(of: mine) else { return }
@@ -223,7 +224,7 @@ extension NewsroomState {
         }
     }
 
-    /// Claims what this member claims already afresh: the next term, a new stamp.
+    /// Replaces this member's claim with one at the next term and with a new stamp.
     mutating func claimAgain(_ mine: Claim, naming named: [StampID], _ out: inout Outbox) {
         let article = mine.article
         var again = makeClaim(
@@ -234,7 +235,7 @@ extension NewsroomState {
         keep(again, entry, &out)
     }
 
-    /// Gives up what this member held without its editor's word, and tells the editor.
+    /// Releases a claim that this member has lost, and notifies the editor.
     mutating func lose(
         _ mine: Claim, to winner: Claim?, _ reason: LossReason, leavingTo heir: Offer? = nil,
         _ out: inout Outbox
@@ -255,8 +256,8 @@ extension NewsroomState {
         released.status = .released
         released.offer = heir
         released.context = nil
-        // Under the policy `quorum` a released claim keeps its certificate and decides, or one that
-        // it took the article over from would again.
+        // Under the `quorum` policy a released claim keeps its certificate and still decides.
+        // Otherwise a claim that it superseded would decide again.
         released.isEstablished = false
         lockTable.release(mine.article, at: moment)
         endTenure(of: mine.article)
@@ -269,7 +270,7 @@ extension NewsroomState {
         handovers.trackers[article] = nil
     }
 
-    /// Whether a lock's holder is gone for the grace time.
+    /// Returns whether a lock's holder has been gone for the grace period.
     func isOrphaned(_ lock: Claim) -> Bool {
         detector.lapsed.contains(lock.member) && !isCutOff
     }

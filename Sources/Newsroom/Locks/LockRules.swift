@@ -1,24 +1,24 @@
 package import Replication
 
-/// What differs between the lock policies, and what else decides who may do what. Reducers are
-/// given it as a value, as they are given what signs: the simulator plants bugs as wrong values.
+/// The rules that differ between lock policies, and other safety rules. Reducers receive them as a
+/// value, like the signer, so that the simulator can inject bugs by substituting wrong rules.
 public struct LockRules: Sendable {
     let needsMajority: Bool
-    /// What counts of a member's newest claim; nil where nothing does.
+    /// Returns the effective part of a member's newest claim; nil if no part counts.
     let counting: @Sendable (Contender) -> Contender?
     package var deciding: @Sendable ([Contender]) -> Contender?
-    /// The claims that wait for a majority, the one that goes before the others first.
+    /// Returns the claims that are waiting for a majority, in order of precedence.
     let pending: @Sendable ([Contender]) -> [Claim]
-    /// What the owner of a held claim does in view of all contenders.
+    /// Returns the action that the owner of a held claim must take, given all contenders.
     package var settle: @Sendable (Claim, [Contender]) -> Settlement
-    /// What a new claim names, besides what its maker knows to name.
+    /// Returns the claims that a new claim supersedes, given those that its caller named.
     let names: @Sendable (NewsroomState, ArticleID, [StampID]) -> [StampID]
     package var judge: @Sendable (NewsroomState, Claim, Configuration?) -> Judgement
-    /// Whether what a member says of its own claims waits until its disk has them.
+    /// Whether changes to a member's own claims are sent only after they are durable.
     package var isWordHeldBack: Bool
     let acknowledge: @Sendable (inout NewsroomState, ArticleID, inout Outbox) -> Void
 
-    /// Whether an ack counts together with those of the roster, or of the voters, known here.
+    /// Returns whether an ack was given under this node's current roster or voter configuration.
     package var isCurrent: @Sendable (Ack, FactSet) -> Bool = { ack, facts in
         guard let current = facts.voters.current else {
             return ack.rosterDigest == facts.rosterDigest
@@ -31,17 +31,17 @@ public struct LockRules: Sendable {
         $2.voters.current == nil
             ? $0.establishes($1, among: $2.roster.members.keys) : $2.voters.certifies($0, $1)
     }
-    /// Whether a command that may take so many stamps can begin.
+    /// Returns whether the clock has room for a command that may use this many stamps.
     package var hasRoom: @Sendable (LamportClock, UInt64) -> Bool = { $0.hasRoom(for: $1) }
-    /// Whether what a member wrote falls.
+    /// Returns whether a member's entries are discarded.
     package var isForgotten: @Sendable (MemberID, Roster) -> Bool = { !$1.includes($0) }
-    /// Whether one member's words move a clock by so much only.
+    /// Whether there is a limit on how far one member's messages advance the clock.
     package var boundsClocks = true
-    /// Whether a member takes only so many articles that another one leaves to it unasked.
+    /// Whether a member limits the unrequested articles that it accepts from another member.
     package var boundsGifts = true
-    /// Whether only so much is kept of what each member says about who belongs here.
+    /// Whether the number of roster facts kept per member is limited.
     package var boundsFacts = true
-    /// Whether a change of the roster takes effect only once it is on disk.
+    /// Whether a roster change takes effect only once it is durable.
     package var writesFactsFirst = true
     /// Whether a node is connected only if a peer shows that it hears the node.
     package var needsToBeHeard = true
@@ -49,15 +49,16 @@ public struct LockRules: Sendable {
     package var usesKnownNetworks = true
     /// Whether only a take-over gets an article from an absent holder with unsaved changes.
     package var protectsUnsaved = true
-    /// Whether a yield that nobody answers counts as a save.
+    /// Whether an unanswered yield counts as a save.
     package var takesSilenceForSave = false
-    /// Whether a vacant article is kept for whom it was left to.
+    /// Whether a vacant article is reserved for the member that it was offered to.
     package var keepsOffers = true
-    /// Whether a member takes an article once it is its turn.
+    /// Whether a waiting member claims the article when its turn comes.
     package var takesTurns = true
-    /// Whether a member that waits, and has just started, hears first who has the article.
+    /// Whether a waiting member that has just started learns the current holder before it claims.
     package var hearsBeforeItsTurn = true
-    /// Whether a claim ends with a session, by who else has it open, and if that was the newest.
+    /// Returns whether a claim ends when a session closes, given the remaining owners and whether
+    /// that session was the newest.
     package var endsClaim: @Sendable (ClaimOwners, Bool) -> Bool = { owners, _ in owners.isEmpty }
 }
 
@@ -72,7 +73,7 @@ extension LockPolicy {
 }
 
 extension AdvisoryPolicy {
-    /// Every claim counts, and whoever decides an article is acknowledged, once a term.
+    /// Every claim counts, and the deciding claim is acknowledged once per term.
     static let rules = LockRules(
         needsMajority: false, counting: { $0 }, deciding: { deciding($0) }, pending: { _ in [] },
         settle: { settle($0, among: $1) }, names: { $2 },

@@ -1,30 +1,30 @@
 public import Replication
 
-/// The claims of every article that this node holds, and what it promised about them.
+/// The claims that this node knows for every article, and its promises.
 public struct LockTable: Hashable, Sendable {
     /// The claims in the replica, by article.
     public private(set) var contests: [ArticleID: Contest] = [:]
-    /// What this member acknowledged, by article and term.
+    /// The claims that this member has promised, by article and term.
     public private(set) var promises: [ArticleID: [Term: StampID]] = [:]
-    /// How many of these are each member's claims.
+    /// The number of promises per claimant.
     private var promisesTo: [MemberID: Int] = [:]
-    /// Who has acknowledged this member's locks, by article (policy `advisory`).
+    /// The members that have acknowledged this member's locks, by article (`advisory` policy).
     public private(set) var acknowledged: [ArticleID: AcknowledgedClaim] = [:]
-    /// The locks of others that this member has acknowledged (policy `advisory`).
+    /// The other members' locks that this member has acknowledged (`advisory` policy).
     private var givenAcks: [ArticleID: GivenAck] = [:]
-    /// Those that it is about to acknowledge.
+    /// The articles with a queued ack.
     private var owedAcks: Set<ArticleID> = []
-    /// The acks heard for pending claims, by article and claimant (policy `quorum`).
+    /// The acks received for pending claims, by article and claimant (`quorum` policy).
     public private(set) var pendingTallies: [ArticleID: [MemberID: AckTally]] = [:]
-    /// How this member's pending claims fare (policy `quorum`).
+    /// The retry state of this member's pending claims (`quorum` policy).
     public private(set) var attempts: [ArticleID: Attempt] = [:]
-    /// The highest stamp, or term, of a claim that this member has forgotten.
+    /// The highest stamp or term of any claim that this member has forgotten.
     private(set) var forgotten = LamportStamp.zero
     private(set) var keeping = Keeping()
-    /// When own claims were released in this run, for collecting them after the horizon.
+    /// When this member released each claim in this run, for collection after the horizon.
     private(set) var releases: [ArticleID: Moment] = [:]
     private(set) var lastCollection: Moment?
-    /// Locks of which a new run of their holder says nothing.
+    /// Locks that are missing from their holder's new run.
     private(set) var vanished: [ArticleID: VanishedLock] = [:]
 
     mutating func restore(_ boot: Boot) {
@@ -33,7 +33,7 @@ public struct LockTable: Hashable, Sendable {
         for claim in promises.values.flatMap(\.values) { promisesTo[claim.member, default: 0] += 1 }
     }
 
-    /// Whether one more claim of a member is acknowledged, and remembered.
+    /// Returns whether the quota allows another promise to a member.
     func hasRoom(forPromiseTo member: MemberID) -> Bool {
         promisesTo[member] ?? 0 < NewsroomLimits.promisesToOne
     }
@@ -52,12 +52,12 @@ public struct LockTable: Hashable, Sendable {
         if contests[article]?.lock == nil { givenAcks[article] = nil }
     }
 
-    /// Notes whether another member's lock is still known of, now that its claims have changed.
+    /// Records whether another member's lock has vanished after a change to the article's claims.
     mutating func follow(_ lock: Claim?, of article: ArticleID, at moment: Moment) {
         if contests[article]?.lock != nil {
             vanished[article] = nil
         } else if let known = vanished[article] {
-            // A copy's run may tell of an older claim.
+            // A run from a copied home may report an older claim.
             let last = contests[article]?.contenders[known.claim.member]?.claim.id.lamport
             if last ?? .zero >= known.claim.lamport { vanished[article] = nil }
         } else if let lock, contests[article]?.contenders[lock.member] == nil {
@@ -65,16 +65,17 @@ public struct LockTable: Hashable, Sendable {
         }
     }
 
-    /// Gives up locks that have vanished for so long; gives their articles, in no order.
+    /// Removes locks that have been missing for `span`, and returns their articles, unordered.
     mutating func dropVanished(for span: Span, at moment: Moment) -> [ArticleID] {
-        // order-free: its callers make a set of them
+        // order-free: callers put the result in a set
         let over = vanished.filter { moment - $0.value.since >= span }.map(\.key)
         for article in over { vanished[article] = nil }
         return over
     }
 
-    /// Remembers a promise. Beyond the cap the oldest goes, but never the newest of a claimant: an
-    /// older one of it was ended by the newer, which was promised as its owner's word.
+    /// Records a promise. Over the limit the oldest is dropped, but never a claimant's newest.
+    /// Dropping an older one is safe, because the claimant ended that claim by making the newer
+    /// one.
     mutating func promise(_ claim: Claim) {
         var terms = promises[claim.article] ?? [:]
         precondition(
@@ -97,15 +98,16 @@ public struct LockTable: Hashable, Sendable {
     mutating func revokePromise(_ term: Term, of article: ArticleID) -> [Record] {
         guard let revoked = promises[article]?.removeValue(forKey: term) else { return [] }
         promisesTo[revoked.member, default: 0] -= 1
-        // The disk can only delete all promises of an article, so the others are written again.
+        // Storage can only delete all promises of an article, so the others are written again.
         // order-free: sorted
         let kept = (promises[article] ?? [:]).sorted { $0.key < $1.key }
         return [.forgetPromises(article)] + kept.map { .promise(article, $0.key, $0.value) }
     }
 
-    /// Whether a promise of this term may be among those that were forgotten: with the article's
-    /// claims, which were below all that was promised since, or beyond the cap, when all have
-    /// dropped their claims after the horizon and terms begin anew.
+    /// Returns whether a promise for this term may have been forgotten. That happens when an
+    /// article's promises are collected with its claims, in which case they were below all later
+    /// promises. It also happens over the limit, when terms restart after all members have dropped
+    /// their claims at the horizon.
     func mayHavePromised(_ term: Term, of article: ArticleID) -> Bool {
         let terms = promises[article] ?? [:]
         // order-free: a minimum, and any of them
@@ -114,14 +116,13 @@ public struct LockTable: Hashable, Sendable {
                 && terms.keys.contains { $0 > term }
     }
 
-    /// The acks heard of a claim that still needs some.
+    /// Returns the acks received for a pending claim.
     func tally(of claim: StampID, for article: ArticleID) -> AckTally? {
         let tally = pendingTallies[article]?[claim.member]
         return tally?.claim == claim ? tally : nil
     }
 
-    /// Notes that a lock is to be acknowledged, unless it was; true if it is the first one that is
-    /// gathered.
+    /// Queues an ack unless it was already sent. Returns true if it starts a new batch.
     mutating func owe(_ ack: GivenAck, of article: ArticleID) -> Bool {
         guard givenAcks[article] != ack else { return false }
         let isFirst = owedAcks.isEmpty
@@ -131,14 +132,14 @@ public struct LockTable: Hashable, Sendable {
 
     mutating func give(_ ack: GivenAck, of article: ArticleID) { givenAcks[article] = ack }
 
-    /// The articles whose locks are to be acknowledged now, in order.
+    /// Empties the ack queue and returns its articles, sorted.
     mutating func takeOwed() -> [ArticleID] {
         defer { owedAcks = [] }
         return owedAcks.sorted()
     }
 
-    /// Forgets that acks were given: those that a holder may have missed and still needs, or all.
-    /// Gives their articles, in order.
+    /// Forgets the acks sent for the unestablished locks of `holder`, or all sent acks if it is
+    /// nil. Returns their articles, sorted.
     mutating func forgetGivenAcks(to holder: MemberID?) -> [ArticleID] {
         // order-free: sorted
         let articles = givenAcks.filter { article, ack in
@@ -149,26 +150,26 @@ public struct LockTable: Hashable, Sendable {
         return articles
     }
 
-    /// Counts a member that has acknowledged a lock of this one.
+    /// Counts a member's ack of one of this member's locks.
     mutating func count(_ voter: MemberID, for ack: PlainAck) {
-        // In place: a large newsroom's acks are many.
+        // Mutate in place, because a large newsroom has many acks.
         acknowledged[ack.article, default: AcknowledgedClaim(claim: ack.claim)].members.insert(
             voter)
     }
 
-    /// Who has acknowledged a lock of this member; nil if nobody has.
+    /// Returns the members that have acknowledged this member's lock; nil if none has.
     func voters(for claim: Claim) -> Set<MemberID>? {
         acknowledged[claim.article].flatMap { $0.claim == claim.id ? $0.members : nil }
     }
 
-    /// Acks are counted of the claim that decides, and of no other.
+    /// Discards the article's acks unless they are for its current lock.
     mutating func forgetAcks(of article: ArticleID) {
         if acknowledged[article]?.claim != contests[article]?.lock?.claim.id {
             acknowledged[article] = nil
         }
     }
 
-    /// Counts an ack of a pending claim; gives all of that claim, or nil if it is not pending.
+    /// Counts an ack and returns its claim's tally; nil if the claim is not pending.
     mutating func tally(pending ack: Ack) -> AckTally? {
         let claimant = ack.claim.member
         guard pendingTallies[ack.article]?[claimant]?.claim == ack.claim else { return nil }
@@ -176,7 +177,8 @@ public struct LockTable: Hashable, Sendable {
         return pendingTallies[ack.article]?[claimant]
     }
 
-    /// Begins or goes on to tally a member's pending claim, which was written anew, or ends it.
+    /// Starts or continues the tally for a member's newly written pending claim, or removes the
+    /// tally if `claim` is nil.
     mutating func followPending(_ claim: Claim?, of claimant: MemberID, for article: ArticleID) {
         let held = pendingTallies[article]?[claimant]
         guard claim != nil || held != nil else { return }
@@ -212,21 +214,22 @@ public struct LockTable: Hashable, Sendable {
         attempts[article]?.request = request
     }
 
-    /// An own claim is pending no more; gives the request that waits for it.
+    /// Removes the retry state of a claim that is no longer pending, and returns the waiting
+    /// request.
     mutating func endAttempt(for article: ArticleID) -> RequestID? {
         attempts.removeValue(forKey: article)?.request
     }
 
     mutating func release(_ article: ArticleID, at moment: Moment) { releases[article] = moment }
 
-    /// An article is claimed again, and its release is not to be collected.
+    /// Cancels the collection of a release, because the article is claimed again.
     mutating func reclaim(_ article: ArticleID) { releases[article] = nil }
 
     mutating func forgetReleases() { releases = [:] }
 
     mutating func keep(_ keeping: Keeping) { self.keeping = keeping }
 
-    /// Whether there are promises to forget of articles of which no claim is left.
+    /// Whether too many articles without claims still have promises.
     var hasManyPromises: Bool { promises.count - contests.count > keeping.promises }
 
     mutating func collect(at moment: Moment) { lastCollection = moment }
@@ -242,7 +245,7 @@ public struct LockTable: Hashable, Sendable {
         return [.forgotten(forgotten)] + articles.sorted().map { .forgetOwnClaim($0) }
     }
 
-    /// Forgets ended promises of articles without any claim; gives the records that say so.
+    /// Deletes the ended promises of articles without claims, and returns the records to persist.
     mutating func forgetPromises(where isEnded: (StampID) -> Bool) -> [Record] {
         // order-free: sorted, and all of them
         let articles = promises.filter { article, terms in
@@ -264,22 +267,22 @@ public struct LockTable: Hashable, Sendable {
     }
 }
 
-/// A lock of this member, and who has told it that it decides.
+/// One of this member's locks, and the members that have acknowledged it.
 public struct AcknowledgedClaim: Hashable, Sendable {
     /// The claim.
     public let claim: StampID
-    /// They, this member included once its own promise is on disk.
+    /// The acknowledging members, including this member once its own promise is durable.
     public internal(set) var members: Set<MemberID> = []
 }
 
-/// An ack of another member's lock: one for each run of its holder, which may have forgotten who
-/// acknowledged it.
+/// An ack of another member's lock. Each run of the holder gets one, because a restarted holder may
+/// have forgotten its acks.
 struct GivenAck: Hashable {
     let claim: StampID
     let run: Instance
 }
 
-/// A lock of which a new run of its holder says nothing yet.
+/// A lock that its holder's new run has not republished yet.
 struct VanishedLock: Hashable, Sendable {
     let claim: StampID
     let since: Moment

@@ -1,7 +1,6 @@
 internal import Replication
 
-/// What an editor is told of locks that were lost, and of answers, and for how long: until it was
-/// seen.
+/// Notices of lost locks and of answers. They are kept until the editor marks them as seen.
 extension NewsroomState {
     mutating func noteLoss(
         of mine: Claim, to winner: Claim?, _ reason: LossReason, _ out: inout Outbox
@@ -9,15 +8,15 @@ extension NewsroomState {
         let notice = Notice(
             claim: mine.id, article: mine.article, winner: winner, reason: reason, at: now.wall)
         inbox.keep(notice)
-        // Told, whatever others still remember of it.
+        // Mark the loss as reported, even if peers still remember the claim.
         pastRuns.recall(mine.id)
         workplace.lose(mine)
         out.write([.notice(notice)])
         out.add(.notify(.lost(notice)), resting: .onAllWrites)
     }
 
-    /// The notice that reports the loss of an own claim. One action can renew a claim and then lose
-    /// it, so the notice may name a later claim than the one that watchers know.
+    /// Returns the notice for the loss of this member's claim. One action can renew a claim and
+    /// then lose it, so the notice may name a later claim than the one that subscribers know.
     func loss(of mine: Claim) -> Notice? {
         if let notice = inbox.notices[mine.id] { return notice }
         // order-free: a minimum
@@ -26,16 +25,15 @@ extension NewsroomState {
         }.min { $0.claim < $1.claim }
     }
 
-    /// Drops what this member claimed beyond the horizon ago, as if it had never been, and tells
-    /// its editor of what was still held.
+    /// Deletes this member's claims that are older than the horizon, leaving no tombstones, and
+    /// notifies the editor of those that were still held.
     mutating func drop(_ claims: [Claim], _ out: inout Outbox) {
         pastRuns.drop(through: clock.now)
         out.write(claims.map { .forgetOwnClaim($0.article) })
         for claim in claims where claim.isHeld { noteLoss(of: claim, to: nil, .expired, &out) }
     }
 
-    /// The editor has seen these notices, of lost claims and of answers. Answered once that is on
-    /// disk, for then no later run shows them again.
+    /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
     mutating func see(_ ids: [StampID], _ out: inout Outbox) {
         var seen: [StampID] = []
         for id in ids {
@@ -61,7 +59,7 @@ extension NewsroomState {
         if !seen.isEmpty { out.add(.notify(.seen(seen)), resting: .onAllWrites) }
     }
 
-    /// The losses that the editor was told of and has not seen, the oldest first.
+    /// The reported losses that the editor has not seen, oldest first.
     public var unseenNotices: [Notice] {
         let untold = gate.untold
         // order-free: sorted
@@ -69,8 +67,8 @@ extension NewsroomState {
             .sorted { ($0.at, $0.claim) < ($1.at, $1.claim) }
     }
 
-    /// The losses, answers, clones and forks that the editor has not seen, by age, after what
-    /// others did to this member.
+    /// All unseen notices: first the changes that others made to this membership, then losses,
+    /// answers, clones and forks, oldest first.
     public var unseen: [Announcement] {
         let untold = gate.untold
         let lost = unseenNotices.map { ($0.at, $0.claim, Announcement.lost($0)) }

@@ -1,18 +1,20 @@
 internal import Replication
 
-/// Promises, acks and refusals under the policy `quorum`.
+/// Promises, acks and refusals under the `quorum` policy.
 extension NewsroomState {
-    /// Promises the pending claims of an article that it may, acknowledges again those that ask for
-    /// what is promised already, and tells the others that ask why not.
+    /// Votes on an article's pending claims. Promises each acceptable claim. If a claim is
+    /// requesting acks, repeats the ack of an existing promise or sends a refusal.
     ///
-    /// All are judged at whatever touches the article: what stood in the way may be gone.
+    /// Every change to the article re-evaluates all its pending claims, because a conflict may have
+    /// ended.
     mutating func judgePending(_ article: ArticleID, _ out: inout Outbox) {
-        // Who does not vote, or seals what it promised, has nothing to say.
+        // Non-voters, and voters that are sealing their promises, do not vote.
         guard let configuration = votingConfiguration else { return }
         for claim in lockTable.contests[article]?.pending ?? [] {
             let isAsking = out.asking.contains(claim.id)
             if lockTable.promises[article]?[claim.term] == claim.id {
-                // A promise is for good, so an ack given late is one that travelled slowly.
+                // A promise is permanent, so a late ack is equivalent to one delayed by the
+                // network.
                 if isAsking && isPromiseWritten(claim, out) { giveAck(claim, &out) }
                 continue
             }
@@ -42,8 +44,9 @@ extension NewsroomState {
             heardUpTo: heardUpTo, isHere: isHere)
     }
 
-    /// Whether this member's promise to a claim is an ack now: it may have been given when others
-    /// voted, or before this member knew what these are bound by.
+    /// Returns whether this member's promise to a claim is valid as an ack now. The promise may
+    /// date from an earlier configuration, or from before this member knew the open claims that
+    /// bind the current one.
     func counts(_ claim: Claim) -> Bool {
         guard let configuration = votingConfiguration, configuration.isAboveFloor(claim) else {
             return false
@@ -55,12 +58,14 @@ extension NewsroomState {
         }
     }
 
-    /// The stamp up to which all is held that a member wrote. A new run counts from its first batch
-    /// on: it says which claims of earlier runs the member keeps. A beacon says that nothing beyond
-    /// its version bears a stamp up to its own: so a member whose old disk was put back, which no
-    /// longer knows of a claim, ends it without a word of it.
+    /// Returns the stamp up to which this node has all of a member's writes.
+    ///
+    /// A new run counts from its first batch, which lists the claims kept from earlier runs. A
+    /// beacon proves that no write beyond its version has a stamp at or below the beacon's. A
+    /// member restored from an old disk therefore implicitly ends the claims that it no longer
+    /// knows.
     func heardUpTo(_ other: MemberID) -> LamportStamp {
-        // All that a former member claimed has fallen.
+        // All claims of a former member are void.
         guard roster.includes(other) else { return .max }
         guard let log = replica.namespaces[other]?.current else { return .zero }
         // order-free: a maximum
@@ -75,8 +80,8 @@ extension NewsroomState {
         return heard
     }
 
-    /// Gives the ack that a promise stands for. That of an own claim counts once the promise is on
-    /// disk; what a run begins with is.
+    /// Produces the ack for a promise. The ack of this member's own claim counts only once the
+    /// promise is durable, as the promises loaded at startup are.
     private mutating func giveAck(_ claim: Claim, _ out: inout Outbox) {
         guard roster.includes(member), counts(claim) else { return }
         if claim.member != member {
@@ -93,7 +98,7 @@ extension NewsroomState {
 
     private mutating func refuse(_ claim: Claim, _ obstacles: Obstacles, _ out: inout Outbox) {
         let contenders = lockTable.contests[claim.article]?.contenders ?? [:]
-        // The certified first, then what competes, from the highest term down.
+        // Certified claims first, then competing claims by descending term.
         let newest = contenders.values.filter { $0.claim.member != claim.member }.sorted {
             $0.isEstablished != $1.isEstablished
                 ? $0.isEstablished : QuorumPolicy.goesBefore($0.claim, $1.claim)
@@ -110,14 +115,15 @@ extension NewsroomState {
                 ?? Term(clamping: lockTable.forgotten.value),
             lamport: clock.now,
             entries: entries)
-        // Without a link it goes by every way, to be relayed.
+        // Without a direct link, send by multicast and over all links, for peers to relay.
         if linkTable.direct(to: claim.member) == nil {
             out.add(.multicast(.ackRefusal(refusal)))
         }
         out.send(.ackRefusal(refusal), to: links(towards: claim.member, or: linkTable.greeted()))
     }
 
-    /// Takes in a refusal of an own claim; passes on, once, one of another's.
+    /// Handles a refusal of this member's claim, or relays a refusal of another member's claim
+    /// once.
     mutating func receive(_ refusal: AckRefusal, on source: LinkID?, _ out: inout Outbox) {
         let article = refusal.article
         let claimant = refusal.claim.member
@@ -133,17 +139,17 @@ extension NewsroomState {
                 .ackRefusal(refusal),
                 to: relayLinks(of: refusal.member, towards: claimant, from: source))
         }
-        // Nobody signs a refusal: it is the word of whoever the link leads to. What came by
-        // multicast may be anybody's; the refuser's next beacon brings its clock.
+        // Refusals are unsigned, so the stamp is attributed to the link's peer. A multicast refusal
+        // has no verified sender; the refuser's next beacon delivers its clock instead.
         if let teller = source.flatMap({ linkTable.links[$0]?.member }) {
             hear(refusal.lamport, from: teller, under: out.rules)
         }
         receive(refusal.entries, on: source, &out)
-        // Only if the claim still stands in view of what the refuser knows.
+        // Continue only if the claim is still pending after merging the refuser's entries.
         guard ownPending(article)?.id == refusal.claim, var attempt = lockTable.attempts[article]
         else { return }
         attempt.heed(refusal.obstacles)
-        // No honest term is above its member's clock.
+        // An honest member's term never exceeds its clock.
         attempt.term = max(attempt.term, min(refusal.term, Term(clamping: clock.now.value)))
         attempt.next = min(attempt.next, moment + attemptPause(round: attempt.round))
         lockTable.follow(attempt, for: article)

@@ -1,8 +1,9 @@
 internal import Replication
 
-/// Claiming under the policy `quorum`: a claim is pending until a majority has acknowledged it.
+/// Claiming under the `quorum` policy, where a claim is pending until a majority acknowledges it.
 extension NewsroomState {
-    /// Answers a request for an article whose own claim waits for acks; false if there is none.
+    /// Answers a request if this member has a pending claim of the article. Returns false
+    /// otherwise.
     mutating func answerOwnPending(
         _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
     ) -> Bool {
@@ -12,7 +13,8 @@ extension NewsroomState {
         return true
     }
 
-    /// The claim of somebody who is not gone that waits for an article which nobody holds.
+    /// Returns the leading pending claim of an unheld article, if it belongs to another member that
+    /// is not gone.
     func pendingRival(of article: ArticleID) -> Claim? {
         guard lockTable.contests[article]?.lock == nil,
             let first = lockTable.contests[article]?.pending.first, first.member != member,
@@ -21,8 +23,8 @@ extension NewsroomState {
         return first
     }
 
-    /// Answers a request whose claim was just made. Whoever votes alone only waits for its own
-    /// promise to be on disk.
+    /// Answers the request for a newly created claim. A sole voter defers the reply until its own
+    /// promise is durable.
     mutating func answerStake(_ claim: Claim, _ out: inout Outbox) {
         if !needsMajority {
             out.answer(.held(claim))
@@ -33,8 +35,8 @@ extension NewsroomState {
         }
     }
 
-    /// What a new claim names: what is taken over, all that members gone for the grace time left
-    /// behind, and what this member's last certified claim had taken over.
+    /// Returns the claims that a new claim supersedes: those in `named`, those superseded by this
+    /// member's last certified claim, and those of members gone for the grace period.
     func namedUnderQuorum(_ article: ArticleID, _ named: [StampID]) -> [StampID] {
         guard let contest = lockTable.contests[article] else { return named }
         var names = named
@@ -49,8 +51,8 @@ extension NewsroomState {
         return names.filter { seen.insert($0).inserted }
     }
 
-    /// The last certified claim that a new own one must go on to show: it took the article over
-    /// from somebody who may not know yet.
+    /// Returns this member's last certified claim if a new claim must carry it, because it
+    /// superseded a holder who may not know yet.
     func pastToKeep(_ article: ArticleID) -> (claim: PastClaim, certificate: Certificate?)? {
         guard needsMajority, let contest = lockTable.contests[article],
             let last = contest.contenders[member], last.isEstablished || last.isPastEstablished,
@@ -70,7 +72,7 @@ extension NewsroomState {
         lockTable.contests[article]?.pending.first { $0.member == claimant }
     }
 
-    /// Brings the tally of a member's claim, and the attempt if it is an own one, up to date.
+    /// Updates the tally for a member's claim and, for this member's claim, the retry state.
     mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {
         let claim = pendingClaim(article, of: claimant)
         lockTable.followPending(claim, of: claimant, for: article)
@@ -85,19 +87,20 @@ extension NewsroomState {
         guard claimant == member, lockTable.attempts[article]?.claim != claim.id else { return }
         let next = moment + attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
         var attempt = lockTable.attempts[article] ?? Attempt(claim: claim.id, next: next)
-        // What stood in the way of the last claim may still do so.
+        // Keep the obstacles of the previous claim, which may still apply.
         (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
         lockTable.follow(attempt, for: article)
     }
 
-    /// Tries again for own claims that wait: claims afresh where that helps, else asks again.
+    /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
+    /// acks again.
     mutating func pursue(_ out: inout Outbox) {
         guard !isCloned(member) else { return }
         for article in lockTable.attempts.keys.sorted() {
             guard var attempt = lockTable.attempts[article], moment >= attempt.next,
                 let mine = ownPending(article)
             else { continue }
-            // A holder that was taken for gone may be here with its certified claim.
+            // A holder that was considered gone may be present with its certified claim.
             if !mine.isTakeover, let holder = lockTable.lock(of: article), holder.member != member,
                 isHere(holder.member)
             {
@@ -111,8 +114,8 @@ extension NewsroomState {
             attempt.round += 1
             attempt.next = moment + attemptPause(round: attempt.round)
             lockTable.follow(attempt, for: article)
-            // Nobody else can end what belongs to members gone for the grace time. The living end
-            // their own.
+            // Supersede the claims of members gone for the grace period, who cannot end them. Live
+            // members end their own.
             // order-free: sorted
             let abandoned = attempt.obstacles.filter {
                 !isCutOff && detector.lapsed.contains($0.member)
@@ -125,15 +128,16 @@ extension NewsroomState {
             if attempt.isOutranked || canName {
                 claimAgain(mine, naming: names, &out)
             } else if !isCutOff {
-                // Its new version makes every node judge it again, this one as well: what stood in
-                // the way may have been ended by a beacon or by a lapse of time.
+                // A new version makes every node, including this one, re-evaluate the claim. A
+                // beacon or a timeout may have ended the conflict.
                 publish([write(.claim(mine), .claim(article), &out)], &out)
                 settle([article], &out)
             }
         }
     }
 
-    /// Half fixed, half chance: claimants that were refused together do not meet again.
+    /// Returns the retry delay. Half of it is random, so that claimants that were refused together
+    /// do not collide again.
     mutating func attemptPause(round: Int) -> Span {
         let doubled = NewsroomLimits.attemptPause * (1 << Int64(min(round, 10)))
         let limit = min(doubled, NewsroomLimits.attemptPauseMax).milliseconds

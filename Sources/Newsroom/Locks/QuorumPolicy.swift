@@ -1,21 +1,21 @@
 public import Replication
 
-/// What a member says to a request to acknowledge a claim.
+/// A voter's decision on a request to acknowledge a claim.
 public enum Judgement: Hashable, Sendable {
-    /// It may promise the claim and acknowledge it.
+    /// The voter may promise and acknowledge the claim.
     case acknowledge
-    /// It may not, for this.
+    /// The voter must refuse, for these reasons.
     case refuse(Obstacles)
 }
 
-/// What stands in the way of a claim.
+/// The conflicts that prevent a voter from acknowledging a claim.
 public struct Obstacles: Hashable, Sendable, Codable {
-    /// The claims that may be certified and that the claim does not name, by id.
+    /// The possibly certified claims that the claim does not supersede, sorted by id.
     public let claims: [StampID]
-    /// The claim's term or stamp is not above all that was promised: only a fresh claim helps.
+    /// Whether the claim's term or stamp fails to exceed all promises. Only a new claim helps then.
     public let isOutranked: Bool
 
-    /// Obstacles by their parts.
+    /// Creates a set of obstacles.
     public init(claims: [StampID], isOutranked: Bool) {
         self.claims = claims
         self.isOutranked = isOutranked
@@ -24,19 +24,21 @@ public struct Obstacles: Hashable, Sendable, Codable {
 
 /// The `quorum` policy: a claim counts only with the acks of a majority, and acks are promises. In
 /// the terms of Lamport's "Paxos Made Simple" (2001), a term is a ballot, the promise is the
-/// acceptor's, and naming a claim replaces proposing its value again.
-/// See Architecture.md, Quorum policy.
+/// acceptor's, and superseding a claim replaces proposing its value again. See Architecture.md,
+/// Quorum policy.
 ///
-/// Two majorities share a member, and a member acknowledges one claim a term: so one claim a term
-/// is certified. Majorities are of the voters, whom only a majority of the voters before can change
-/// (`VoterChain`).
+/// Any two majorities share a member, and a member acknowledges one claim per term, so at most one
+/// claim per term is certified. Majorities are counted among the voters, and only a majority of the
+/// previous voters can change them (`VoterChain`).
 public enum QuorumPolicy {
-    /// The certified claim of the highest term, held or released. Pending claims never count.
+    /// Returns the certified claim of the highest term, held or released. Pending claims never
+    /// count.
     public static func deciding(_ contenders: some Sequence<Contender>) -> Contender? {
         AdvisoryPolicy.deciding(contenders.compactMap(certified))
     }
 
-    /// What the owner of the held claim `mine`, pending or certified, does in view of all.
+    /// Returns the action that the owner of the held claim `mine`, pending or certified, must take,
+    /// given all contenders.
     public static func settle(
         _ mine: Claim, among contenders: some Sequence<Contender>
     ) -> Settlement {
@@ -45,8 +47,9 @@ public enum QuorumPolicy {
             guard let decider, decider.id != mine.id, decider.term >= mine.term else {
                 return .keep
             }
-            // Two certificates of one term: a voter's key is in two places. Neither editor is to
-            // believe for ever that it holds what everybody else shows otherwise.
+            // Two certificates for one term mean that a voter's key was copied. One holder
+            // withdraws, so that its editor does not keep a lock that all other nodes assign to the
+            // rival.
             if decider.term == mine.term { return .withdraw(to: decider, .tie) }
             let isNamed = decider.supersedes.contains(mine.id)
             return .withdraw(to: decider, isNamed ? .takenOver : .away)
@@ -59,27 +62,27 @@ public enum QuorumPolicy {
         let winner = rivals.filter { isPending($0) && goesBefore($0.claim, mine) }
             .min { goesBefore($0.claim, $1.claim) }
         if let winner { return .withdraw(to: winner.claim, .outvoted) }
-        // Members have promised this term to the one or the other: it may be won by nobody. At the
-        // end of the numbers there is no other term to go to.
+        // The votes for this term may be split so that nobody wins it, so move to the next term. At
+        // the maximum term there is no next one.
         guard mine.term.next > mine.term, rivals.contains(where: { $0.claim.term == mine.term })
         else { return .keep }
-        // Not itself: a pending claim never counted.
+        // The new claim need not supersede `mine`, because a pending claim never counted.
         return .claimAgain(naming: mine.supersedes)
     }
 
-    /// Whether a member that gave these promises may acknowledge `claim`.
+    /// Decides whether a voter with these promises may acknowledge `claim`.
     ///
     /// - Parameters:
-    ///   - configuration: under which it votes. What that holds open binds it as a promise of its
-    ///     own.
-    ///   - promises: what it promised for the article, by term.
-    ///   - forgotten: the highest stamp, or term, of what it has forgotten; of that something may
-    ///     be the article's, if no promise is left.
-    ///   - contenders: the claims that it holds, the newest of each member.
-    ///   - heardUpTo: the stamp up to which it holds all that a member wrote, or `max` for one
-    ///     whose word counts no more.
-    ///   - isHere: whether it hears a member now. A claim that is no take-over names a holder only
-    ///     because its claimant believed it gone.
+    ///   - configuration: the voter configuration. Its open claims bind the voter like its own
+    ///     promises.
+    ///   - promises: the voter's promises for the article, by term.
+    ///   - forgotten: the highest stamp or term that the voter has forgotten. If no promise
+    ///     remains, the forgotten ones may have been for this article.
+    ///   - contenders: each member's newest claim known to the voter.
+    ///   - heardUpTo: the stamp up to which the voter has all of a member's writes; `max` for a
+    ///     former member.
+    ///   - isHere: whether the voter currently hears a member. A claim that is not a take-over
+    ///     supersedes a holder only because its claimant believed the holder was gone.
     public static func judge(
         _ claim: Claim, under configuration: Configuration, promises: [Term: StampID],
         forgotten: LamportStamp = .zero, contenders: [MemberID: Contender],
@@ -98,14 +101,14 @@ public enum QuorumPolicy {
         func isInTheWay(_ other: StampID) -> Bool {
             other.member != claim.member && !claim.supersedes.contains(other)
         }
-        // order-free: a set comes out
+        // order-free: the result is a set
         let holders = contenders.values.filter { $0.isEstablished && $0.claim.isHeld }
         var blocking = Set(
             holders.map(\.claim.id).filter {
                 isInTheWay($0)
                     || $0.member != claim.member && !claim.isTakeover && isHere($0.member)
             })
-        // order-free: a set comes out
+        // order-free: the result is a set
         for promised in promises.values + configuration.open(for: claim.article)
         where isInTheWay(promised) && !isEnded(promised, contenders, heardUpTo) {
             blocking.insert(promised)
@@ -116,31 +119,32 @@ public enum QuorumPolicy {
         return .refuse(Obstacles(claims: blocking.sorted(), isOutranked: isOutranked))
     }
 
-    /// The claims that are held without a certificate, the one that goes before the others first.
+    /// Returns the held claims without a certificate, in order of precedence.
     static func pending(_ contenders: [Contender]) -> [Claim] {
         contenders.filter(isPending).map(\.claim).sorted(by: goesBefore)
     }
 
-    /// The certified claim that a contender stands for: its own, or its past one.
+    /// Returns a contender's certified claim: the claim itself or its past claim.
     static func certified(_ contender: Contender) -> Contender? {
         if contender.isEstablished { return contender }
         guard contender.isPastEstablished else { return nil }
         return Contender(claim: contender.claim.certified, isEstablished: true)
     }
 
-    /// Of two pending claims the one that goes on: the higher term, then the lower id.
+    /// Returns whether `first` takes precedence among pending claims: the higher term wins, then
+    /// the lower id.
     public static func goesBefore(_ first: Claim, _ second: Claim) -> Bool {
         first.term != second.term ? first.term > second.term : first.id < second.id
     }
 
-    /// Whether a contender still wants what it has no certificate for.
+    /// Returns whether a contender's claim is held but not certified.
     public static func isPending(_ contender: Contender) -> Bool {
         contender.claim.isHeld && !contender.isEstablished
     }
 
-    /// Whether a promised claim was ended by its owner's word: released, or replaced by a later
-    /// one. An older claim, or none, tells nothing unless all that the owner wrote until then is
-    /// held: a member that restarts knows its promises, but for a while not the others' claims.
+    /// Returns whether a promised claim's owner has released it or replaced it with a later claim.
+    /// An older or missing claim proves nothing unless this node has all of the owner's writes up
+    /// to that stamp: a restarted voter knows its promises before it has synced the others' claims.
     static func isEnded(
         _ promised: StampID, _ contenders: [MemberID: Contender],
         _ heardUpTo: (MemberID) -> LamportStamp

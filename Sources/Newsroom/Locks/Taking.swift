@@ -1,24 +1,24 @@
 public import Replication
 
-/// How much whoever takes an article over insists.
+/// How strongly a take-over overrides the current holder.
 public enum Insistence: Int, Hashable, Comparable, Sendable, Codable {
-    /// Not if that would interrupt somebody at work.
+    /// Refuse if the take-over would interrupt an active editor.
     case asking
-    /// It knows that somebody may be at work.
+    /// The caller has confirmed that the holder may be active.
     case confirmed
     /// A program may interrupt a person.
     case forced
 
-    /// The less first.
+    /// Orders modes from weakest to strongest.
     public static func < (left: Insistence, right: Insistence) -> Bool {
         left.rawValue < right.rawValue
     }
 }
 
-/// The manners of taking an article over. They bind the people and programs of this machine alone:
-/// what another node's people did is decided by the lock policy.
+/// Local checks before a take-over. They apply only to people and programs on this machine. Claims
+/// from other nodes are decided by the lock policy alone.
 extension NewsroomState {
-    /// Why an article may not be taken over from whoever holds it, unless whoever asks insists.
+    /// Returns the reason for refusing a take-over in this mode; nil if it is allowed.
     func objection(
         to details: ClaimDetails, taking lock: Claim, _ insistence: Insistence
     ) -> RefusalReason? {
@@ -27,37 +27,38 @@ extension NewsroomState {
         if isAutomatic, lock.isUnsaved, !isAgents(lock), !isReachable(lock.member) {
             return .unsaved
         }
-        // What nobody is at is anybody's, and programs can be interrupted.
+        // No confirmation is needed for an orphan, an agent's lock or the editor's own lock.
         guard !isOrphaned(lock), !isAgents(lock), !goesOn(from: lock, details) else { return nil }
         if isAutomatic {
             return insistence < .forced ? .agentMustForce : nil
         }
-        // It may have gone to somebody else while whoever asks made up its mind.
+        // The holder may have changed while the caller was confirming.
         let isMeant = details.from.map { $0 == lock.member } ?? true
         let isConfirmed = insistence >= .confirmed && isMeant
         return !isConfirmed && mayBeAtWork(lock.member) ? .needsConfirmation : nil
     }
 
-    /// Whether an editor asks for what it holds on another device. Programs there ask as others do.
+    /// Returns whether an editor requests a lock that she holds on another device. Agents do not
+    /// get this exemption.
     func goesOn(from lock: Claim, _ details: ClaimDetails) -> Bool {
         details.agent == nil && isSameEditor(member, lock.member)
     }
 
-    /// Whether a program made the claim, and no person.
+    /// Returns whether the claim was made by a program rather than a person.
     public func isAgents(_ claim: Claim) -> Bool { claim.agent != nil || isAgent(claim.member) }
 
-    /// Whether a member is a machine on which nobody works.
+    /// Returns whether a member is an agent, a machine without a human editor.
     public func isAgent(_ member: MemberID) -> Bool {
         roster.members[member]?.names.isAgent ?? false
     }
 
-    /// A daemon that does not say what its people do may be an older one.
+    /// Returns whether a holder is here and not known to be idle. Older daemons report no activity.
     private func mayBeAtWork(_ holder: MemberID) -> Bool {
         guard detector.peers[holder]?.status == .here else { return false }
         return activity(of: holder)?.isIdle != true
     }
 
-    /// The details with the program that asks: a session's, where it names none itself.
+    /// Returns the details with `agent` defaulting to the session's agent.
     func attributed(_ details: ClaimDetails) -> ClaimDetails {
         var details = details
         details.agent = details.agent ?? details.session.flatMap { workplace.sessions[$0]?.agent }

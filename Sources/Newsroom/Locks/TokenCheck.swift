@@ -1,64 +1,66 @@
 public import Replication
 
-/// Whether an article may be saved, by all that this node knows right now, and if not, why. Only
-/// `current` permits it.
+/// The result of checking whether an article may be saved, based on this node's current state. Only
+/// `current` permits a save.
 public enum Verdict: Hashable, Sendable {
-    /// The token is the holder's, this node can vouch for it, and the text was made from the last
-    /// revision, as far as is known.
+    /// The token is the holder's, this node can verify the lock, and the text is based on the last
+    /// revision as far as is known.
     case current(LockView)
-    /// It is the holder's, but the text was made from another revision than the last.
+    /// The token is the holder's, but the text is not based on the last revision.
     case staleCopy(LockView, last: Revision)
-    /// Somebody holds the article under another token; an older one of the same holder is no
-    /// better, for a rival's may lie between the two.
+    /// The article is held under another token. An older token of the same holder is stale too,
+    /// because a rival's token may lie between the two.
     case stale(LockView)
-    /// The token is of another claim, to which the other side of a partition gave the same number.
+    /// The token belongs to another claim, which got the same number on the other side of a
+    /// partition.
     case otherClaim(LockView)
-    /// The token is the holder's, who is gone for the grace time: anyone may be claiming now.
+    /// The token is the holder's, but the holder has been gone for the grace period, so anyone may
+    /// be claiming the article now.
     case orphaned(LockView)
-    /// The token is of a claim that waits for the acks of a majority.
+    /// The token belongs to a claim that is waiting for a majority's acks.
     case pending(PendingView)
     /// Nobody holds the article.
     case free
-    /// This node cannot tell. The lock is the last known.
+    /// This node cannot verify the token. The lock is the last known one.
     case unverified(LockView?, Doubt)
 }
 
-/// Why a node cannot tell whether a lock is good.
+/// The reason why a node cannot verify a lock.
 public enum Doubt: Hashable, Sendable {
-    /// It has not heard of the claim yet.
+    /// The node has not received the claim yet.
     case unheardClaim
     /// Two machines run with this holder's key.
     case cloned(MemberID)
-    /// It is neither connected nor alone.
+    /// The node is neither connected nor alone.
     case cutOff(CutOffReason)
-    /// It is alone, and does not know whether the holder has left.
+    /// The node is alone, and does not know whether the holder has left.
     case lastKnown
-    /// It is alone, and colleagues may have taken its lock while it was away.
+    /// The node is alone, and colleagues may have taken its lock while it was away.
     case unconfirmed
-    /// Its full disk keeps it from saying anything: the others may take it for gone.
+    /// A full disk prevents the node from sending messages, so peers may consider it gone.
     case mute
-    /// Its clock is so far ahead that the others take in nothing that it says.
+    /// The node's clock is so far ahead that peers reject all its messages.
     case farAhead
-    /// Its disk refuses its own claim, which a restart would forget.
+    /// The node could not persist its own claim, so a restart would lose it.
     case unwritten
 }
 
-/// A token that was given without its claim belongs to more than one known claim.
+/// A token, given without its claim id, matches more than one known claim.
 public struct AmbiguousToken: Error, Hashable, Sendable {
     /// The claims that have the token, in order.
     public let claims: [StampID]
 }
 
 extension NewsroomState {
-    /// Whether an article may be saved: a lock without this protects only those who ask politely.
-    /// Kleppmann, "How to do distributed locking" (2016), calls it fencing.
+    /// Checks whether an article may be saved. Without this check, a lock restrains only
+    /// cooperating clients. Kleppmann, "How to do distributed locking" (2016), calls it fencing.
     ///
-    /// Which claim decides is a matter of term, stamp and member; the stamp alone, the token, may
-    /// be of two claims, or of one that nobody here took in.
+    /// The deciding claim is chosen by term, stamp and member. The token is only the stamp, so it
+    /// may match two claims, or a claim that this node never accepted.
     ///
     /// - Parameters:
-    ///   - shown: the claim that the saver has; nil for whatever this member holds.
-    ///   - copy: the revision that the text was made from; nil where that is not known.
+    ///   - shown: the caller's claim; nil for this member's current claim.
+    ///   - copy: the base revision of the text; nil if it is unknown.
     public func check(
         _ article: ArticleID, _ shown: StampID?, revision copy: Text? = nil
     ) -> Verdict {
@@ -82,9 +84,9 @@ extension NewsroomState {
         return lock.map { .stale($0) } ?? .free
     }
 
-    /// Whether an article may be saved under a token whose claim is not named.
+    /// Checks whether an article may be saved, given a token without its claim id.
     ///
-    /// - Parameter copy: the revision that the text was made from; nil where that is not known.
+    /// - Parameter copy: the base revision of the text; nil if it is unknown.
     /// - Throws: ``AmbiguousToken`` if this node knows several claims of the article with this
     ///   token. Two sides of a partition can issue the same one.
     public func check(
@@ -101,7 +103,7 @@ extension NewsroomState {
         return lock.map { .stale($0) } ?? .free
     }
 
-    /// Each member's newest claim of an article, and the claims that this node promised, in order.
+    /// Returns each member's newest claim of an article and the claims promised here, sorted.
     private func knownClaims(of article: ArticleID) -> [StampID] {
         // order-free: sorted below
         let newest = lockTable.contests[article]?.contenders.values.map(\.claim.id) ?? []
@@ -110,13 +112,14 @@ extension NewsroomState {
         return Set(newest + promised).sorted()
     }
 
-    /// Whether this node knows what became of a claim: it has its member's word from then or later.
+    /// Returns whether this node knows a claim's outcome: it has the claimant's writes from that
+    /// stamp or later.
     private func hasHeard(of claim: StampID, _ article: ArticleID) -> Bool {
         let newest = lockTable.claim(of: article, by: claim.member)?.id
         return newest.map { $0 >= claim } ?? false || heardUpTo(claim.member) >= claim.lamport
     }
 
-    /// Why this node cannot tell whether a lock is still good; nil where it can.
+    /// Returns the reason why this node cannot verify a lock; nil if it can.
     public func doubt(about lock: Claim) -> Doubt? {
         if isCloned(lock.member) { return .cloned(lock.member) }
         if let reason = connectivity.cutOffReason { return .cutOff(reason) }
@@ -129,18 +132,18 @@ extension NewsroomState {
 
     /// Whether this node is connected or alone.
     ///
-    /// A node that nobody hears knows so within 7.4 s. The others orphan its locks only after
-    /// `goneAfter` and `orphanGrace`.
+    /// A node that no peer hears detects this within 7.4 s. Peers treat its locks as orphaned only
+    /// after `goneAfter` plus `orphanGrace`.
     var canVouch: Bool { connectivity.cutOffReason == nil }
 
-    /// Whether it can tell that its own locks are still its own, `unconfirmedArticles` aside.
+    /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
     var isTrusted: Bool { canVouch && !isMute && !isFarAhead && !isCloned(member) }
 
-    /// Whether a full disk keeps this node from saying anything: others went on to stamps above its
-    /// ceiling, hear no beacon of it, and take it for gone.
+    /// Whether a full disk prevents this node from sending messages. Its clock has followed the
+    /// peers' stamps past its persisted ceiling, so it sends no beacons and peers consider it gone.
     public var isMute: Bool { isDiskRefusing && !clock.isDurable }
 
-    /// Tells when this member's own locks can be trusted no more, and when they can again.
+    /// Emits an event when one of this member's locks becomes unverified or is verified again.
     mutating func announceTrust(_ out: inout Outbox) {
         let trust = LastAnnounced.Trust(isTrusted: isTrusted, exceptions: unconfirmedArticles)
         guard let before = lastAnnounced.note(trust) else { return }
@@ -148,7 +151,7 @@ extension NewsroomState {
             guard let claim = lockTable.lock(of: article), claim.member == member,
                 !gate.unsaved.contains(claim.id)
             else { continue }
-            // Waiting will not verify this one, so its editor needs other advice than before.
+            // Waiting will not verify this lock, so its editor needs different advice.
             let needsClaim =
                 trust.exceptions.contains(article) && !before.exceptions.contains(article)
             guard needsClaim || trust.covers(article) != before.covers(article) else { continue }

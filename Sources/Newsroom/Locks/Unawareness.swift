@@ -1,22 +1,24 @@
 internal import Replication
 
-/// Claims that were made in ignorance of a holder who is here. They are no take-overs when they are
-/// heard: a laptop that was alone for a morning may have claimed an article whose holder it took
-/// for gone, or counted up its terms, while that holder was at work.
+/// Detects claims that were made without knowledge of a present holder. Such a claim is not a
+/// take-over. For example, a laptop that was alone for a morning may have claimed an article, or
+/// raised its term, believing that the holder was gone while the holder was still working.
 extension NewsroomState {
-    /// Whether `winner`, which decides the article of the own claim `mine`, was made without
-    /// knowing that this member holds it and was here all along. Then this member claims again,
-    /// naming it. Under the policy `quorum` all that decides is established.
+    /// Returns whether `winner`, which beats this member's claim `mine`, was made without knowing
+    /// that this member held the article and was present throughout. If so, this member claims
+    /// again and supersedes it. Never true under the `quorum` policy, where every deciding claim is
+    /// established.
     ///
-    /// Whoever was away yields, as ever, and so does everybody to a claim that a majority has
-    /// acknowledged.
+    /// A member that was away still withdraws, and every member withdraws for a claim that a
+    /// majority has acknowledged.
     func isUnaware(_ winner: Claim, of mine: Claim, _ contest: Contest) -> Bool {
         guard winner.term > mine.term, winner.term.next > winner.term,
             contest.deciding?.isEstablished == false,
-            // Long enough to have heard of what happened while it heard nobody.
+            // The node has listened long enough to learn what it missed while it heard nobody.
             detector.isVerified, canVouch, detector.hasListened(at: moment)
         else { return false }
-        // A claim that names this one beside one of its own member's answers it in the same way.
+        // A winner that supersedes both `mine` and its own earlier claim has applied this same
+        // rule.
         let isAnswer =
             winner.supersedes.contains(mine.id)
             && winner.supersedes.contains { $0.member == winner.member }

@@ -1,18 +1,18 @@
 internal import Replication
 
-/// One request for an article that lasts until it is over: the article is held, it cannot be had,
-/// or time is up.
+/// The state machine of a long-running request for an article. It ends when the article is held,
+/// cannot be obtained, or the request times out.
 ///
-/// Whoever carries it on shows it the state after each action, does what it says, and shows it the
-/// reply to what it asked for. It decides nothing itself.
+/// The caller passes in the state after each action, performs the returned step, and passes in the
+/// reply to each command. The caller makes no decisions itself.
 public struct Acquisition: Hashable, Sendable {
-    /// What is to be done next.
+    /// The caller's next step.
     public enum Step: Hashable, Sendable {
-        /// Ask the store for this, and go on with the reply.
+        /// Dispatch this command to the store, and continue with its reply.
         case ask(Command)
-        /// Tell how the request stands; it goes on.
+        /// Report progress; the request continues.
         case tell(Reply)
-        /// Tell how it ended.
+        /// Report the final result.
         case end(Reply)
     }
 
@@ -24,7 +24,7 @@ public struct Acquisition: Hashable, Sendable {
     private let article: ArticleID
     private let entry: Command?
     private let deadline: Moment?
-    /// The same deadline for the store, which keeps it through a restart.
+    /// The deadline as a wall-clock time for the store, which keeps it across restarts.
     private let wallDeadline: WallTime?
     /// The store's deadline for the place in line, as last seen.
     private var lineDeadline: WallTime?
@@ -35,13 +35,15 @@ public struct Acquisition: Hashable, Sendable {
     /// Whether the time ran out before the article was held or claimed.
     public var hasTimedOut: Bool { timedOutAt != nil }
 
-    /// A request that begins now.
+    /// Creates a request that starts now.
     ///
     /// - Parameters:
-    ///   - entry: the `wait` that gets the article or a place in line, and another one should its
-    ///     claim give way; nil to follow a claim that was made already, for as long as it stands.
-    ///   - question: what the holder was asked, if its answer is awaited, too.
-    ///   - patience: after this, only what the member holds or claims by then is its own.
+    ///   - entry: the `wait` command that claims the article or joins the line. It is sent again if
+    ///     its pending claim withdraws. Pass nil to follow an existing claim for as long as it
+    ///     lasts.
+    ///   - question: the id of an ask whose answer is also awaited.
+    ///   - patience: the timeout. After it, the member keeps only a lock or claim that it already
+    ///     has.
     public init(
         of article: ArticleID, entering entry: Command?, awaiting question: StampID? = nil,
         within patience: Span? = nil, in state: NewsroomState
@@ -53,7 +55,7 @@ public struct Acquisition: Hashable, Sendable {
         wallDeadline = patience.map { state.now.wall.deadline(after: $0) }
     }
 
-    /// What follows from the state and the last reply; nil while there is nothing new.
+    /// Returns the next step for the state and the last reply; nil if nothing has changed.
     public mutating func next(after reply: Reply? = nil, in state: NewsroomState) -> Step? {
         switch reply {
         case .forbidden, .cloned, .noSession, .full: return reply.map { .end($0) }
@@ -105,8 +107,8 @@ public struct Acquisition: Hashable, Sendable {
             || lineDeadline.map { state.now.wall >= $0 } ?? false
     }
 
-    /// Leaves the line, then reports who has the article now. A node that has just woken up or
-    /// started gets a few seconds to find that out.
+    /// Leaves the line, then reports the current holder. A node that has just woken up or started
+    /// gets a few seconds to learn who that is.
     private mutating func timeOut(reporting expiry: HeardAnswer?, in state: NewsroomState) -> Step?
     {
         guard let timedOutAt else {
@@ -129,7 +131,8 @@ public struct Acquisition: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Why a member that neither claims an article nor is in line for it does not have it.
+    /// Returns the reply that explains why this member does not have an article that it neither
+    /// claims nor waits for.
     fileprivate func obstacle(to article: ArticleID) -> Reply {
         if let lock = lockTable.lock(of: article) {
             if isUnsavedOrphan(lock) { return .refused(lock, .unsaved) }

@@ -1,15 +1,15 @@
 public import Replication
 
-/// What a holder is asked.
+/// The parameters of a local request to ask a holder for an article.
 public struct Question: Hashable, Sendable, Codable {
-    /// A word to the holder.
+    /// A message for the holder.
     public let message: Text?
-    /// How long the holder may take, from `NewsroomLimits.askAtLeast` to `askWithin`.
+    /// The holder's time to answer, from `NewsroomLimits.minimumAskTimeout` to `maximumAskTimeout`.
     public let within: Span
-    /// The session that the asking ends with; nil for asking until it is answered.
+    /// The session with which the ask ends; nil if it lasts until it is answered.
     public let session: SessionID?
 
-    /// A question by its parts; a time beyond the limits is brought to the nearer one.
+    /// Creates the parameters, clamping `within` to its limits.
     public init(message: Text?, within: Span, session: SessionID?) {
         self.message = message
         self.within = min(max(within, NewsroomLimits.askAtLeast), NewsroomLimits.askWithin)
@@ -17,59 +17,60 @@ public struct Question: Hashable, Sendable, Codable {
     }
 }
 
-/// What a waiter asks the holder: to be given the article, with an answer within some time.
+/// A waiting member's request that the holder hand over the article or answer within a time limit.
 public struct Ask: Hashable, Sendable, Codable {
-    /// When it was asked, by the asker's clock; it tells one question from the next.
+    /// The stamp of the ask, by the asker's clock. It distinguishes successive asks.
     public let lamport: LamportStamp
-    /// A word to the holder.
+    /// A message for the holder.
     public let message: Text?
-    /// How long the holder may take, at most `NewsroomLimits.askWithin`.
+    /// The holder's time to answer; at most `NewsroomLimits.maximumAskTimeout`.
     public let within: Span
 
-    /// A question by all its parts.
+    /// Creates an ask.
     public init(lamport: LamportStamp, message: Text?, within: Span) {
         self.lamport = lamport
         self.message = message
         self.within = within
     }
 
-    /// How long the holder has: whatever the asker's daemon says, enough to read the question.
+    /// The holder's effective time to answer. It is always long enough to read the ask, regardless
+    /// of the value that the asker's daemon sent.
     var patience: Span { max(within, NewsroomLimits.askAtLeast) }
 
-    /// How long the ask is valid: the holder's time, and then the asker's turn to claim.
+    /// How long the ask is valid: the holder's time to answer plus the asker's turn to claim.
     var lifetime: Span {
         .milliseconds(patience.milliseconds + NewsroomLimits.offerTurn.milliseconds)
     }
 }
 
-/// What a holder says to whoever asks for its article, short of giving it.
+/// A holder's response to an ask, other than handing over the article.
 public struct Answer: Hashable, Sendable, Codable {
-    /// The holder's word.
+    /// The kind of answer.
     public enum Word: Hashable, Sendable, Codable {
-        /// No.
+        /// The holder declined.
         case declined
-        /// Nobody said a word, but the holder is at work.
+        /// The holder did not answer, but is active.
         case busy
-        /// After some time, which binds nobody.
+        /// The holder expects to finish after this time. The estimate is not binding.
         case later(Span)
     }
 
     /// The article.
     public let article: ArticleID
-    /// Whom it answers.
+    /// The member who asked.
     public let asker: MemberID
-    /// The question that it answers.
+    /// The stamp of the ask.
     public let ask: LamportStamp
-    /// What it says.
+    /// The kind of answer.
     public let word: Word
-    /// A word to the asker.
+    /// A message for the asker.
     public let message: Text?
 
     var isNo: Bool {
         if case .later = word { false } else { true }
     }
 
-    /// An answer by all its parts.
+    /// Creates an answer.
     public init(
         article: ArticleID, asker: MemberID, ask: LamportStamp, word: Word, message: Text?
     ) {
@@ -81,23 +82,23 @@ public struct Answer: Hashable, Sendable, Codable {
     }
 }
 
-/// An answer that this member's question had: told once, and kept until its editor has seen it.
+/// An answer to this member's ask. It is announced once, and kept until the editor has seen it.
 public struct HeardAnswer: Hashable, Sendable, Codable {
-    /// What was answered.
+    /// The answer.
     public let answer: Answer
-    /// Who held the article, and answered; the asker itself if the request expired.
+    /// The holder who answered; the asker itself if the request expired.
     public let by: MemberID
-    /// When this node heard it.
+    /// When this node received the answer.
     public let at: WallTime
 
-    /// The notice's id: the question's stamp and its asker. Stamps are never reused, so no claim
-    /// has the same.
+    /// The notice's id: the ask's stamp and the asker. Stamps are never reused, so it differs from
+    /// every claim id.
     public var id: StampID { StampID(lamport: answer.ask, member: answer.asker) }
 
     /// Whether the request expired unanswered. The asker's own daemon then declines it.
     public var isExpiry: Bool { by == answer.asker }
 
-    /// A heard answer by its parts.
+    /// Creates a received answer.
     public init(answer: Answer, by: MemberID, at: WallTime) {
         self.answer = answer
         self.by = by
@@ -105,9 +106,9 @@ public struct HeardAnswer: Hashable, Sendable, Codable {
     }
 }
 
-/// A question as its holder's daemon knows it.
+/// An ask as recorded by the holder's daemon.
 struct Asked: Hashable, Sendable {
     let ask: Ask
-    /// When this node heard of it: nobody else's clock counts the holder's time.
+    /// When this node received the ask. The time to answer is measured on this clock alone.
     let since: Moment
 }

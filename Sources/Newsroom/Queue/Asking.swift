@@ -1,7 +1,7 @@
 internal import Replication
 
-/// Asking a holder for its article, and answering. The question is part of the asker's wish, the
-/// answer an entry of the holder's; a gift is a release that says to whom.
+/// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
+/// holder's namespace. A gift is a release that names the next holder.
 extension NewsroomState {
     mutating func ask(_ article: ArticleID, _ question: Question, _ out: inout Outbox) {
         if let mine = ownPending(article) { return out.answer(.pending(mine)) }
@@ -34,8 +34,8 @@ extension NewsroomState {
         out.answer(.asked(lock))
     }
 
-    /// Heeds the holder's answer to this member's question. Whoever only asked, and is told no,
-    /// does not stay in line; with a time it does.
+    /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
+    /// leaves it after a refusal, but stays if the holder names a later time.
     mutating func heedAnswer(about article: ArticleID, _ out: inout Outbox) {
         guard var wait = waitQueue.waits[article], let ask = wait.wish.ask,
             let holder = lockTable.lock(of: article)?.member,
@@ -58,7 +58,8 @@ extension NewsroomState {
         out.add(.notify(.answered(heard)), resting: .onAllWrites)
     }
 
-    /// The lock that this member has of an article; whoever asks without one is told how it stands.
+    /// Returns this member's lock on an article. If it has none, answers the request with the
+    /// article's status and returns nil.
     func ownLock(of article: ArticleID, _ out: inout Outbox) -> Claim? {
         let claim = ownPending(article) ?? lockTable.lock(of: article)
         if let claim, claim.member == member, ownPending(article) == nil { return claim }
@@ -67,7 +68,7 @@ extension NewsroomState {
         return nil
     }
 
-    /// Answers who asks for an article: with a word, or, without one, with the article.
+    /// Answers an ask. If `word` is nil, gives the article to the asker.
     mutating func answer(
         _ article: ArticleID, to asker: MemberID?, _ word: Answer.Word?, _ message: Text?,
         _ out: inout Outbox
@@ -114,8 +115,9 @@ extension NewsroomState {
         out.write(useless.map { .forgetOwnAnswer(article, $0) })
     }
 
-    /// Whether the asker wrote something since it asked that asks this no more. Of one whose wish
-    /// has not come here yet, or of which only an older write has, that is not known.
+    /// Returns whether the asker has received an answer: a later write of its wait request no
+    /// longer has that ask. False if the request is missing here, or only an older write has
+    /// arrived.
     private func isHeard(_ answer: Answer) -> Bool {
         guard roster.includes(answer.asker) else { return true }
         guard waitQueue.lines[answer.article]?[answer.asker]?.ask?.lamport != answer.ask,
@@ -124,7 +126,7 @@ extension NewsroomState {
         return entry.lamport > answer.ask
     }
 
-    /// Who asks for an article that this member holds and was not answered yet, in line.
+    /// Returns the wait requests with unanswered asks for this member's article, in line order.
     public func openAsks(about article: ArticleID) -> [Wish] {
         line(of: article).filter { wish in
             guard let ask = wish.ask else { return false }
@@ -136,11 +138,10 @@ extension NewsroomState {
         }
     }
 
-    /// The questions that this member's editor has not answered yet.
+    /// The asks that this member's editor has not answered yet.
     public var openQuestions: [Wish] { waitQueue.asked.keys.sorted().flatMap(openAsks) }
 
-    /// How long its editor may still take to answer; the whole time for a question that this member
-    /// has not heard yet.
+    /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
     public func timeLeft(for wish: Wish) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
 
     mutating func hearAsks(about article: ArticleID, _ out: inout Outbox) {
@@ -152,8 +153,8 @@ extension NewsroomState {
         }
     }
 
-    /// Answers what was not answered in its time: whoever may be at work keeps the article, by the
-    /// same rule that protects them from a take-over, and whoever is not gives it.
+    /// Answers overdue asks automatically. A holder who may be active keeps the article, by the
+    /// same rule that protects against a take-over. An idle holder hands it over.
     mutating func answerInTime(_ out: inout Outbox) {
         guard !waitQueue.asked.isEmpty, detector.isVerified, canVouch, isHeeded else { return }
         for (wish, question) in waitQueue.overdue(at: moment) {
@@ -163,7 +164,7 @@ extension NewsroomState {
                 handovers.yields[wish.article] == nil
             else { continue }
             if moment - question.since > question.ask.lifetime {
-                // The asker should have withdrawn by now. If it still asks, the time starts again.
+                // The asker should have withdrawn by now. It is still asking, so restart the timer.
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
             } else if workplace.lastActivity > question.since
@@ -198,8 +199,8 @@ extension NewsroomState {
         lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }
 
-    /// Whether this node has every write that a member's latest beacon announces. An asker that
-    /// wakes up is heard before the withdrawal of its expired ask arrives.
+    /// Returns whether this node has every write that a member's latest beacon announces. When an
+    /// asker wakes up, its beacon arrives before the withdrawal of its expired ask.
     private func hasAllWrites(of asker: MemberID) -> Bool {
         guard let beacon = detector.currentBeacon(of: asker),
             let log = replica.namespaces[asker]?.current

@@ -1,9 +1,9 @@
 public import Replication
 
-/// Who waits for an article, and whom it is kept for while it is vacant.
+/// Queries for an article's wait line, and for the member that a vacant article is reserved for.
 extension NewsroomState {
-    /// The line for an article, by stamp and then by member id. Whoever is gone for the grace time
-    /// is passed over, and has its place again once it is back.
+    /// Returns an article's line, sorted by stamp and member id. A member that has been gone for
+    /// the grace period is skipped, and regains its place when it returns.
     public func line(of article: ArticleID) -> [Wish] {
         let holder = lockTable.lock(of: article)?.member
         return waitQueue.line(of: article) {
@@ -12,23 +12,23 @@ extension NewsroomState {
         }
     }
 
-    /// Whether a wish has had its claim: one of its member's with a later stamp. A claim that
-    /// waits for acks has not fulfilled it yet.
+    /// Returns whether a wait request's member has since claimed the article, with a later stamp. A
+    /// pending claim does not fulfil a request.
     func isFulfilled(_ wish: Wish) -> Bool {
         lockTable.contests[wish.article]?.contenders[wish.member]
             .flatMap(policy.rules.counting).map { $0.claim.id.lamport > wish.lamport } ?? false
     }
 
-    /// A member's place in the line for an article, from 1; nil when it is not in it.
+    /// Returns a member's place in an article's line, counting from 1; nil if it is not in line.
     public func place(of member: MemberID, for article: ArticleID) -> Int? {
         line(of: article).firstIndex { $0.member == member }.map { $0 + 1 }
     }
 
-    /// Whom a vacant article is kept for; nil when anybody may claim it.
+    /// Returns the member that a vacant article is reserved for; nil if anyone may claim it.
     public func heir(of article: ArticleID) -> MemberID? {
         var vacancy = waitQueue.vacancies[article]
         if lockTable.vanished[article] != nil {
-            // Its lock may come back, so no turn has begun. Nobody goes past the line meanwhile.
+            // The lock may reappear, so no turn has begun. Meanwhile nobody may bypass the line.
             let last = lockTable.contests[article]?.deciding?.claim
             vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
         }
@@ -37,8 +37,8 @@ extension NewsroomState {
         return vacancy.heir(by: offer, then: line(of: article), at: moment)
     }
 
-    /// Whether an offer still means somebody: a member, not gone, whose wish was not given up. Of
-    /// a wish that has not come here yet nothing is known, and the offer's word counts.
+    /// Returns whether an offer is still valid: its recipient is a member, is not gone, and has not
+    /// withdrawn its wait request. If that request has not arrived yet, the offer is trusted.
     private func stands(_ offer: Offer, _ article: ArticleID) -> Bool {
         // Just after a restart, a member can be heard before its entries are synced.
         guard roster.includes(offer.member), !isAbsent(offer.member) || isHere(offer.member) else {
@@ -48,12 +48,12 @@ extension NewsroomState {
             return true
         }
         if waitQueue.lines[article]?[offer.member]?.lamport == stamp { return true }
-        // A withdrawal is written after its wish.
+        // A withdrawal has a later stamp than its wait request.
         return entry.lamport <= stamp
     }
 
-    /// Whether a member's wishes and offers count for nothing now. Those that were loaded from the
-    /// disk may have been withdrawn long ago.
+    /// Returns whether a member's wait requests, and offers to it, are currently ignored. Those
+    /// loaded from the disk cache may have been withdrawn long ago.
     func isAbsent(_ other: MemberID) -> Bool {
         guard other != member else { return false }
         return detector.lapsed.contains(other) || peerCache.lastKnown.contains(other)
@@ -65,14 +65,15 @@ extension NewsroomState {
         return heir
     }
 
-    /// What a claim of this article would meet. An editor goes on with what it holds elsewhere.
+    /// Returns whether this member can claim an article. An editor can continue with a lock that
+    /// she holds on another device.
     func availability(
         of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool, _ rules: LockRules
     ) -> Availability {
         guard let lock = lockTable.lock(of: article) else {
             if let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
-            // A free article's last claim is named, so that its holder, should it not have heard of
-            // the release yet, is not taken for a rival.
+            // Supersede a free article's last claim, so that its holder is not treated as a rival
+            // if it has not learned of the release yet.
             return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
         }
         if lock.member == member { return .mine(lock) }
@@ -87,11 +88,11 @@ extension NewsroomState {
     }
 }
 
-/// How an article is found by whoever wants it.
+/// An article's state from the point of view of a new claim.
 enum Availability {
     case free(naming: [StampID])
     case mine(Claim)
     case held(Claim, RefusalReason)
-    /// Nobody has it at work, and it is somebody else's turn.
+    /// The article is vacant, but it is another member's turn.
     case kept(for: MemberID)
 }

@@ -1,8 +1,9 @@
 internal import Replication
 
-/// Waiting in line, leaving it, and handing an article over.
+/// Joining and leaving the wait line, and handing an article over.
 extension NewsroomState {
-    /// Claims what can be claimed, else takes a place in the line, or keeps the one that it has.
+    /// Claims the article if possible. Otherwise joins the line, or keeps this member's place in
+    /// it.
     mutating func wait(
         for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
     ) {
@@ -13,12 +14,12 @@ extension NewsroomState {
             return out.answer(.pending(mine))
         }
         let availability = availability(of: article, for: details, offline: false, out.rules)
-        // It may have become this member's since whoever waits looked last.
+        // This member may have obtained the lock since the caller last checked.
         if case .mine(let lock) = availability {
             open(article, in: claiming.session, &out)
             return out.answer(.held(lock))
         }
-        // Whoever waited before this daemon's start does not know yet who has the article now.
+        // If the wait predates this daemon's start, the current holder may not be known yet.
         let isUnknown =
             waitQueue.waits[article] != nil && !detector.isVerified && out.rules.hearsBeforeItsTurn
         if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
@@ -27,7 +28,7 @@ extension NewsroomState {
         guard waitQueue.hasRoom(forWish: article) else {
             return out.answer(.full(limit: NewsroomLimits.wishes))
         }
-        // Whoever waits already keeps its place: a program that comes back does not lose it.
+        // Reuse an existing wait request, so that a reconnecting program keeps its place.
         let wish =
             waitQueue.waits[article]?.wish
             ?? Wish(
@@ -41,7 +42,8 @@ extension NewsroomState {
         out.answer(.waiting(article, place: place))
     }
 
-    /// Writes an own wish if it is new, and brings to the disk how it lasts, and what changes it.
+    /// Publishes this member's wait request if it has changed, and persists the wait together with
+    /// the answer that changed it.
     mutating func keep(
         _ wait: Wait, stamp: LamportStamp?, having heard: HeardAnswer? = nil, _ out: inout Outbox
     ) {
@@ -70,8 +72,8 @@ extension NewsroomState {
         forgetWait(for: article, having: heard, &out)
     }
 
-    /// A fulfilled wish is not withdrawn: the claim says it, and a withdrawal that overtook the
-    /// claim would have the next in line take the article.
+    /// Deletes a wait without publishing a withdrawal. A fulfilled request needs none, and a
+    /// withdrawal that arrived before the claim would let the next member in line take the article.
     mutating func forgetWait(
         for article: ArticleID, having heard: HeardAnswer? = nil, _ out: inout Outbox
     ) {
@@ -80,8 +82,8 @@ extension NewsroomState {
         out.write([.forgetOwnWish(article)])
     }
 
-    /// Withdraws a wish that an earlier claim has fulfilled: the next claim does not show that, as
-    /// long as it waits for its acks.
+    /// Withdraws a wait request that an earlier claim fulfilled, because the next claim does not
+    /// show it as fulfilled while that claim is pending.
     mutating func closeFulfilledWish(for article: ArticleID, _ out: inout Outbox) {
         guard needsMajority, waitQueue.waits[article] == nil,
             case .wish = replica.entry(member, .wish(article))?.payload.body
@@ -89,7 +91,8 @@ extension NewsroomState {
         push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
     }
 
-    /// Hands an article over: the release itself says to whom. Unsaved changes get a yield first.
+    /// Hands an article over with a release that names the recipient. Unsaved changes get a yield
+    /// first.
     mutating func give(
         _ article: ArticleID, to heir: MemberID, note: Text?, hasYielded: Bool = false,
         _ out: inout Outbox
@@ -112,7 +115,8 @@ extension NewsroomState {
         giveUp(lock, to: offer, note: note, isAnswered: true, &out)
     }
 
-    /// Takes what this member waits for once it is its turn, and what it was given.
+    /// Processes asks and answers, and claims the articles that were given to this member or for
+    /// which its turn has come.
     mutating func tendLines(_ out: inout Outbox) {
         let isActive = standing.isActive
         if isActive && !cloneWatch.isYielding {
@@ -142,32 +146,32 @@ extension NewsroomState {
     private func isGiven(_ vacancy: Vacancy, under rules: LockRules) -> Bool {
         guard let offer = vacancy.offer, offer.wish == nil else { return false }
         if let giver = vacancy.claim?.member, peerCache.lastKnown.contains(giver) { return false }
-        // Who has just started does not know yet which of its articles were gifts.
+        // A node that has just started does not know yet which of its articles were gifts.
         return vacancy.claim?.member == member
             || offer.member == member && detector.isVerified && hasRoom(for: vacancy, under: rules)
     }
 
-    /// Whether this member takes one more gift from whoever left the article.
+    /// Returns whether this member accepts another gift from the member that released the article.
     private func hasRoom(for gift: Vacancy, under rules: LockRules) -> Bool {
         !rules.boundsGifts
             || gift.claim.map { quotas.hasRoom(forGiftOf: $0.member, in: lockTable) } ?? true
     }
 
-    /// Counts an article against whoever left it to this member unasked, for as long as this one
-    /// has it; after a restart as soon as the gift is heard of again.
+    /// Counts an unrequested article against its giver's quota while this member has it. After a
+    /// restart, it is counted again when the gift's entry arrives.
     private mutating func countGift(_ article: ArticleID) {
         guard lockTable.lock(of: article)?.member == member || ownPending(article) != nil else {
             return quotas.giveUp(article)
         }
-        // order-free: a set for each
+        // order-free: each giver has its own set
         for (giver, contender) in lockTable.contests[article]?.contenders ?? [:]
         where contender.claim.offer?.isGift(to: member) == true {
             quotas.accept(article, from: giver)
         }
     }
 
-    /// Notes a gift that this member does not take: its giver has left it enough. It is free for
-    /// all once its turn is over.
+    /// Records a gift that this member refuses because the giver's quota is full. Anyone may claim
+    /// the article once the turn is over.
     private mutating func refuseGift(of article: ArticleID, under rules: LockRules) {
         guard let vacancy = waitQueue.vacancies[article], vacancy.since == moment,
             vacancy.offer?.isGift(to: member) == true,
@@ -176,7 +180,8 @@ extension NewsroomState {
         refuse(.gifts, of: giver)
     }
 
-    /// The articles that this member left to another one unasked, and that nobody else has since.
+    /// Returns the number of unrequested articles that this member gave to `heir` and that nobody
+    /// else has claimed since.
     private func openGifts(to heir: MemberID) -> Int {
         // order-free: a count
         lockTable.contests.values.count { contest in
@@ -198,13 +203,13 @@ extension NewsroomState {
         if isGiven(vacancy, under: out.rules), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
         }
-        // Who just started or woke up does not know yet who has the article.
+        // A node that has just started or woken up does not know the current holder yet.
         guard out.rules.takesTurns, detector.isVerified, !isCutOff,
             ownPending(article) == nil, pendingRival(of: article) == nil,
             case .free(let names) = availability(of: article, offline: false, out.rules),
             wait != nil || heir(of: article) == member
         else { return }
-        // A program that is away for a moment may come back for its turn.
+        // A briefly disconnected program may reconnect in time for its turn.
         guard workplace.isOpen(wait?.session) else { return }
         guard wait != nil || hasRoom(for: vacancy, under: out.rules) else {
             return refuse(.gifts, of: vacancy.claim?.member ?? member)
@@ -220,7 +225,8 @@ extension NewsroomState {
         if let wait, isFulfilled(wait.wish) { forgetWait(for: article, &out) }
     }
 
-    /// Nobody took what this member gave: it is free for all, also for who hears of it later.
+    /// Withdraws this member's unclaimed gift, so that the article is free even on nodes that
+    /// receive the release later.
     private mutating func withdrawGift(
         _ vacancy: Vacancy, of article: ArticleID, _ out: inout Outbox
     ) {
@@ -241,7 +247,7 @@ extension NewsroomState {
         waitQueue.follow(article, isVacant: isVacant, after: deciding, at: moment)
     }
 
-    /// Writes own wishes, and answers to those who still ask, for a new instance or floor.
+    /// Rewrites this member's wait requests and undelivered answers for a new instance or floor.
     mutating func rewriteLines(_ out: inout Outbox) -> [NewsroomEntry] {
         dropExpiredWaits(&out)
         let answers = waitQueue.standingAnswers

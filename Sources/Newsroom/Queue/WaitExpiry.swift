@@ -18,8 +18,8 @@ extension NewsroomState {
         keep(remaining, stamp: nil, having: notice, &out)
     }
 
-    /// Drops everything that has expired before the wishes are written again, as at a start. No
-    /// withdrawal is needed, and no holder sees the old ask once more.
+    /// Drops expired waits and asks before the wait requests are rewritten, such as at startup. No
+    /// withdrawal is needed, and no holder sees the old ask again.
     mutating func dropExpiredWaits(_ out: inout Outbox) {
         for article in waitQueue.waits.keys.sorted() {
             guard let (remaining, notice) = expiry(of: article) else { continue }
@@ -33,7 +33,8 @@ extension NewsroomState {
         }
     }
 
-    /// What remains of a wait once a deadline has passed, and the editor's notice; nil before that.
+    /// Returns the remainder of a wait after a deadline, and the editor's notice; nil if no
+    /// deadline has passed.
     private mutating func expiry(
         of article: ArticleID
     ) -> (remaining: Wait?, notice: HeardAnswer?)? {
@@ -59,7 +60,7 @@ extension NewsroomState {
 }
 
 extension WallTime {
-    /// The time `span` later, or the last representable time.
+    /// Returns the time `span` later, or the last representable time.
     public func deadline(after span: Span) -> WallTime {
         let (sum, overflow) = millisecondsSinceEpoch.addingReportingOverflow(span.milliseconds)
         return WallTime(millisecondsSinceEpoch: overflow ? .max : sum)

@@ -1,19 +1,20 @@
 public import Replication
 
-/// Who waits for which article, and what is asked and answered.
+/// The wait lines of all articles, with their asks and answers.
 public struct WaitQueue: Hashable, Sendable {
-    /// The wishes in the replica, by article.
+    /// The wait requests in the replica, by article.
     public private(set) var lines: [ArticleID: [MemberID: Wish]] = [:]
-    /// What this member waits for.
+    /// This member's waits, by article.
     public private(set) var waits: [ArticleID: Wait] = [:]
-    /// When own wishes and answers ceased to be of use, for collecting them after the horizon.
+    /// When this member's wait requests and answers became obsolete, for collection after the
+    /// horizon.
     private(set) var spent: [EntryKey: Moment] = [:]
-    /// What this member answered to those who are not known to have heard it.
+    /// This member's answers that their askers are not known to have received.
     private(set) var ownAnswers: [ArticleID: [MemberID: Answer]] = [:]
     private(set) var asked: [ArticleID: [MemberID: Asked]] = [:]
-    /// Articles without a holder at work that somebody waits for or was offered.
+    /// The free or orphaned articles that have a line or an offer.
     private(set) var vacancies: [ArticleID: Vacancy] = [:]
-    /// When this member last claimed an article because it was its turn; forgotten after a pause.
+    /// When this member last claimed each article on its turn; cleared after `turnPause`.
     private var turns: [ArticleID: Moment] = [:]
 
     init(waits: [Wait] = [], ownAnswers: [Answer] = []) {
@@ -26,14 +27,14 @@ public struct WaitQueue: Hashable, Sendable {
         if lines[article]?.isEmpty == true { lines[article] = nil }
     }
 
-    /// Of the wishes for an article those that count, the first in line first.
+    /// Returns the wait requests for an article that satisfy `isWaiting`, in line order.
     func line(of article: ArticleID, counting isWaiting: (Wish) -> Bool) -> [Wish] {
         // order-free: sorted
         lines[article]?.values.filter(isWaiting)
             .sorted { ($0.lamport, $0.member) < ($1.lamport, $1.member) } ?? []
     }
 
-    /// Notes since when an article is vacant that somebody waits for or was offered.
+    /// Records when an article with a line or an offer became vacant.
     mutating func follow(
         _ article: ArticleID, isVacant: Bool, after deciding: Claim?, at moment: Moment
     ) {
@@ -57,7 +58,7 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     func awaited(in id: SessionID) -> [ArticleID] {
-        // order-free: its callers sort
+        // order-free: callers sort the result
         waits.filter { $0.value.session == id }.map(\.key)
     }
 
@@ -73,7 +74,7 @@ public struct WaitQueue: Hashable, Sendable {
         return true
     }
 
-    /// Whether this member may claim an article because it is its turn: once in a while.
+    /// Returns whether this member may claim an article on its turn, at most once per `turnPause`.
     mutating func takeTurn(for article: ArticleID, at moment: Moment) -> Bool {
         turns = turns.filter { moment - $0.value < NewsroomLimits.turnPause }
         guard turns[article] == nil else { return false }
@@ -81,14 +82,14 @@ public struct WaitQueue: Hashable, Sendable {
         return true
     }
 
-    /// Forgets what this member waits for and has answered; gives the records that say so.
+    /// Deletes this member's waits and answers, and returns the records to persist.
     mutating func forgetOwn() -> [Record] {
         defer { (waits, ownAnswers) = ([:], [:]) }
         return waits.keys.sorted().map { .forgetOwnWish($0) }
             + standingAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
     }
 
-    /// Whether so much is spent that it is collected before its time.
+    /// Whether there are enough obsolete entries to collect them early.
     var isCrowded: Bool { spent.count - standingAnswers.count > NewsroomLimits.wishes / 2 }
 
     func isToCollect(at moment: Moment) -> Bool {
@@ -97,11 +98,11 @@ public struct WaitQueue: Hashable, Sendable {
             || spent.values.contains { moment - $0 > NewsroomLimits.horizon }
     }
 
-    /// All that is of use is written anew, above what is spent.
+    /// Forgets the obsolete entries. The caller rewrites all live entries above them.
     mutating func collect() { spent = [:] }
 
-    /// Own answers to those who are not known to have heard them, for a new instance to write anew:
-    /// a holder who said no is not asked again because its daemon restarted.
+    /// This member's answers that their askers are not known to have received. A new instance
+    /// rewrites them, so that a holder who declined is not asked again after a restart.
     var standingAnswers: [Answer] {
         ownAnswers.keys.sorted().flatMap { article in
             // order-free: sorted
@@ -118,7 +119,8 @@ public struct WaitQueue: Hashable, Sendable {
         asked[answer.article]?[answer.asker] = nil
     }
 
-    /// An answer is of use for a moment; its entry is collected with withdrawn wishes.
+    /// Marks an answer's entry as obsolete. It is needed only briefly, and is collected with
+    /// withdrawn wait requests.
     mutating func spend(_ answer: Answer, at moment: Moment) {
         spent[.answer(answer.article, answer.asker)] = moment
     }
@@ -128,9 +130,10 @@ public struct WaitQueue: Hashable, Sendable {
         if ownAnswers[article]?.isEmpty == true { ownAnswers[article] = nil }
     }
 
-    /// Notes the open questions about an article that this member holds; gives the new ones.
+    /// Records the open asks for an article that this member holds, and returns the new ones.
     ///
-    /// The question of an `absent` asker is remembered, so that it is not new when they return.
+    /// The ask of an `absent` member is retained, so that it does not count as new when the member
+    /// returns.
     mutating func hear(
         _ wishes: [Wish], about article: ArticleID, absent: Set<MemberID> = [], at moment: Moment
     ) -> [Wish] {
@@ -152,12 +155,12 @@ public struct WaitQueue: Hashable, Sendable {
         return news
     }
 
-    /// Gives the holder the whole time for an ask again.
+    /// Restarts the holder's time to answer an ask.
     mutating func restart(_ ask: Ask, of wish: Wish, at moment: Moment) {
         asked[wish.article]?[wish.member] = Asked(ask: ask, since: moment)
     }
 
-    /// The questions not answered in their time, and the wishes with them, by article and asker.
+    /// Returns the overdue asks with their wait requests, sorted by article and asker.
     func overdue(at moment: Moment) -> [(wish: Wish, question: Asked)] {
         var overdue: [(wish: Wish, question: Asked)] = []
         for article in asked.keys.sorted() {
@@ -172,7 +175,7 @@ public struct WaitQueue: Hashable, Sendable {
         return overdue
     }
 
-    /// How long its editor may still take to answer; the whole time for a question not heard yet.
+    /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
     func timeLeft(for wish: Wish, at moment: Moment) -> Span? {
         guard let ask = wish.ask else { return nil }
         guard let known = asked[wish.article]?[wish.member], known.ask == ask else {

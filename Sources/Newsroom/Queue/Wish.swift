@@ -1,23 +1,23 @@
 public import Replication
 
-/// A member's wish to have an article next: its place in the line for it.
+/// A member's replicated request to hold an article next. It determines the member's place in line.
 public struct Wish: Hashable, Sendable, Codable {
-    /// What is wished for.
+    /// The requested article.
     public let article: ArticleID
-    /// When, by the wisher's clock: of two, the lower stamp goes first.
+    /// The stamp of the request. The lower stamp is first in line.
     public let lamport: LamportStamp
-    /// Who wishes.
+    /// The waiting member.
     public let member: MemberID
-    /// The desk that the claim will name.
+    /// The desk for the resulting claim.
     public let desk: Text?
-    /// The title that the claim will name.
+    /// The title for the resulting claim.
     public let title: Text?
-    /// A word for colleagues, now and with the claim.
+    /// A note for colleagues, shown while waiting and with the resulting claim.
     public let note: Text?
-    /// What it asks the holder, until that is answered.
+    /// The ask to the holder, until it is answered.
     public internal(set) var ask: Ask?
 
-    /// A wish by all its parts.
+    /// Creates a wait request.
     public init(
         article: ArticleID, lamport: LamportStamp, member: MemberID, desk: Text? = nil,
         title: Text? = nil, note: Text? = nil, ask: Ask? = nil
@@ -32,20 +32,20 @@ public struct Wish: Hashable, Sendable, Codable {
     }
 }
 
-/// How an own wish lasts on this machine.
+/// One of this member's wait requests, with its local lifetime.
 public struct Wait: Hashable, Sendable, Codable {
-    /// The wish.
+    /// The replicated wait request.
     public internal(set) var wish: Wish
-    /// The session that it ends with; nil for one that stays until it is fulfilled or given up.
+    /// The session with which the wait ends; nil if it lasts until it is fulfilled or cancelled.
     public internal(set) var session: SessionID?
-    /// The claim that fulfils it stays, whatever becomes of the session.
+    /// Whether the resulting claim outlives the session.
     public internal(set) var isLasting: Bool
     /// When this member leaves the line; nil for no time limit.
     public internal(set) var deadline: WallTime?
-    /// When the wish's ask expires. Nil without an ask, and for one that Byline 0.2 stored.
+    /// When the ask expires. Nil without an ask, and for an ask that Byline 0.2 stored.
     public internal(set) var askDeadline: WallTime?
 
-    /// A wait by its parts.
+    /// Creates a wait.
     public init(
         wish: Wish, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
         askDeadline: WallTime? = nil

@@ -1,15 +1,15 @@
 public import Replication
 
-/// What a member's people do, as its beacons tell it.
+/// The user activity on a member's machine, as reported in its beacons.
 public struct Activity: Hashable, Sendable, Codable {
-    /// Whether nobody there is at work, as far as is known.
+    /// Whether the machine's users are idle, as far as is known.
     public let isIdle: Bool
-    /// How long ago somebody there did something, in whole minutes.
+    /// The time since the last user activity, in whole minutes.
     public let ago: Span
-    /// The articles that are open there and not held, in order; at most `NewsroomLimits.viewed`.
+    /// The articles that are open there but not held, sorted; at most `NewsroomLimits.viewed`.
     public let viewing: [ArticleID]
 
-    /// An activity by its parts.
+    /// Creates an activity value.
     public init(isIdle: Bool, ago: Span, viewing: [ArticleID]) {
         self.isIdle = isIdle
         self.ago = ago
@@ -17,14 +17,14 @@ public struct Activity: Hashable, Sendable, Codable {
     }
 }
 
-/// What a session says its person does.
+/// A session's report of its user's activity.
 public struct ActivityReport: Hashable, Sendable, Codable {
-    /// Whether the person did something just now, or else has left the machine alone.
+    /// True if the user has just been active; false if the user has left the machine.
     public let isActive: Bool
-    /// The articles that it has open; at most `NewsroomLimits.viewed`.
+    /// The articles that the session has open; at most `NewsroomLimits.viewed`.
     public let viewing: [ArticleID]
 
-    /// A report by its parts.
+    /// Creates a report.
     public init(isActive: Bool, viewing: [ArticleID]) {
         self.isActive = isActive
         self.viewing = viewing
@@ -32,8 +32,8 @@ public struct ActivityReport: Hashable, Sendable, Codable {
 }
 
 extension NewsroomState {
-    /// Whoever asks whether its article may be saved is about to save it: a person is at work
-    /// there, unless a program holds it.
+    /// Counts a save check as user activity, because a save is about to follow. An agent's lock
+    /// does not count.
     mutating func noteSaving(of article: ArticleID) {
         guard let lock = lockTable.lock(of: article), lock.member == member,
             !isAgents(lock)
@@ -41,13 +41,13 @@ extension NewsroomState {
         workplace.noteWork(at: moment)
     }
 
-    /// What a member's people do; nil where nothing is known of it now.
+    /// Returns a member's current activity; nil if it is unknown.
     public func activity(of other: MemberID) -> Activity? {
         if other == member { return workplace.activity(at: moment) }
         return detector.currentBeacon(of: other)?.activity
     }
 
-    /// When a member's people last did something, by this machine's wall clock.
+    /// Returns when a member was last active, by this machine's wall clock.
     public func lastActive(_ other: MemberID) -> WallTime? {
         guard let activity = activity(of: other) else { return nil }
         let heard = other == member ? now.wall : detector.peers[other]?.heardWall ?? now.wall

@@ -1,12 +1,13 @@
 /// The local owners of one of this member's claims. The claim is released when no owner remains.
 /// See Architecture.md, Sessions.
 public struct ClaimOwners: Hashable, Sendable, Codable {
-    /// The editor claimed it outside of any session: it stays until it is released by hand.
+    /// Whether the editor claimed outside a session, so that the claim lasts until it is released
+    /// explicitly.
     public internal(set) var isLasting: Bool
-    /// The sessions that claimed it, each once: the article goes on in the last.
+    /// The sessions that claimed the article, without duplicates. Editing continues in the last.
     public internal(set) var sessions: [SessionID]
 
-    /// Owners; by default the daemon itself.
+    /// Creates the owners. By default, the daemon itself owns the claim.
     public init(isLasting: Bool = true, sessions: [SessionID] = []) {
         self.isLasting = isLasting
         self.sessions = sessions
@@ -14,7 +15,7 @@ public struct ClaimOwners: Hashable, Sendable, Codable {
 
     var isEmpty: Bool { !isLasting && sessions.isEmpty }
 
-    /// Another claim of the same member, for a session or for none.
+    /// Adds a session as the newest owner, or the daemon if `session` is nil.
     mutating func add(_ session: SessionID?) {
         guard let session else { return isLasting = true }
         remove(session)
@@ -24,12 +25,12 @@ public struct ClaimOwners: Hashable, Sendable, Codable {
     mutating func remove(_ session: SessionID) { sessions.removeAll { $0 == session } }
 }
 
-/// Where an article goes on that a session of this machine claimed.
+/// Where editing continues for an article that a session on this machine claimed.
 public enum Whereabouts: String, Hashable, Sendable, CaseIterable {
-    /// In a newer session, until that ends; nothing is released.
+    /// In a newer session, until that ends. The claim is not released.
     case elsewhere
-    /// In this session again: the newer one has ended.
+    /// In this session again, because the newer one has ended.
     case here
-    /// Nowhere: its editor released it, or gave it away.
+    /// Nowhere, because the editor released the article or gave it away.
     case nowhere
 }

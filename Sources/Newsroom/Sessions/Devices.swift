@@ -1,18 +1,18 @@
 public import Replication
 
-/// One editor at several machines, each a member with a key of its own.
+/// Links the devices of one editor. Each device is a member with its own key.
 ///
-/// Names prove nothing: two keys are one editor's exactly when each of them has said so of the
-/// other, in an entry that it signed. What one key says alone gives nobody anything.
+/// Names prove nothing. Two keys belong to one editor exactly when each lists the other in a signed
+/// entry. A one-sided link has no effect.
 extension NewsroomState {
-    /// Whether both members are one editor, by the word of both.
+    /// Returns whether two members are the same, or list each other as devices of one editor.
     public func isSameEditor(_ one: MemberID, _ other: MemberID) -> Bool {
         one == other
             || roster.includes(one) && roster.includes(other)
                 && vouched(by: one).contains(other) && vouched(by: other).contains(one)
     }
 
-    /// The members that a member says its editor is, too.
+    /// Returns the members that a member lists as its editor's other devices.
     public func vouched(by member: MemberID) -> [MemberID] {
         guard case .devices(let devices) = replica.entry(member, .devices)?.payload.body else {
             return []
@@ -20,7 +20,7 @@ extension NewsroomState {
         return devices
     }
 
-    /// Says whether another member is this editor's, too; answered once that is on disk.
+    /// Links or unlinks another member as this editor's device, and replies once that is durable.
     mutating func vouch(for other: MemberID, _ isOwn: Bool, _ out: inout Outbox) {
         guard other != member, !isOwn || roster.includes(other) else {
             return out.answer(.forbidden)
@@ -36,7 +36,7 @@ extension NewsroomState {
         out.answer(.devices(workplace.ownDevices), resting: .onAllWrites)
     }
 
-    /// What a new instance, or a new floor, has to say of it again.
+    /// Rewrites the devices entry for a new instance or floor.
     mutating func writtenDevices(_ out: inout Outbox) -> [NewsroomEntry] {
         workplace.ownDevices.isEmpty ? [] : [write(.devices(workplace.ownDevices), .devices, &out)]
     }

@@ -1,32 +1,32 @@
 internal import Replication
 
-/// Names a session for as long as its claims last, restarts of the daemon included.
+/// Identifies a session for as long as its claims last, even across daemon restarts.
 public struct SessionID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// The first 64 of its 128 bits, which the shell draws at random.
+    /// The first 64 of 128 random bits, which are generated outside the core.
     public let high: UInt64
-    /// The other 64.
+    /// The last 64 bits.
     public let low: UInt64
 
-    /// A session by its bits.
+    /// Creates an id from its bits.
     public init(high: UInt64, low: UInt64) {
         self.high = high
         self.low = low
     }
 
-    /// Reads `description`; nil unless it is 32 lower-case hexadecimal digits.
+    /// Parses `description`. Returns nil unless it is 32 lower-case hexadecimal digits.
     public init?(_ description: String) {
         guard let high = UInt64(description.prefix(16), radix: 16),
             let low = UInt64(description.dropFirst(16), radix: 16)
         else { return nil }
         self.init(high: high, low: low)
-        // Neither signs nor capitals.
+        // Reject signs and upper-case digits.
         guard self.description == description else { return nil }
     }
 
     /// 32 lower-case hexadecimal digits.
     public var description: String { high.hex + low.hex }
 
-    /// By their bits; the order has no meaning.
+    /// Orders ids by their bits. The order has no meaning.
     public static func < (left: SessionID, right: SessionID) -> Bool {
         (left.high, left.low) < (right.high, right.low)
     }
@@ -36,20 +36,20 @@ public struct SessionID: Hashable, Comparable, Sendable, Codable, CustomStringCo
 /// released `NewsroomLimits.sessionGrace` after its last connection closes.
 /// See Architecture.md, Sessions.
 public struct Session: Hashable, Sendable {
-    /// How many connections keep it open.
+    /// The number of open connections.
     public internal(set) var connections = 0
-    /// When the last of them closed, or this run started without it; nil while there is one.
+    /// When the last connection closed, or this run started without one; nil while connected.
     public internal(set) var left: Moment?
-    /// The claims that it lost and whose notices nobody has seen.
+    /// The session's lost claims whose notices have not been seen.
     var losses: Set<StampID> = []
-    /// The program that it belongs to; nil where a person uses it.
+    /// The agent that owns the session; nil if a person uses it.
     public internal(set) var agent: Text?
-    /// The articles that its person has open.
+    /// The articles that the user has open.
     public internal(set) var viewing: [ArticleID] = []
-    /// When it last said that its person is at work, unless it has said since that nobody is.
+    /// When the session last reported user activity; nil if it has since reported being idle.
     var lastActive: Moment?
 
-    /// Whether a connection keeps it.
+    /// Whether the session has an open connection.
     public var isOpen: Bool { connections > 0 }
 
     func isAtWork(at moment: Moment) -> Bool {

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// Sessions open and close, and what they claimed goes with them.
+/// Opens and closes sessions, and releases their claims when they end.
 extension NewsroomState {
     mutating func openSession(_ id: SessionID, agent: Text?, _ out: inout Outbox) {
         guard workplace.open(id, agent: agent) else {
@@ -9,13 +9,13 @@ extension NewsroomState {
         out.answer(.session(articles(of: id)))
     }
 
-    /// A session ends by its own word, with all its connections: its claims are released at once.
+    /// Ends a session and all its connections at its own request. Its claims are released at once.
     mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
         guard workplace.sessions[id] != nil else { return out.answer(.noSession) }
         out.answer(.session(releaseAll(of: id, &out)))
     }
 
-    /// Ends a session; gives the articles that this member neither holds nor waits for any more.
+    /// Ends a session, and returns the articles that this member no longer holds or waits for.
     mutating func releaseAll(of id: SessionID, _ out: inout Outbox) -> [ArticleID] {
         let over = articles(of: id).filter { article in
             let isAwaited = waitQueue.waits[article]?.session == id
@@ -26,8 +26,8 @@ extension NewsroomState {
         return over
     }
 
-    /// Releases an own claim with the last session that has it open. Until then the article goes
-    /// back to the one before, which is told.
+    /// Closes an article in a session, and releases the claim if that was its last owner. Otherwise
+    /// the article returns to the previous session, which is notified.
     private mutating func close(
         _ article: ArticleID, in id: SessionID, _ out: inout Outbox
     ) -> Bool {
@@ -50,7 +50,7 @@ extension NewsroomState {
         return false
     }
 
-    /// What a session holds or waits for, in order.
+    /// Returns the articles that a session holds or waits for, sorted.
     public func articles(of id: SessionID) -> [ArticleID] {
         Set(workplace.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
     }
@@ -66,8 +66,8 @@ extension NewsroomState {
         out.answer(.held(lock))
     }
 
-    /// Whether a request resumes a claim after which another tenure has begun. The text that its
-    /// program has open may then be outdated, even if the later tenure is this member's too.
+    /// Returns whether a request resumes a claim after which another tenure has begun. The
+    /// program's open text may then be outdated, even if the later tenure is also this member's.
     func isSuperseded(_ details: ClaimDetails, of article: ArticleID) -> Bool {
         guard let earlier = details.resumes else { return false }
         guard let mine = lockTable.claim(of: article, by: member) else { return true }
@@ -79,8 +79,8 @@ extension NewsroomState {
         return mine.id != earlier && !sessions.contains { $0 == details.session }
     }
 
-    /// An article that this member claims already is claimed once more, in a session or in none: it
-    /// goes on there, and the session before is told.
+    /// Adds an owner, a session or the daemon, to this member's existing claim. Editing moves to a
+    /// new session, and the previous session is notified.
     mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
         guard let shared = workplace.share(article, with: id) else { return }
         out.write([.claimOwners(article, shared.owners)])

@@ -1,23 +1,22 @@
 public import Replication
 
-/// The people and programs at this machine: whether somebody is at work, and which session has
-/// which own claim open.
+/// The sessions on this machine, the claims that they own, and the user's activity.
 public struct Workplace: Hashable, Sendable {
-    /// When somebody here last did something, as far as it is known; the start, before that.
+    /// The time of the last known user activity; initially the daemon's start.
     public private(set) var lastActivity: Moment
-    /// A program of theirs has said since that nobody is there.
+    /// Whether a session has reported since then that the user has left.
     private var isLeftAlone = false
-    /// The other members that this editor is, too, by this member's word.
+    /// The members that this member lists as its editor's other devices.
     public private(set) var ownDevices: [MemberID] = []
-    /// The programs here that claims may last with: open ones, and those that just left some.
+    /// The open sessions, and recently disconnected ones that still have claims or waits.
     public private(set) var sessions: [SessionID: Session] = [:]
-    /// Who has an own claim open; those of the daemon alone may be left out.
+    /// The owners of this member's claims. Claims owned only by the daemon may be omitted.
     public private(set) var claimOwners: [ArticleID: ClaimOwners] = [:]
 
     init(at moment: Moment) { lastActivity = moment }
 
-    /// Takes up what the last run left. Its sessions are known by what they held or waited for, and
-    /// have a moment to come back.
+    /// Restores the previous run's state. Its sessions are recovered from their claims and waits,
+    /// and get the grace period to reconnect.
     mutating func restore(
         _ boot: Boot, keeping claims: [Claim], and waits: [ArticleID: Wait], at moment: Moment
     ) {
@@ -30,7 +29,8 @@ public struct Workplace: Hashable, Sendable {
         for id in awaited { sessions[id, default: Session()].left = moment }
     }
 
-    /// Counts another member among this editor's devices, or not; nil beyond the cap.
+    /// Links or unlinks a device. Returns whether the list changed; nil if it would exceed the
+    /// limit.
     mutating func vouch(for other: MemberID, _ isOwn: Bool) -> Bool? {
         var devices = Set(ownDevices)
         if isOwn { devices.insert(other) } else { devices.remove(other) }
@@ -40,14 +40,15 @@ public struct Workplace: Hashable, Sendable {
         return true
     }
 
-    /// Takes note that somebody is at work here; what programs do by themselves tells nothing.
+    /// Records user activity. The actions of agents do not count.
     mutating func noteWork(at moment: Moment) {
         lastActivity = moment
         isLeftAlone = false
     }
 
-    /// A session tells what its person does. One that says that nobody is there is believed unless
-    /// another one said lately that somebody is: a tab in the background says it once, and no more.
+    /// Applies a session's activity report. An idle report marks the user as idle only if no other
+    /// session has recently reported activity, because a background tab reports idle once and then
+    /// stays silent.
     mutating func heed(_ report: ActivityReport, of id: SessionID, at moment: Moment) -> Bool {
         guard var session = sessions[id], session.isOpen else { return false }
         let isPerson = session.agent == nil
@@ -71,7 +72,7 @@ public struct Workplace: Hashable, Sendable {
             ago: grain * (ago.milliseconds / grain.milliseconds), viewing: viewing)
     }
 
-    /// What is open in the sessions, as far as a beacon has room for it.
+    /// The articles open in the sessions, limited to the room in a beacon.
     private var viewing: [ArticleID] {
         // order-free: sorted
         let articles = Set(sessions.values.filter(\.isOpen).flatMap(\.viewing)).sorted()
@@ -82,10 +83,10 @@ public struct Workplace: Hashable, Sendable {
         }
     }
 
-    /// Whether a claim may last with that session; the daemon's own needs none.
+    /// Returns whether a session is open and so can own a claim. True for nil, the daemon itself.
     func isOpen(_ id: SessionID?) -> Bool { id.map { sessions[$0]?.isOpen == true } ?? true }
 
-    /// One more connection of a session, known or new; false beyond the cap.
+    /// Adds a connection to a new or existing session. Returns false at the session limit.
     mutating func open(_ id: SessionID, agent: Text?) -> Bool {
         guard sessions[id] != nil || sessions.count < NewsroomLimits.sessions else { return false }
         var session = sessions[id] ?? Session()
@@ -96,7 +97,7 @@ public struct Workplace: Hashable, Sendable {
         return true
     }
 
-    /// One connection less. Who holds nothing, and does not wait, leaves nothing behind.
+    /// Removes a connection. A session without connections, claims or waits is deleted.
     mutating func close(_ id: SessionID, isWaiting: Bool, at moment: Moment) {
         guard var session = sessions[id], session.isOpen else { return }
         session.connections -= 1
@@ -117,7 +118,7 @@ public struct Workplace: Hashable, Sendable {
     mutating func end(_ id: SessionID) { sessions[id] = nil }
 
     func claimed(in id: SessionID) -> [ArticleID] {
-        // order-free: its callers sort
+        // order-free: callers sort the result
         claimOwners.filter { $0.value.sessions.contains(id) }.map(\.key)
     }
 
@@ -125,8 +126,8 @@ public struct Workplace: Hashable, Sendable {
         claimOwners[article] = id.map { ClaimOwners(isLasting: false, sessions: [$0]) }
     }
 
-    /// An own article is claimed once more, in a session or in none: it goes on there. Gives who
-    /// has it open now, and the session that it went on from, if anything has changed.
+    /// Adds a session, or the daemon, as an owner of this member's claim. Returns the new owners
+    /// and the session that editing moved from; nil if nothing changed.
     mutating func share(
         _ article: ArticleID, with id: SessionID?
     ) -> (owners: ClaimOwners, before: SessionID?)? {
@@ -139,7 +140,8 @@ public struct Workplace: Hashable, Sendable {
         return (owners, last == owners.sessions.last ? nil : last)
     }
 
-    /// A session leaves an article; gives who has it open still, or nil if that ends the claim.
+    /// Removes a session from a claim's owners. Returns the remaining owners; nil if the claim
+    /// ends.
     mutating func leave(
         _ article: ArticleID, by id: SessionID, endingIf isOver: (ClaimOwners, Bool) -> Bool
     ) -> ClaimOwners? {
@@ -156,7 +158,7 @@ public struct Workplace: Hashable, Sendable {
 
     mutating func disownAll() { claimOwners = [:] }
 
-    /// An own claim was lost: the sessions that had it open are the first to be told.
+    /// Records a lost claim in the sessions that had it open, which are notified first.
     mutating func lose(_ claim: Claim) {
         for id in disown(claim.article) { sessions[id]?.losses.insert(claim.id) }
     }
@@ -165,7 +167,7 @@ public struct Workplace: Hashable, Sendable {
         for id in sessions.keys.sorted() { sessions[id]?.losses.remove(claim) }
     }
 
-    /// The sessions that had a claim open which was lost, and are still to be told.
+    /// Returns the sessions that had a lost claim open and still need its notice.
     public func sessions(thatLost claim: StampID) -> [SessionID] {
         // order-free: sorted
         sessions.filter { $0.value.losses.contains(claim) }.map(\.key).sorted()

@@ -3,19 +3,19 @@ internal import Replication
 /// The evidence that peers hear this node: a beacon that echoes one of its own, or a completed
 /// handshake. Hearing others proves nothing, because a network can fail in one direction.
 struct Acknowledgements: Hashable, Sendable {
-    /// When each peer last showed it.
+    /// When each peer last proved that it hears this node.
     private var times: [MemberID: Moment] = [:]
     private var newest = Moment.distantPast
-    /// Whether any peer has shown it recently.
+    /// Whether any peer has recently proved that it hears this node.
     private(set) var isHeard = false
-    /// Whether a majority of the voters has (policy `quorum`).
+    /// Whether a majority of the voters has done so (policy `quorum`).
     private(set) var isHeardByMajority = false
-    /// Until then a recount of these voters gives the same result.
+    /// The time until which a recount of the same voters gives the same result.
     private var countValid = Moment.distantPast
     private var counted: FactID?
     private var lastChallenge = Moment.distantPast
 
-    /// Records evidence; true if it ends a time in which nobody heard this node.
+    /// Records evidence. Returns true if no peer was hearing this node before.
     mutating func note(_ peer: MemberID, at time: Moment) -> Bool {
         times[peer] = max(times[peer] ?? time, time)
         newest = max(newest, time)
@@ -24,7 +24,7 @@ struct Acknowledgements: Hashable, Sendable {
         return !isHeard
     }
 
-    /// A peer that said goodbye, or was removed, no longer counts towards a majority.
+    /// Stops counting a peer towards a majority, after it said goodbye or was removed.
     mutating func forget(_ peer: MemberID) {
         times[peer] = nil
         countValid = .distantPast
@@ -43,14 +43,14 @@ struct Acknowledgements: Hashable, Sendable {
         countValid = isHeardByMajority ? valid[voters.majority - 1] : .never
     }
 
-    /// Whether it is time to ask for evidence over links, because multicast has brought none.
+    /// Returns whether it is time to request evidence over links, because multicast brought none.
     mutating func beginChallenge(every period: Span, at now: Moment) -> Bool {
         guard now >= lastChallenge + period else { return false }
         lastChallenge = now
         return true
     }
 
-    /// Whether a peer's evidence, or without one everybody's, is older than `oldest`.
+    /// Returns whether a peer's evidence, or everyone's if `peer` is nil, is older than `oldest`.
     func isOverdue(_ peer: MemberID?, before oldest: Moment) -> Bool {
         (peer.map { times[$0] ?? .distantPast } ?? newest) < oldest
     }

@@ -1,13 +1,13 @@
 internal import Replication
 
-/// What a node must remember across a restart to judge its own claims when it is alone.
+/// The state that a node persists so that it can judge its own claims if it restarts alone.
 public struct Departure: Hashable, Sendable, Codable {
     /// Whether colleagues were present when the node was last able to tell.
     public var colleaguesPresent: Bool
-    /// Own locks that colleagues may have taken while the node was away.
+    /// This member's locks that colleagues may have taken while the node was away.
     public var unverified: Set<ArticleID>
 
-    /// Creates a record. The default is the cautious one, for a disk that has none.
+    /// Creates a record. The defaults are the cautious choice, for a disk that has no record.
     public init(colleaguesPresent: Bool = true, unverified: Set<ArticleID> = []) {
         self.colleaguesPresent = colleaguesPresent
         self.unverified = unverified
@@ -18,11 +18,11 @@ public struct Departure: Hashable, Sendable, Codable {
 /// See Architecture.md, Connectivity.
 struct ClaimVerification: Hashable, Sendable {
     private(set) var departure = Departure()
-    /// What the disk was given last.
+    /// The value that was last written to disk.
     private var saved = Departure()
     /// Whether the node has been away since it was last connected.
     private(set) var mayHaveMissedSaves = true
-    /// When own articles were claimed, if the node has not been away since.
+    /// When this member claimed each article, if the node has not been away since.
     private(set) var claimTimes: [ArticleID: Moment] = [:]
 
     init(_ departure: Departure = Departure()) {
@@ -30,7 +30,8 @@ struct ClaimVerification: Hashable, Sendable {
         saved = departure
     }
 
-    /// The node loses sight of the newsroom. Colleagues who stay may take what it holds.
+    /// Records that the node lost contact. Colleagues who remain may take the articles that it
+    /// holds.
     mutating func leave(holding articles: [ArticleID]) {
         mayHaveMissedSaves = true
         guard departure.colleaguesPresent else { return }
@@ -42,13 +43,14 @@ struct ClaimVerification: Hashable, Sendable {
 
     mutating func noteColleagues(arePresent: Bool) { departure.colleaguesPresent = arePresent }
 
-    /// The node has caught up, so every own claim that still decides is good.
+    /// Records that the node has caught up, which verifies all of its claims that are still
+    /// deciding.
     mutating func verifyAll() {
         mayHaveMissedSaves = false
         if !departure.unverified.isEmpty { departure.unverified = [] }
     }
 
-    /// A person vouches for a lock.
+    /// Records that the editor has confirmed a lock.
     mutating func confirm(_ article: ArticleID) { departure.unverified.remove(article) }
 
     mutating func beginTenure(of article: ArticleID, at now: Moment) {
@@ -61,7 +63,7 @@ struct ClaimVerification: Hashable, Sendable {
         claimTimes[article] = nil
     }
 
-    /// The record for the disk, if it has changed.
+    /// Returns the record to persist, if it has changed.
     mutating func takeChange() -> Departure? {
         guard departure != saved else { return nil }
         saved = departure
@@ -72,12 +74,12 @@ struct ClaimVerification: Hashable, Sendable {
 extension NewsroomState {
     var heldArticles: [ArticleID] { ownClaims.filter(\.isHeld).map(\.article) }
 
-    /// The own locks that need a person's claim before they permit a save.
+    /// This member's locks that the editor must claim again before they permit a save.
     var unconfirmedArticles: Set<ArticleID> {
         monitor.state == .alone ? verification.departure.unverified : []
     }
 
-    /// This node starts, wakes, changes its network, or has been cut off for long.
+    /// Records that this node started, woke, changed networks or has been cut off for a long time.
     mutating func noteAbsence() {
         let articles = verification.departure.colleaguesPresent ? heldArticles : []
         verification.leave(holding: articles)
@@ -94,7 +96,7 @@ extension NewsroomState {
             verification.noteColleagues(arePresent: false)
         case .cutOff(.sleeping), .cutOff(.awaitingGateway): break
         case .cutOff:
-            // Any sooner, no ordinary claim can have taken a lock.
+            // Before the grace period ends, no ordinary claim can have taken a lock.
             guard moment - monitor.cutOffSince >= NewsroomLimits.orphanGrace else { break }
             noteAbsence()
             verification.forgetClaimTimes()
@@ -104,9 +106,10 @@ extension NewsroomState {
         out.write([.memory(.departure(change))])
     }
 
-    /// Whether `winner` is a finished tenure that this node missed while it was away, before its
-    /// editor claimed the article afresh. Then nobody else wants the article, and the editor keeps
-    /// it. A colleague's evening would otherwise end the lock that was claimed the next morning.
+    /// Returns whether `winner` is a finished tenure that this node missed while away, before its
+    /// editor claimed the article again. Nobody else wants the article then, so the editor keeps
+    /// it. Otherwise a colleague's claim from the evening would end a lock claimed the next
+    /// morning.
     func isMissedTenure(_ winner: Claim, before mine: Claim, _ contest: Contest) -> Bool {
         guard policy == .advisory, !winner.isHeld, winner.offer == nil, !isCloned(member),
             winner.term.next > winner.term, let claimed = verification.claimTimes[mine.article],

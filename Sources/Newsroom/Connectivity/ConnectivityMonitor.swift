@@ -3,21 +3,21 @@ internal import Replication
 /// The current `ConnectivityState`, and the observations that decide it.
 struct ConnectivityMonitor: Hashable, Sendable {
     private(set) var state = ConnectivityState.cutOff(.listening)
-    /// When the node was last not cut off, or else started.
+    /// When the node was last connected or alone, or else when it started.
     private(set) var cutOffSince: Moment
     /// The last start or wake.
     private(set) var awakeSince: Moment
-    /// When the node announced that it goes to sleep, until it wakes.
+    /// When the node announced that it is going to sleep; nil once it has woken.
     private(set) var sleepAnnounced: Moment?
-    /// The newest sign of life of any peer.
+    /// The time of the newest sign of life from any peer.
     private(set) var lastHeard: Moment?
     /// When each peer was first heard since `awakeSince`.
     private(set) var arrivals: [MemberID: Moment] = [:]
-    /// The last beacon whose sender echoes nothing that this node knows, so may not hear it.
+    /// When the last beacon arrived that echoes nothing known. Its sender may not hear this node.
     private var lastUnprovenBeacon = Moment.distantPast
-    /// Several peers fell silent together; nil while somebody is heard.
+    /// Whether several peers fell silent together; nil while a peer is heard.
     private(set) var suspectsPartition: Bool?
-    /// When the first sign of a colleague came while the node was alone.
+    /// When a colleague was first detected while the node was alone.
     private var firstContact: Moment?
 
     var acknowledgements = Acknowledgements()
@@ -56,13 +56,13 @@ struct ConnectivityMonitor: Hashable, Sendable {
 
     func hasUnprovenBeacon(since oldest: Moment) -> Bool { lastUnprovenBeacon >= oldest }
 
-    /// Whether no peer has been heard since `oldest`, or since the network last changed.
+    /// Returns whether no peer has been heard since `oldest`, or since the network last changed.
     func isSilent(since oldest: Moment) -> Bool {
         lastHeard.map { $0 < max(oldest, networks.since) } ?? true
     }
 
-    /// Looks at how the peers fell silent, once nobody is heard any more. Colleagues leave one by
-    /// one or say goodbye; a broken network silences them together.
+    /// Decides whether to suspect a partition, once no peer is heard. Colleagues leave one by one
+    /// or say goodbye, whereas a network failure silences them together.
     mutating func assessSilence(of peers: [MemberID: Peer]) {
         // order-free: a maximum and a count
         let times = peers.values.compactMap { $0.isDown ? nil : $0.heard }
@@ -71,10 +71,10 @@ struct ConnectivityMonitor: Hashable, Sendable {
         suspectsPartition = times.count { $0 >= oldest } >= 2
     }
 
-    /// Moves to a state; true if it is another kind of state than before.
+    /// Moves to a state. Returns true if it changed, other than in the reason for being cut off.
     ///
-    /// A node stays alone for the moment that it takes to connect to an arriving colleague.
-    /// Otherwise every morning would interrupt its editor.
+    /// A node stays alone for the short time that it takes to connect to an arriving colleague.
+    /// Otherwise its editor would be interrupted every morning.
     mutating func enter(_ next: ConnectivityState, at now: Moment) -> Bool {
         var next = next
         if state == .alone, let reason = next.cutOffReason,

@@ -16,12 +16,12 @@ extension NewsroomState {
         detector.peers.values.compactMap(\.heardWall).max()  // order-free: a maximum
     }
 
-    /// Whether this node is alone and does not know that a member has left: it may be at work.
+    /// Returns whether this node is alone and does not know that a member has left.
     func isUnaccountedFor(_ other: MemberID) -> Bool {
         monitor.state == .alone && other != member && detector.peers[other]?.goneSince == nil
     }
 
-    /// Whether this node cannot tell if a member still works on what it held.
+    /// Returns whether this node cannot tell if a member is still working on its articles.
     func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
 
     // MARK: The state
@@ -71,7 +71,7 @@ extension NewsroomState {
         return isRecent ? .connected : .cutOff(obstacle)
     }
 
-    /// Why a node that hears nobody may not conclude that nobody is there.
+    /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
     private func obstacleToAlone(_ rules: LockRules) -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
@@ -85,17 +85,17 @@ extension NewsroomState {
 
     // MARK: Being heard
 
-    /// A peer has shown that it heard what this node sent at `sent`, and did so by `received`.
+    /// Records that a peer proved, at `received`, that it heard a message this node sent at `sent`.
     mutating func noteAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
-        // A peer echoes an own beacon with its next one. After that it only repeats itself.
+        // A peer echoes this node's beacon in its next one. Later echoes of it prove nothing new.
         let time = min(received, sent + roster.beaconPeriod * 6 / 5)
         guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter else { return }
-        // While nobody heard this node, nobody repaired what it missed.
+        // While no peer heard this node, none sent it the entries that it missed.
         if monitor.acknowledgements.note(peer, at: time) { detector.expectSync() }
     }
 
-    /// Where multicast brings no evidence, sends a beacon over links and asks for one in return.
-    /// The answer echoes it, whatever version the peer runs.
+    /// Sends a beacon over links and requests one in return, if multicast brings no evidence. The
+    /// reply echoes the beacon, whichever version the peer runs.
     private mutating func challengePeers(_ out: inout Outbox) {
         let period = roster.beaconPeriod
         let oldest = moment - period * 2
@@ -116,10 +116,10 @@ extension NewsroomState {
 
     // MARK: Time and the network
 
-    /// The periodic part: expires evidence, and asks for new evidence.
+    /// Expires old evidence and requests new evidence. Runs at every tick.
     mutating func monitorConnectivity(_ out: inout Outbox) {
-        // The last evidence may be a beacon older than the last beacon. It lasts until the silence
-        // is judged, so that a node that turns out to be alone is not cut off in between.
+        // The last evidence may be one period older than the last beacon. Keep it until the silence
+        // times out, so that a node that turns out to be alone is not briefly cut off.
         let isFallingSilent =
             !detector.hearsNobody && monitor.lastHeard ?? moment < moment - roster.quietAfter
         let oldest = moment - roster.goneAfter
@@ -131,7 +131,7 @@ extension NewsroomState {
         guard monitor.state == .connected, !out.rules.needsMajority,
             monitor.networks.beginIdentification(at: moment)
         else { return }
-        // An editor's own devices also meet at home.
+        // Ignore the editor's own devices, which also meet on her home network.
         let colleagues = linkTable.greeted().compactMap { linkTable.links[$0] }
             .filter { !isSameEditor(member, $0.member) }
         for link in colleagues.prefix(NewsroomLimits.activeLinks) {
@@ -141,7 +141,8 @@ extension NewsroomState {
 
     mutating func surveyNetworkIfDue(_ out: inout Outbox) {
         guard roster.members.count > 1, standing.isActive, !out.rules.needsMajority else { return }
-        // It begins while the peers are only quiet, so the result is there when they count as gone.
+        // Start while the peers are only quiet, so that the result is ready when they count as
+        // gone.
         let isNeeded =
             monitor.isSilent(since: moment - roster.quietAfter) && !detector.accountsForAll(roster)
         if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
@@ -161,8 +162,8 @@ extension NewsroomState {
         surveyNetworkIfDue(&out)
     }
 
-    /// Says goodbye before a suspend, so that peers need not take the silence for a partition. The
-    /// locks stay. Beacons repeat the goodbye until the machine has slept.
+    /// Says goodbye before a suspend, so that peers do not mistake the silence for a partition. The
+    /// node keeps its locks. Beacons repeat the goodbye until the machine has slept.
     mutating func announceSleep(_ out: inout Outbox) {
         monitor.announceSleep(at: moment)
         sendBeacon(&out)

@@ -3,9 +3,9 @@ public enum ConnectivityState: Hashable, Sendable {
     /// A peer, or a majority under the policy `quorum`, has recently shown that it hears this node,
     /// and the node has synced since.
     case connected
-    /// The node hears nobody and has good reason to believe that nobody else is at work.
+    /// The node hears nobody and has good reason to believe that nobody else is working.
     case alone
-    /// Colleagues may be at work where this node cannot reach them. It permits no save.
+    /// Colleagues may be working where this node cannot reach them. The node permits no saves.
     case cutOff(CutOffReason)
 
     /// Why the node is cut off; nil if it is not.
@@ -16,15 +16,15 @@ public enum ConnectivityState: Hashable, Sendable {
 
 /// Why a node is neither connected nor alone.
 public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
-    /// It started or woke less than five seconds ago.
+    /// The node started or woke less than five seconds ago.
     case listening
-    /// It has announced that the machine goes to sleep.
+    /// The node has announced that the machine is going to sleep.
     case sleeping
-    /// It receives beacons, but no peer shows that it receives this node's.
+    /// The node receives beacons, but no peer shows that it receives this node's.
     case unheard
-    /// A peer hears it, but they have not compared their entries yet.
+    /// A peer hears the node, but they have not compared their entries yet.
     case syncing
-    /// No majority of the voters hears it (policy `quorum`).
+    /// No majority of the voters hears the node (policy `quorum`).
     case noMajority
     /// Several peers fell silent together without a goodbye.
     case suspectedPartition
@@ -32,6 +32,6 @@ public enum CutOffReason: String, Hashable, Sendable, CaseIterable {
     case unreachable
     /// The network is a known one, but its gateway has not answered since the last peer did.
     case awaitingGateway
-    /// It hears nobody, and no gateway of a known network answers.
+    /// The node hears nobody, and no gateway of a known network answers.
     case hearsNobody
 }

@@ -3,7 +3,7 @@ internal import Replication
 /// The networks on which this node has met colleagues, and whether it is on one of them now. The
 /// gateway breaks the tie between "everybody has left" and "my cable is out".
 struct KnownNetworks: Hashable, Sendable {
-    /// Oldest first.
+    /// The known networks, oldest first.
     private(set) var networks: [NetworkID] = []
     /// False under the setting `alone = false`.
     private(set) var isEnabled = true
@@ -14,7 +14,7 @@ struct KnownNetworks: Hashable, Sendable {
     private var surveyed = Moment.distantPast
     private var requested: Moment?
     private var isSurveyPending = false
-    /// The pending survey began before `since`.
+    /// Whether the pending survey began before `since`.
     private var isSurveyOutdated = false
 
     private var nextIdentification = Moment.distantPast
@@ -27,7 +27,7 @@ struct KnownNetworks: Hashable, Sendable {
         self.isEnabled = isEnabled
     }
 
-    /// The machine may be on another network now.
+    /// Discards observations, because the machine may now be on another network.
     mutating func reset(at now: Moment) {
         since = now
         survey = nil
@@ -38,8 +38,8 @@ struct KnownNetworks: Hashable, Sendable {
 
     // MARK: Surveys
 
-    /// Whether to survey the network now. The first survey on a network is made even if peers are
-    /// heard, because it puts the gateway's address into the kernel's neighbour table.
+    /// Returns whether to survey the network now. The first survey on a network is made even if
+    /// peers are heard, because it puts the gateway's address into the kernel's neighbour table.
     mutating func beginSurvey(isNeeded: Bool, at now: Moment) -> Bool {
         guard isEnabled else { return false }
         if let requested {
@@ -51,7 +51,8 @@ struct KnownNetworks: Hashable, Sendable {
         return true
     }
 
-    /// A laptop may be on a foreign network all day, so it probes less often there.
+    /// Returns the survey interval. It is longer on an unknown network, where a laptop may be all
+    /// day.
     private func surveyPause(_ now: Moment) -> Span {
         let isForeign = knownGateways.isEmpty && now - since > NewsroomLimits.gatewayValid
         return NewsroomLimits.surveyPeriod * (isForeign ? 3 : 1)
@@ -67,9 +68,10 @@ struct KnownNetworks: Hashable, Sendable {
         survey?.gateways.filter { networks.contains($0.network) } ?? []
     }
 
-    /// Why the network does not show that this node is alone; nil if it does.
+    /// Returns why the network does not show that this node is alone, or nil if it does.
     ///
-    /// - Parameter lastHeard: an earlier answer of the gateway may predate a pulled cable.
+    /// - Parameter lastHeard: when a peer was last heard. An earlier answer from the gateway may
+    ///   predate an unplugged cable.
     func obstacle(lastHeard: Moment?, at now: Moment) -> CutOffReason? {
         let gateways = knownGateways
         guard let age = gateways.map(\.answeredAgo).min(),
@@ -85,7 +87,8 @@ struct KnownNetworks: Hashable, Sendable {
 
     // MARK: Learning
 
-    /// Whether to look up the network of the linked peers now. All may be remote, so it backs off.
+    /// Returns whether to look up the linked peers' network now. It backs off, as all may be
+    /// remote.
     mutating func beginIdentification(at now: Moment) -> Bool {
         guard isEnabled, now >= nextIdentification, !isSurveyPending else { return false }
         nextIdentification = now + identificationPause
@@ -93,7 +96,7 @@ struct KnownNetworks: Hashable, Sendable {
         return true
     }
 
-    /// Notes a network on which a colleague is connected; true if the list changed.
+    /// Records a network on which a colleague is connected. Returns true if the list changed.
     mutating func learn(_ network: NetworkID) -> Bool {
         identificationPause = NewsroomLimits.identificationPauseMax
         guard networks.last != network else { return false }

@@ -14,7 +14,7 @@ public struct NetworkID: Hashable, Sendable, Codable {
     }
 }
 
-/// What answered on the local network when the daemon probed it.
+/// The gateways and daemons that answered when this daemon probed the local network.
 public struct NetworkSurvey: Hashable, Sendable, Codable {
     /// A default gateway that is not known to have failed.
     public struct Gateway: Hashable, Sendable, Codable {

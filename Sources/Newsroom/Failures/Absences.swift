@@ -1,23 +1,23 @@
 internal import Replication
 
 extension FailureDetector {
-    /// What is thought otherwise than before, for those who go by it.
+    /// The changes in liveness that other slices must react to.
     struct Changes: Hashable {
         var members: Set<MemberID> = []
-        /// Who has been gone for the grace time since, or does not count as that any more.
+        /// The members whose locks became orphaned, or stopped being orphaned.
         var lapsed: Set<MemberID> = []
-        /// This node began or ceased to hear nobody: every lock may look different.
+        /// Whether this node lost or regained contact with all peers, which may affect every lock.
         var areOfAll = false
     }
 
-    /// Heeds what silence says of the other members.
+    /// Marks silent peers as quiet or gone.
     mutating func judgeEach(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
         let (quietAfter, goneAfter) = (roster.quietAfter, roster.goneAfter)
-        // Whoever hears nobody cannot tell who is gone: only a witness lets it judge.
+        // A node that hears nobody cannot tell who is gone. It needs a live peer as a witness.
         var hasWitness = false
         var isAnyExpected = false
         var isAllSilent = true
-        // Whether anybody may have been gone for the grace time, or have come back after that.
+        // Whether any member may have been gone for the grace period, or have returned after it.
         var mayLapse = !lapsed.isEmpty
         var missing: [(member: MemberID, peer: Peer, heard: Moment)] = []
         for other in roster.orderedIDs where other != member {
@@ -41,7 +41,7 @@ extension FailureDetector {
             if peer.isDown {
                 setGone(other, since: now, &changes)
             } else if now - heard > goneAfter {
-                // The grace counts from the last sign of life, not from the tick that missed it.
+                // The grace period counts from the last sign of life, not from this tick.
                 if canJudge { setGone(other, since: heard + goneAfter, &changes) }
             } else if peer.heard != nil && peer.status == .here {
                 setQuiet(other, &changes)
@@ -50,23 +50,23 @@ extension FailureDetector {
         if mayLapse { judgeLapsed(roster, at: now, &changes) }
     }
 
-    /// Whether every peer is known to have left, and the network has not changed since.
+    /// Returns whether every peer is known to have left, and the network has not changed since.
     func accountsForAll(_ roster: Roster) -> Bool {
         !isElsewhere && watch.leftCount >= roster.members.count - 1
     }
 
-    /// When time alone changes what is thought of a member; nil if it does not.
+    /// Returns when the passage of time alone next changes a member's status; nil if it never does.
     func judgementDue(of other: MemberID, _ roster: Roster, at now: Moment) -> Moment? {
         guard other != member else { return nil }
         let peer = peers[other] ?? Peer()
         if peer.status == .gone, let since = peer.goneSince {
             return lapsed.contains(other) ? nil : since + NewsroomLimits.orphanGrace
         }
-        // Who hears nobody judges nobody, until that ends.
+        // A node that hears nobody changes no status until it hears a peer again.
         if hearsNobody { return nil }
         let heard = max(peer.heard ?? listeningSince, listeningSince)
         let quiet = (heard + roster.quietAfter).next
-        // Past, where nobody is heard who could witness it: that may change at any time.
+        // This deadline is in the past while there is no witness, as one may appear at any time.
         return peer.status == .here && quiet > now ? quiet : (heard + roster.goneAfter).next
     }
 }

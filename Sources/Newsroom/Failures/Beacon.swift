@@ -1,38 +1,40 @@
 public import Replication
 
-/// A member's signed sign of life, once a second.
+/// A member's signed heartbeat, sent once a second.
 ///
-/// It never changes, and is a class because each is passed on dozens of times.
+/// It is immutable, and is a class because each beacon is passed around dozens of times.
 public final class Beacon: Hashable, Sendable, Codable {
-    /// Whose.
+    /// The sender.
     public let member: MemberID
-    /// Which run of its daemon.
+    /// The instance of the sender's daemon.
     public let instance: Instance
-    /// Counts the beacons of that run, from 1: a replayed one is not above the highest heard.
+    /// The beacon's sequence number in that instance, from 1. A replay is not above the highest
+    /// seen.
     public let counter: UInt64
-    /// The member's clock.
+    /// The sender's logical clock.
     public let lamport: LamportStamp
-    /// The version of its newest write: whoever holds less is behind.
+    /// The version of the sender's newest write. A node with a lower version is behind.
     public let version: Version
-    /// A hash of all that it holds (facts and progress with every member): nodes whose hints are
-    /// equal have nothing to tell each other. Only a hint: it starts a sync, it decides nothing.
+    /// A hash of the sender's facts and its progress with every member. Nodes with equal hints have
+    /// nothing to exchange. It only triggers syncs and decides nothing.
     public let digestHint: UInt64
-    /// Where it listens for TCP links.
+    /// The port on which the sender listens for TCP links.
     public let port: UInt16
-    /// Its last word of this run.
+    /// Whether the sender is stopping or going to sleep.
     public let isGoodbye: Bool
-    /// The marks of beacons that its member had just heard: it was signed after them.
+    /// The marks of beacons that the sender had just received. They prove that it signed after
+    /// them.
     public let echoes: [BeaconMark]
-    /// Another run of the same key that its member knows of.
+    /// Another instance of the same key that the sender knows of.
     public let twin: TwinReport?
-    /// The member's wall clock, for people to read.
+    /// The sender's wall clock, for display.
     public let wall: WallTime
-    /// What its member's people do; nil from a daemon that does not say.
+    /// The activity of the sender's users; nil from a daemon that does not report it.
     public let activity: Activity?
     /// The signed bytes.
     public let statement: SignedStatement
 
-    /// A beacon by all its parts.
+    /// Creates a beacon.
     public init(
         member: MemberID, instance: Instance, counter: UInt64, lamport: LamportStamp,
         version: Version, digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
@@ -55,37 +57,37 @@ public final class Beacon: Hashable, Sendable, Codable {
 }
 
 extension Beacon {
-    /// Whether both were signed as the same bytes, which all else is read from.
+    /// Compares the signed bytes, from which all other fields are decoded.
     public static func == (one: Beacon, other: Beacon) -> Bool { one.statement == other.statement }
 
-    /// Feeds the statement.
+    /// Hashes the statement.
     public func hash(into hasher: inout Hasher) { hasher.combine(statement) }
 
-    /// What an echo names it by.
+    /// The mark by which an echo refers to this beacon.
     public var mark: BeaconMark { BeaconMark(of: statement) }
 }
 
-/// The first 8 bytes of a beacon's signature: nobody could have named them before it was signed.
+/// The first 8 bytes of a beacon's signature, which nobody can predict before it is signed.
 public struct BeaconMark: Hashable, Sendable, Codable {
-    /// The bytes as a number, the first byte the highest.
+    /// The bytes as a big-endian number.
     public let value: UInt64
 
-    /// A mark that was read.
+    /// Creates a mark from its value.
     public init(_ value: UInt64) { self.value = value }
 
-    /// What dictionaries and sets ask.
+    /// A fast hash for dictionaries and sets.
     public func _rawHashValue(seed: Int) -> Int { value.quickHash(seed: seed) }
 
-    /// The mark of a signed statement.
+    /// Creates the mark of a signed statement.
     public init(of statement: SignedStatement) {
         value = statement.signature.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 }
 
-/// How often beacons come in a newsroom of this size, and what their absence means.
+/// The beacon period and failure timeouts for a newsroom of this size.
 extension Roster {
-    /// Grows with the newsroom, so that a LAN never carries many more beacons a second than
-    /// `NewsroomLimits.unscaledMembers`.
+    /// The beacon period. It grows with the newsroom, so that a LAN never carries many more than
+    /// `NewsroomLimits.unscaledMembers` beacons a second.
     package var beaconPeriod: Span {
         let members = Int64(max(members.count, NewsroomLimits.unscaledMembers))
         return .milliseconds(
@@ -93,11 +95,11 @@ extension Roster {
                 / Int64(NewsroomLimits.unscaledMembers))
     }
 
-    /// Whether the period is stretched.
+    /// Whether the newsroom is large enough to have a longer beacon period.
     var isLarge: Bool { members.count > NewsroomLimits.unscaledMembers }
 
     var quietAfter: Span { beaconPeriod * NewsroomLimits.quietAfterBeacons }
 
-    /// Five seconds while beacons come every second; as many periods where they come more slowly.
+    /// The silence after which a member is gone: five beacon periods, and at least five seconds.
     var goneAfter: Span { max(NewsroomLimits.goneAfter, beaconPeriod * 5) }
 }

@@ -1,19 +1,18 @@
 internal import Replication
 
-/// How a member's beacons come here where multicast does not bring them: a link that was asked for
-/// them relays what follows, for a while.
+/// A subscription to a member's beacons over a link, for when multicast does not deliver them.
 ///
-/// Every beacon over every link would be nearly all that a newsroom sends. So links carry none
-/// until one is missed, and then those of one member over the one link that was asked, as
-/// Plumtree's lazy links are grafted (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees",
-/// SRDS 2007). What is asked for lapses by itself, so that nothing goes wrong for long.
+/// Relaying every beacon over every link would make up nearly all of a newsroom's traffic. Links
+/// therefore carry no beacons until one is missed. The node then requests that member's beacons
+/// over one link, as Plumtree grafts a lazy link (Leitão, Pereira and Rodrigues, "Epidemic
+/// Broadcast Trees", SRDS 2007). A subscription expires by itself, so a bad one does not last long.
 struct BeaconFeed: Hashable, Sendable {
-    /// When a link was last asked to relay them.
+    /// When a link was last asked to relay the member's beacons.
     var asked: Moment?
-    /// When others were last asked because its member was quiet.
+    /// When the member was last probed because it was quiet.
     var probed: Moment?
-    /// The link that last brought a fresh one.
+    /// The link that last delivered a fresh beacon.
     var link: LinkID?
-    /// Whether any came by multicast since then.
+    /// Whether a beacon has arrived by multicast since the last request.
     var isHeardByMulticast = false
 }

@@ -1,14 +1,14 @@
 internal import Replication
 
-/// How beacons leave and come, and what follows when a member's status changes.
+/// Sends and receives beacons, and reacts to changes in a member's status.
 extension NewsroomState {
-    /// Multicasts this member's sign of life, and sends it to whoever cannot hear that.
+    /// Multicasts this member's beacon, and sends it over links to peers that multicast misses.
     mutating func sendBeacon(_ out: inout Outbox) {
         guard !isOutsider else { return }
         let beacon = makeBeacon(out.signing)
         out.add(.multicast(.beacons([beacon])))
-        // Its first and last word are for all, and what only others may hear: that another machine
-        // runs with this key.
+        // Every link gets the first beacon, a goodbye, and a report of a duplicate key, which the
+        // other machine may be able to receive only through peers.
         let isForAll = beacon.counter == 1 || beacon.isGoodbye || beacon.twin != nil
         out.send(
             .beacons([beacon]),
@@ -31,7 +31,7 @@ extension NewsroomState {
         _ beacons: [Beacon], from endpoint: Endpoint?, on source: LinkID?, ago: Span = .zero,
         _ out: inout Outbox
     ) {
-        // What is that old shows nobody alive.
+        // A beacon this old does not prove that its member is alive.
         guard ago <= roster.goneAfter else { return }
         var fresh: [Beacon] = []
         for beacon in beacons {
@@ -39,7 +39,7 @@ extension NewsroomState {
                 beacon.member != member, roster.includes(beacon.member),
                 detector.peers[beacon.member]?.instance != beacon.instance
             {
-                // A link cannot be replayed: a run that was renewed on it is alive.
+                // A link cannot be replayed, so a new instance that its peer sends on it is alive.
                 proveAlive(beacon.member, beacon.instance, at: moment, &out)
             }
             if beacon.member == member {
@@ -53,7 +53,7 @@ extension NewsroomState {
         relay(fresh, except: source, ago: ago, &out)
     }
 
-    /// Takes in one beacon; true if it is fresh and worth relaying.
+    /// Handles one beacon. Returns true if it is fresh and should be relayed.
     private mutating func hear(
         _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span,
         _ out: inout Outbox
@@ -72,7 +72,7 @@ extension NewsroomState {
             drop(.staleBeacon)
             return isNews
         case .unproven:
-            // It raises nobody: a link may.
+            // The beacon may be a replay, so dial the member: a link can prove it alive.
             drop(.unprovenBeacon)
             if !beacon.isGoodbye { monitor.noteUnprovenBeacon(at: moment) }
             linkTable.addresses.hasten(beacon.member, at: moment)
@@ -111,7 +111,8 @@ extension NewsroomState {
         case .counts: heardOf(other, at: heard, &out)
         case .isOutdated(let newer):
             drop(.staleBeacon)
-            // A clone, or an old disk put back: its own newer beacon tells it to go on above it.
+            // This is a clone or a restored disk. Its own newer beacon makes it start a higher
+            // instance.
             guard let newer else { return }
             out.send(
                 .beacons([newer]),
@@ -126,41 +127,41 @@ extension NewsroomState {
         monitor.hear(other, at: heard, isArrival: changes.members.contains(other))
         guard changes.members.contains(other) else { return }
         format1Peers.remove(other)
-        // What watchers know as orphaned is announced again: its holder is here.
+        // The holder is back, so its locks that were announced as orphaned are announced again.
         out.touched.formUnion(lastAnnounced.orphans(of: other))
-        // Earlier dials failed because it was away: it need not wait out their pauses.
+        // Earlier dials failed because the member was away, so skip their backoff.
         linkTable.addresses.hasten(other, at: moment)
         dialSoon(&out)
     }
 
-    /// A member is known not to run.
+    /// Marks a member as known not to be running.
     mutating func takeLeave(of other: MemberID, saysGoodbye: Bool, _ out: inout Outbox) {
         monitor.acknowledgements.forget(other)
         follow(detector.takeLeave(of: other, roster, saysGoodbye: saysGoodbye, at: moment), &out)
         peerCache.notePresenceChange()
     }
 
-    /// Has locks and lines looked at again that depend on who is here.
+    /// Marks the locks and lines that depend on these liveness changes for re-evaluation.
     mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
         out.touchedMembers.formUnion(changes.members)
         if changes.areOfAll || !changes.members.isEmpty { peerCache.notePresenceChange() }
         if changes.areOfAll { out.touched.formUnion(lockTable.contests.keys) }
         guard !changes.lapsed.isEmpty else { return }
-        // order-free: a set comes out
+        // order-free: the result is a set
         for (article, contest) in lockTable.contests {
             if let holder = contest.lock?.claim.member, changes.lapsed.contains(holder) {
                 out.touched.insert(article)
             }
         }
-        // order-free: a set comes out
+        // order-free: the result is a set
         for (article, wishes) in waitQueue.lines
         where changes.lapsed.contains(where: { wishes[$0] != nil }) {
             out.touched.insert(article)
         }
     }
 
-    /// The links over which what came of `author` is passed on. What multicast brought, it brought
-    /// to all but those who asked for the author's beacons; what came over a link goes to all.
+    /// Returns the links over which to relay a message from `author`. A multicast has reached all
+    /// peers except those subscribed to the author's beacons. A message from a link goes to all.
     func relayLinks(of author: MemberID, from source: LinkID?) -> [LinkID] {
         source == nil ? feedLinks(of: author, except: nil) : linkTable.greeted(except: source)
     }
@@ -181,13 +182,13 @@ extension NewsroomState {
         return source == nil ? others : links(towards: member, or: others)
     }
 
-    /// Passes fresh beacons on to the links that asked for them. A last word goes to all.
+    /// Relays fresh beacons to the links that requested them. A goodbye goes to every link.
     private func relay(
         _ fresh: [Beacon], except source: LinkID?, ago: Span, _ out: inout Outbox
     ) {
         guard !linkTable.links.isEmpty else { return }
         for beacon in fresh {  // order-free: a list
-            // The other machine with its key asks nobody for beacons of its own member.
+            // The other machine with this key never requests beacons of its own member.
             let isForTwin = beacon.twin != nil
             let wanting =
                 beacon.isGoodbye || isForTwin
@@ -200,12 +201,12 @@ extension NewsroomState {
         }
     }
 
-    /// Answers with what is fresh of the members that are asked about.
+    /// Answers a beacon request with the fresh beacons of the requested members.
     mutating func answer(
         _ wanted: [MemberID], follows: Bool, on link: LinkID, _ out: inout Outbox
     ) {
         let period = roster.beaconPeriod
-        // Who is asked and does not know passes on what it learns before it is asked again.
+        // Even without `follows`, a beacon that arrives before the next request is relayed.
         let until = moment + period * (follows ? NewsroomLimits.feedBeacons : 2)
         for other in wanted.prefix(NewsroomLimits.members) where roster.includes(other) {
             detector.feed(link, with: other, until: until)
@@ -213,19 +214,21 @@ extension NewsroomState {
                 out.send(.beacons([makeBeacon(out.signing)]), to: [link])
             } else if let beacon = detector.currentBeacon(of: other) {
                 let ago = moment - (detector.peers[other]?.heard ?? moment)
-                // Whoever misses it as long as the asker has nothing to tell yet.
+                // This node has missed the member for as long as the requester, so it has no answer
+                // yet.
                 guard ago <= roster.quietAfter else { continue }
                 out.send(.heardBeacons([beacon], ago: ago), to: [link])
             } else if detector.peers[other].map({ $0.status != .gone }) ?? false,
                 let direct = linkTable.direct(to: other)
             {
-                // It has greeted and not said more: its answer is passed on.
+                // The member has sent a hello but no beacon. Request one, and relay the answer.
                 out.send(.beaconRequest([other], follows: false), to: [direct])
             }
         }
     }
 
-    /// Who is gone and has written something may be back: whoever brought it may have heard it.
+    /// Requests beacons of gone members that have written new entries. They may be back, and the
+    /// peer that delivered the entries may have heard them.
     mutating func askAfter(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
         // order-free: sorted
         let gone = Set(entries.map(\.member)).filter {

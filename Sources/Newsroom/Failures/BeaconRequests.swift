@@ -1,8 +1,8 @@
 internal import Replication
 
 extension FailureDetector {
-    /// Asks for the beacons that are late, for those of members that only a link lets this node
-    /// hear, and now and then about those who are not here.
+    /// Returns requests for late beacons, for the beacons of members that are heard only over a
+    /// link, and periodically for those of absent members.
     mutating func requests(
         over links: LinkTable, _ roster: Roster, at now: Moment, using random: inout SplitMix64
     ) -> [Effect] {
@@ -21,7 +21,7 @@ extension FailureDetector {
             let isLate = now >= peer.lateFrom(period, now)
             guard isLate || now >= peer.lapsingFrom(period) else { continue }
             let known = isLate ? links.direct(to: other) : peer.feed.link
-            // Who was asked last and is still silent may not hear it either.
+            // If the last request got no answer, that peer may not hear the member either.
             let isFirst = peer.feed.asked.map { now - $0 > period.beforeMissing } ?? true
             let asked = isFirst ? known.flatMap { greeted.contains($0) ? $0 : nil } : nil
             guard let link = asked ?? greeted.randomElement(using: &random) else { continue }
@@ -44,7 +44,7 @@ extension FailureDetector {
         }
     }
 
-    /// When somebody is next to be asked about a member, as far as time alone decides that.
+    /// Returns when the passage of time alone next requires a request about a member.
     private func questionDue(about peer: Peer, _ period: Span, _ now: Moment) -> Moment? {
         switch peer.status {
         case .here: min(peer.lateFrom(period, now), peer.lapsingFrom(period))
@@ -53,7 +53,7 @@ extension FailureDetector {
         }
     }
 
-    /// Asks somebody about all who are not here, and each itself where a link to it stands.
+    /// Asks one random peer about all absent members, and asks each directly if a link to it is up.
     private func questions(
         about absent: [MemberID], _ greeted: [LinkID], _ links: LinkTable,
         using random: inout SplitMix64
@@ -71,9 +71,9 @@ extension FailureDetector {
         return requests + [.send(.beaconRequest(absent, follows: false), to: [somebody])]
     }
 
-    /// Asks up to three others for a fresh beacon of each quiet member, and the member itself where
-    /// a link still stands (SWIM's indirect and direct probes), twice a period: half a large
-    /// newsroom can fall silent at once.
+    /// Asks up to three peers for a fresh beacon of each quiet member, and the member itself if a
+    /// link is still up (SWIM's indirect and direct probes). Probes are limited to two per period,
+    /// because half of a large newsroom can fall silent at once.
     private mutating func probes(
         _ greeted: [LinkID], _ links: LinkTable, _ roster: Roster, at now: Moment,
         using random: inout SplitMix64
@@ -97,13 +97,14 @@ extension FailureDetector {
 }
 
 extension Peer {
-    /// From when on a beacon of a member who is here is late, and nobody was asked for it lately.
+    /// Returns when a present member's beacon becomes late and the last request is no longer
+    /// recent.
     fileprivate func lateFrom(_ period: Span, _ now: Moment) -> Moment {
         let late = ((heard ?? now) + period.beforeMissing).next
         return max(late, feed.asked.map { ($0 + period / 2).next } ?? late)
     }
 
-    /// From when on a request for beacons that only a link brings will soon lapse.
+    /// Returns when to renew the subscription to beacons that arrive only over a link.
     fileprivate func lapsingFrom(_ period: Span) -> Moment {
         guard !feed.isHeardByMulticast, let asked = feed.asked else { return .never }
         return (asked + period * (NewsroomLimits.feedBeacons - 2)).next
@@ -115,6 +116,6 @@ extension Peer {
 }
 
 extension Span {
-    /// How long after the last beacon the next one is missed, where this is their period.
+    /// The time after which a beacon counts as missed, if this span is the beacon period.
     fileprivate var beforeMissing: Span { self * 3 / 2 }
 }

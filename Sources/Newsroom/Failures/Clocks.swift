@@ -1,10 +1,10 @@
 public import Replication
 
-/// Members' wall clocks, which decide nothing: a clock that is far off only misleads whoever reads
-/// that a lock is held "since 700 days".
+/// Clock skew between members. Wall clocks decide nothing, but a wrong one misleads users, for
+/// example by showing that a lock has been held for 700 days.
 extension NewsroomState {
-    /// How far a member's wall clock is ahead of this machine's, if it is far off; behind is
-    /// negative. Nil also where no beacon of it was heard in this run.
+    /// Returns how far a member's wall clock is ahead of this machine's (negative if behind). It is
+    /// nil if the skew is within tolerance, or if no beacon of the member arrived in this run.
     public func clockLead(of other: MemberID) -> Span? {
         guard let lead = detector.peers[other]?.clockLead,
             lead.milliseconds.magnitude > NewsroomLimits.clockTolerance.milliseconds.magnitude
@@ -12,7 +12,7 @@ extension NewsroomState {
         return lead
     }
 
-    /// A time that a member's clock told, by this machine's clock.
+    /// Converts a time from a member's wall clock to this machine's.
     public func localTime(_ wall: WallTime, of other: MemberID) -> WallTime {
         guard let lead = clockLead(of: other), wall != .unknown else { return wall }
         let (time, overflow) = wall.millisecondsSinceEpoch.subtractingReportingOverflow(
@@ -20,12 +20,12 @@ extension NewsroomState {
         return overflow ? wall : WallTime(millisecondsSinceEpoch: time)
     }
 
-    /// Whose clocks are far from this machine's, in order.
+    /// The members whose clocks differ from this machine's by more than the tolerance, sorted.
     public var membersWithOtherTime: [MemberID] {
         roster.orderedIDs.filter { clockLead(of: $0) != nil && detector.peers[$0]?.status != .gone }
     }
 
-    /// How far a beacon's wall clock is ahead of this machine's.
+    /// Returns how far a beacon's wall clock is ahead of this machine's.
     func lead(of beacon: Beacon, ago: Span) -> Span? {
         let now = now.wall.millisecondsSinceEpoch - ago.milliseconds
         let (lead, overflow) = beacon.wall.millisecondsSinceEpoch.subtractingReportingOverflow(now)

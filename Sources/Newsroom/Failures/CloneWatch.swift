@@ -1,18 +1,18 @@
 internal import Replication
 
-/// The runs of this member's key, and the keys that two machines run with.
+/// Tracks the instances of this member's key, and the keys that are in use on two machines.
 public struct CloneWatch: Hashable, Sendable {
-    /// Another run of this member's key, if one is known.
+    /// Another instance of this member's key, if one is known.
     private(set) var twin: Twin?
-    /// The keys that two machines run with, or did while nobody looked.
+    /// The notices about keys that are in use on two machines, or were and have not been seen yet.
     private var clones: [MemberID: CloneNotice] = [:]
-    /// This daemon's own runs: the first, and the newest.
+    /// This daemon's own instances: the first and the most recent ones.
     private var ownRuns: [Instance] = []
-    /// Of two daemons with one key the one of the lower rank speaks for the member.
+    /// This daemon's rank. Of two daemons with one key, the lower rank acts for the member.
     private var rank: Instance?
-    /// Whether the other one has spoken for it since they met.
+    /// Whether the other daemon has acted for the member since the two met.
     private var hasYielded = false
-    /// When this daemon last went on above another run.
+    /// When this daemon last started an instance above another daemon's.
     private var lastRenewal: Moment?
 
     mutating func begin(_ run: Instance) {
@@ -22,18 +22,18 @@ public struct CloneWatch: Hashable, Sendable {
 
     func isOwn(_ run: Instance) -> Bool { ownRuns.contains(run) }
 
-    /// Takes a rank at the first word of anybody, or when none comes: all who were heard before
-    /// have a lower one, for their clock's reading came along.
+    /// Assigns the rank at the first message from a peer, or after a timeout. Daemons that were
+    /// heard earlier have a lower rank, because that message carried their clock.
     mutating func takeRank(_ run: Instance, _ clock: inout LamportClock) {
         if rank == nil { rank = Instance(start: clock.tick(), nonce: run.nonce) }
     }
 
-    /// Whoever has yielded does so also to a run of the other machine that begins later.
+    /// The rank to report. A daemon that has yielded also yields to the other's later instances.
     private var shownRank: Instance? {
         rank.map { hasYielded ? Instance(start: .max, nonce: $0.nonce) : $0 }
     }
 
-    /// Whether the other one of two machines with this key speaks for the member.
+    /// Whether another machine with this key acts for the member.
     var isYielding: Bool {
         guard let twin, twin.isAlive, let other = twin.speaker?.rank, let own = shownRank else {
             return false
@@ -46,7 +46,8 @@ public struct CloneWatch: Hashable, Sendable {
         return TwinReport(run: twin.run, rank: rank, isAlive: twin.isAlive, host: twin.host)
     }
 
-    /// Another run of this key wrote something, now or once; true if no newer one is known.
+    /// Records that another instance of this key exists or existed. Returns true if it is the
+    /// newest.
     mutating func meet(_ run: Instance, at now: Moment) -> Bool {
         guard !isOwn(run), run > twin?.run ?? Instance.lowest else { return false }
         twin = Twin(
@@ -54,8 +55,8 @@ public struct CloneWatch: Hashable, Sendable {
         return true
     }
 
-    /// Takes in a beacon of another run of this key, signed after `date` if that is known; true if
-    /// it is the first to show that the other runs beside this one.
+    /// Handles a beacon from another instance of this key, signed after `date` if that is known.
+    /// Returns true if it is the first proof that the other instance is running concurrently.
     mutating func hear(
         _ beacon: Beacon, signedAfter date: Moment?, host: Text?, goneAfter: Span, at now: Moment
     ) -> Bool {
@@ -75,13 +76,14 @@ public struct CloneWatch: Hashable, Sendable {
         return other.isAlive && !wasAlive
     }
 
-    /// How long another machine with this key is silent before it is gone: as for an orphan.
+    /// Returns the silence after which another machine with this key is gone: the orphan timeout.
     private static func patience(_ goneAfter: Span) -> Span {
         .milliseconds(goneAfter.milliseconds + NewsroomLimits.orphanGrace.milliseconds)
     }
 
-    /// Whether this daemon goes on above the other run, so that all heed it: of two machines with
-    /// one key the first does, and whoever meets an old run that does not answer.
+    /// Returns whether this daemon should start an instance above the other one, so that peers
+    /// accept its writes. The first of two machines with one key does so, as does a daemon that
+    /// finds an old instance that does not answer.
     mutating func startRenewal(of run: Instance, answerTime: Span, at now: Moment) -> Bool {
         guard let twin, twin.run > run, !isYielding else { return false }
         if !twin.isAlive {
@@ -93,16 +95,16 @@ public struct CloneWatch: Hashable, Sendable {
         return true
     }
 
-    /// Whether the other run is over: an old one soon, another machine's when it has been silent
-    /// for as long as makes a lock an orphan.
+    /// Returns whether the other instance has ended. An old instance ends after `goneAfter`, and
+    /// one that was running on another machine after the orphan timeout.
     func isTwinOver(listeningSince: Moment, goneAfter: Span, at now: Moment) -> Bool {
         guard let twin else { return false }
-        // Also while cut off: above a copy's run that is over, nobody hears this one.
+        // This also applies while cut off: no peer hears this instance above a copy's ended one.
         return now - max(twin.heard ?? twin.since, listeningSince)
             > (twin.isAlive ? Self.patience(goneAfter) : goneAfter)
     }
 
-    /// The other machine is gone: what is left of it is an old run, which will not answer.
+    /// Records that the other machine is gone, leaving only an old instance that will not answer.
     mutating func outliveTwin(answerTime: Span, at now: Moment) {
         hasYielded = false
         twin = twin.map { Twin(run: $0.run, since: now - answerTime) }
@@ -125,7 +127,8 @@ public struct CloneWatch: Hashable, Sendable {
         return true
     }
 
-    /// The member's key runs on one machine again: its notice goes once somebody has seen it.
+    /// Records that the member's key is on one machine again. The notice is removed once it is
+    /// seen.
     mutating func endClone(of member: MemberID) {
         if clones[member]?.isSeen == true { clones[member] = nil }
     }

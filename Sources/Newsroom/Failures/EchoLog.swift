@@ -1,23 +1,24 @@
 internal import Replication
 
-/// The beacons heard of late, by their marks.
+/// The marks of recently received beacons.
 ///
-/// A beacon echoes the marks of a few that its member has just heard, so it was signed after them.
-/// Whoever knows when one of these was signed at the earliest, because it is its own, or came
-/// from its member over a link, or echoes such a one itself, thereby knows that the echoing run was
-/// alive then. It is a challenge whose question is the beacon that everybody hears anyway, and
-/// whose answer may be relayed. A recorded beacon echoes only what is long past.
+/// A beacon echoes the marks of a few beacons that its sender has just received, which proves that
+/// it was signed after them. A node knows the earliest signing time of a beacon that is its own,
+/// that came directly from its sender over a link, or that echoes such a beacon. An echo of it
+/// proves that the echoing instance was alive at that time. This is a challenge-response protocol
+/// in which ordinary beacons are the challenges and responses can be relayed. A replayed beacon
+/// echoes only old marks.
 struct EchoLog: Hashable, Sendable {
     private struct Heard: Hashable, Sendable {
         let mark: BeaconMark
         let isOwn: Bool
-        /// It was not signed before; nil where nothing shows how old it is.
+        /// The earliest time at which the beacon can have been signed; nil if unknown.
         let notBefore: Moment?
-        /// When the newest own beacon was sent that it echoes, directly or through others.
+        /// The send time of this node's newest beacon that it echoes, directly or indirectly.
         let echoed: Moment?
     }
 
-    /// In the order in which they came.
+    /// The beacons in order of arrival.
     private var log: [Heard] = []
     private var lastOwn: Moment?
 
@@ -30,14 +31,15 @@ struct EchoLog: Hashable, Sendable {
     }
 
     private mutating func append(_ heard: Heard) {
-        // Halved at once, so that no beacon pays for moving the whole log.
+        // Drop half of the log at once, to amortise the cost of moving the rest.
         if log.count >= 2 * NewsroomLimits.marks { log.removeFirst(NewsroomLimits.marks) }
         log.append(heard)
         if heard.isOwn { lastOwn = heard.echoed }
     }
 
-    /// When the newest own beacon was sent that these marks lead back to: somebody has heard it.
-    /// Beacons echo only four others, so in a large newsroom the way leads through several.
+    /// Returns the send time of this node's newest beacon that these marks lead back to, and that a
+    /// peer has therefore received. A beacon echoes only four others, so in a large newsroom the
+    /// chain has several steps.
     func newestOwnBeacon(echoedBy echoes: [BeaconMark], since: Moment) -> Moment? {
         var newest: Moment?
         for heard in log.reversed() {
@@ -46,7 +48,7 @@ struct EchoLog: Hashable, Sendable {
                 newest = time
                 if time == lastOwn { break }
             }
-            // What was logged before an own beacon leads back to older ones.
+            // Beacons logged before one of this node's own can lead back only to older ones.
             if heard.isOwn && time <= newest ?? since { break }
         }
         return newest
@@ -54,22 +56,23 @@ struct EchoLog: Hashable, Sendable {
 
     func holds(_ mark: BeaconMark) -> Bool { log.contains { $0.mark == mark } }
 
-    /// The newest marks of others, those known to be signed after `since` first: what an own beacon
-    /// echoes. Older ones would show nobody anything, after a sleep or a partition.
+    /// Returns the marks for this node's next beacon to echo: the newest marks of peers, preferring
+    /// those known to be signed after `since`. After a sleep or a partition, older ones prove
+    /// nothing.
     func newest(since: Moment) -> [BeaconMark] {
         var marks: [BeaconMark] = []
         for isNew in [true, false] {
             for heard in log.reversed()
             where !heard.isOwn && (heard.notBefore.map { $0 > since } ?? false) == isNew {
                 guard marks.count < NewsroomLimits.echoes else { return marks }
-                // What came by several links is one beacon all the same.
+                // A beacon that arrived over several links is echoed only once.
                 if !marks.contains(heard.mark) { marks.append(heard.mark) }
             }
         }
         return marks
     }
 
-    /// The time before which what echoes these marks was not signed, if it is after `since`.
+    /// Returns the earliest signing time of a beacon with these echoes, if that is after `since`.
     func date(of echoes: [BeaconMark], since: Moment) -> Moment? {
         for heard in log.reversed() {
             if let time = heard.notBefore, time > since, echoes.contains(heard.mark) {

@@ -1,48 +1,48 @@
 public import Replication
 
-/// Who is here, as far as this node hears.
+/// This node's view of which members are present.
 ///
-/// A member is quiet once some of its beacons are missing, and gone after a longer silence by any
-/// path; its locks are orphaned when it has been gone for the grace time. Silence is asked about
-/// first, as in SWIM (Das, Gupta and Motivala, DSN 2002; `requests`). Whoever hears nobody at
-/// all judges nobody.
+/// A member is quiet once a few of its beacons are missing, and gone after a longer silence on
+/// every path. Its locks are orphaned when it has been gone for the grace period. A silent member
+/// is probed first, as in SWIM (Das, Gupta and Motivala, DSN 2002; `requests`). A node that hears
+/// nobody declares nobody gone.
 public struct FailureDetector: Hashable, Sendable {
     /// This member, which is always here.
     let member: MemberID
-    /// What was heard of the other members.
+    /// The observed state of the other members.
     public var peers: [MemberID: Peer] { _read { yield watch.peers } }
-    /// The same, and when it is next worth looking at all of them.
+    /// The peers, and the deadlines for scanning them.
     private(set) var watch = PeerWatch()
-    /// The last beacon that counted of each member. It is of the run that was last shown to be
-    /// alive, or, while none of that has come, of an earlier one.
+    /// Each member's last accepted beacon. It belongs to the instance that was last proved alive,
+    /// or to an earlier one until that instance's first beacon arrives.
     private(set) var newestBeacons: [MemberID: Beacon] = [:]
-    /// Whether nobody is heard, although somebody may be at work.
+    /// Whether no peer is heard, although some may be running.
     public private(set) var hearsNobody = false
-    /// The network has changed since anybody was last heard: whoever had gone may be back, where
-    /// this node hears nothing of it.
+    /// Whether the network has changed since a peer was last heard. Members that had left may then
+    /// be back, out of this node's reach.
     private(set) var isElsewhere = false
-    /// Signs of life are counted from here on: the start, or the end of hearing nobody.
+    /// The time from which silence is measured: the start, or the last time contact was regained.
     private(set) var listeningSince: Moment
-    /// After a suspend, until when it only listens: who was down before may be back since.
+    /// The end of the listening period after a suspend, during which peers may have returned.
     private var listensUntil = Moment.distantPast
     private var beaconCounter: UInt64 = 0
     private var nextBeacon: Moment
-    /// When a write wants one, if that is sooner.
+    /// The earlier deadline for the next beacon that a write has requested.
     private var hastenedBeacon = Moment.never
     private(set) var echoes = EchoLog()
-    /// When others were last asked about members who are not here.
+    /// When peers were last asked about absent members.
     private(set) var lastRound: Moment
-    /// Until when the other sides of links want a member's beacons, and with them what they say.
+    /// For each member, until when each link is subscribed to its beacons and other messages.
     private(set) var feeds: [MemberID: [LinkID: Moment]] = [:]
-    /// Members gone for the grace time: what they hold is orphaned.
+    /// The members that have been gone for the grace period. Their locks are orphaned.
     public private(set) var lapsed: Set<MemberID> = []
-    /// Whether own claims were checked against a peer's state since the start.
+    /// Whether this member's claims have been checked against a peer's state since the start.
     public private(set) var isVerified = false
-    /// Whether this run has held all that a peer had shown to hold.
+    /// Whether this run has completed a sync with a peer.
     private(set) var hasSynced = false
-    /// The same since this node last heard nobody, or was last heard by nobody.
+    /// Whether a sync has completed since this node last heard nobody or was heard by nobody.
     private(set) var isSynced = false
-    /// Whether this run knows who is here and what they hold; one that just started does not.
+    /// Whether this run knows which members are here and what they hold. It is false at startup.
     public private(set) var isCaughtUp = false
 
     init(of member: MemberID, at moment: Moment) {
@@ -54,7 +54,7 @@ public struct FailureDetector: Hashable, Sendable {
 
     // MARK: This member's beacons
 
-    /// Whether this run has told the others that it is there.
+    /// Whether this instance has announced itself with a beacon.
     public var hasSentBeacon: Bool { beaconCounter > 0 }
 
     mutating func beginInstance() { beaconCounter = 0 }
@@ -70,7 +70,7 @@ public struct FailureDetector: Hashable, Sendable {
 
     mutating func scheduleBeacon(_ roster: Roster, at now: Moment, using random: inout SplitMix64) {
         let period = roster.beaconPeriod.milliseconds
-        // Jitter keeps the newsroom's beacons from falling into step.
+        // Jitter keeps the members' beacons from synchronising.
         let jitter = Int64.random(in: -period / 10...period / 10, using: &random)
         nextBeacon = now + .milliseconds(period + jitter)
         hastenedBeacon = .never
@@ -78,19 +78,20 @@ public struct FailureDetector: Hashable, Sendable {
 
     func isBeaconDue(at now: Moment) -> Bool { now >= min(nextBeacon, hastenedBeacon) }
 
-    /// Has the next beacon follow a write soon: it shows whoever missed that what is lacking.
+    /// Schedules the next beacon soon after a write, so that peers that missed the write find out.
     mutating func hastenBeacon(at now: Moment) {
         hastenedBeacon = min(hastenedBeacon, now + NewsroomLimits.beaconAfterWrite)
     }
 
-    /// A write has repeated what was written before: whoever missed that has it now.
+    /// Cancels the early beacon, because a later write has repeated the earlier one.
     mutating func relaxBeacon() { hastenedBeacon = .never }
 
-    // MARK: Hearing
+    // MARK: Receiving
 
-    /// Sees whose run a beacon is of, and keeps it for echoes. A direct one was signed just now.
+    /// Classifies a beacon by its instance, and logs it for echoes. A direct beacon counts as
+    /// signed now.
     ///
-    /// - Parameter echoed: when the newest own beacon was sent that this one follows.
+    /// - Parameter echoed: the send time of this node's newest beacon that this one echoes.
     mutating func sight(
         _ beacon: Beacon, isDirect: Bool, echoed: Moment?, _ roster: Roster, at now: Moment
     ) -> Sighting {
@@ -98,7 +99,8 @@ public struct FailureDetector: Hashable, Sendable {
         let known = peers[beacon.member]?.instance
         if let known, beacon.instance < known {
             let isNews = isNewsForTwin(beacon)
-            // Echoed as any other's, or its member could never tell what is new.
+            // Echo it like any other beacon, or its sender could never tell which beacons are
+            // recent.
             if isNews { echoes.note(beacon.mark, notBefore: signed) }
             return .outdated(isNews: isNews)
         }
@@ -109,15 +111,15 @@ public struct FailureDetector: Hashable, Sendable {
         return .unproven
     }
 
-    /// Keeps a beacon of another run of this key for echoes; gives the moment before which it was
-    /// not signed, if that is known and after `start`.
+    /// Logs a beacon from another instance of this key for echoes. Returns its earliest signing
+    /// time, if that is known and after `start`.
     mutating func sightTwin(_ beacon: Beacon, since start: Moment) -> Moment? {
         let signed = echoes.date(of: beacon.echoes, since: start)
         echoes.note(beacon.mark, notBefore: signed)
         return signed
     }
 
-    /// Takes in a beacon of a member's newest run, unless one as new was heard before.
+    /// Accepts a beacon of a member's newest instance. Returns false unless its counter is new.
     mutating func take(_ beacon: Beacon, lead: Span?, host: Text?, over link: LinkID?) -> Bool {
         guard beacon.counter > peers[beacon.member]?.counter ?? 0 else {
             // The first copy came over a link, or from an address that no other machine can use.
@@ -140,10 +142,11 @@ public struct FailureDetector: Hashable, Sendable {
         return true
     }
 
-    /// A link, or an echo, has shown that this run of a member is alive.
+    /// Records that a link or an echo has proved this instance of a member alive.
     mutating func proveAlive(_ other: MemberID, _ instance: Instance) -> ProofOfLife {
         var peer = peers[other] ?? Peer()
-        // Of two members one stays quiet for the other: nobody is heard, so nobody is gone.
+        // With two members, the peer stays quiet, because a node that hears nobody marks nobody
+        // gone.
         if hearsNobody { forgetUnheardRun(of: other, &peer) }
         if let known = peer.instance, instance < known {
             let newest = newestBeacons[other]
@@ -151,7 +154,7 @@ public struct FailureDetector: Hashable, Sendable {
         }
         if peer.instance != instance {
             peer.counter = 0
-            // It may run on another machine.
+            // The new instance may run on another machine.
             peer.host = nil
         }
         peer.instance = instance
@@ -187,7 +190,7 @@ public struct FailureDetector: Hashable, Sendable {
         }
     }
 
-    /// Notes whether a member has written what this node lacks, with no link to it.
+    /// Records whether this node lacks entries of a member to which it has no link.
     mutating func note(_ other: MemberID, isMissed: Bool, at now: Moment) {
         watch.update(other) { $0.behindSince = isMissed ? $0.behindSince ?? now : nil }
     }
@@ -202,9 +205,9 @@ public struct FailureDetector: Hashable, Sendable {
         return outsiders
     }
 
-    // MARK: Judging
+    // MARK: Timeouts
 
-    /// Judges the other members, if any of them may be thought of otherwise by now.
+    /// Updates the peers' statuses if a deadline has passed.
     mutating func judge(_ roster: Roster, at now: Moment) -> Changes {
         var changes = Changes()
         if watch.isDue(.judging, at: now) {
@@ -224,7 +227,7 @@ public struct FailureDetector: Hashable, Sendable {
         return judge(roster, at: now)
     }
 
-    /// A member is known not to run: it said goodbye, or its machine refused a dial.
+    /// Marks a member as known not to be running: it said goodbye, or its machine refused a dial.
     mutating func takeLeave(
         of other: MemberID, _ roster: Roster, saysGoodbye: Bool, at now: Moment
     ) -> Changes {
@@ -250,7 +253,8 @@ public struct FailureDetector: Hashable, Sendable {
         watch.update(other) { $0 = peer }
     }
 
-    /// Keeps the set of members gone for the grace time; their locks are orphaned.
+    /// Updates the set of members that have been gone for the grace period, whose locks are
+    /// orphaned.
     mutating func judgeLapsed(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
         let before = lapsed
         lapsed = Set(
@@ -260,9 +264,9 @@ public struct FailureDetector: Hashable, Sendable {
         changes.lapsed.formUnion(lapsed.symmetricDifference(before))
     }
 
-    // MARK: Hearing nobody
+    // MARK: Losing contact
 
-    /// Nobody is heard: who was here may be.
+    /// Records that no peer is heard. Present members become quiet, as they may still be running.
     mutating func loseContact(_ roster: Roster, _ changes: inout Changes) {
         guard !hearsNobody else { return }
         hearsNobody = true
@@ -275,10 +279,10 @@ public struct FailureDetector: Hashable, Sendable {
 
     private mutating func regainContact(isAtStake: Bool, at now: Moment, _ changes: inout Changes) {
         (hearsNobody, isSynced) = (false, false)
-        // Everyone gets a full period of grace: this node was deaf, they were not silent. Whoever
-        // was gone before may have come back meanwhile.
+        // Every peer gets a full grace period, because the fault was this node's. Members that were
+        // gone may have returned in the meantime.
         listeningSince = now
-        // Somebody may have claimed what this member holds; a sync tells.
+        // A peer may have claimed this member's articles. A sync will show that.
         isVerified = isVerified && !isAtStake
         watch.lookAgain()
         for other in peers.keys.sorted() {
@@ -288,7 +292,7 @@ public struct FailureDetector: Hashable, Sendable {
         changes.areOfAll = true
     }
 
-    /// This machine was suspended: until it has heard otherwise it can tell nothing of anybody.
+    /// Handles the end of a suspend. Every peer's status is unknown until a peer is heard.
     mutating func wake(_ roster: Roster, isAtStake: Bool, at now: Moment) -> Changes {
         var changes = Changes()
         listensUntil = now + NewsroomLimits.orphanGrace
@@ -299,19 +303,19 @@ public struct FailureDetector: Hashable, Sendable {
         return changes
     }
 
-    /// A run begins without knowing where it is, or who is there.
+    /// Starts a run with no knowledge of the network or of which peers are present.
     mutating func beginListening(_ roster: Roster) {
         (hearsNobody, isElsewhere) = (roster.members.count > 1, roster.members.count > 1)
     }
 
-    /// Takes up what the last run knew of a peer. It counts only until somebody is heard.
+    /// Restores the last run's record of a peer. It applies only until a peer is heard.
     mutating func restore(_ seen: LastSeen, at now: Moment) {
         watch.update(seen.member) {
             ($0.heardWall, $0.goneSince) = (seen.at, seen.hasLeft ? now : nil)
         }
     }
 
-    /// A node that is alone shows nobody as quiet. That orphans no lock.
+    /// Shows quiet peers as gone, for a node that is alone. This does not orphan their locks.
     mutating func showSilentPeersAsGone(_ roster: Roster) -> Changes {
         let silent = roster.orderedIDs.filter { peers[$0]?.status == .quiet }
         for other in silent { watch.update(other) { $0.status = .gone } }
@@ -324,24 +328,24 @@ public struct FailureDetector: Hashable, Sendable {
         now - listeningSince >= NewsroomLimits.orphanGrace && now >= listensUntil
     }
 
-    /// Own claims are verified once a peer was synced with, or when nobody is left to ask.
+    /// Marks this member's claims as verified if every peer is down, so that no sync is possible.
     private mutating func judgeVerified(_ roster: Roster, at now: Moment) {
         guard !isVerified, now >= listensUntil else { return }
         isVerified = roster.orderedIDs.allSatisfy { $0 == member || peers[$0]?.isDown == true }
     }
 
-    /// This member holds nothing that others could have taken.
+    /// Marks the node as verified, because it holds nothing that others could have taken.
     mutating func verify() { isVerified = true }
 
-    /// All that a peer holds is held here, so own claims that still decide are good.
+    /// Records a completed sync, which verifies this member's claims that are still deciding.
     mutating func noteSync() {
         (isVerified, hasSynced, isSynced) = (true, true, true)
     }
 
     mutating func expectSync() { isSynced = false }
 
-    /// Whether this run knows the newsroom as it is, for the first time: it has synced, and all the
-    /// others are here, or had the time to be heard.
+    /// Returns true once, when this run has caught up: it is alone, or it has synced and every peer
+    /// is here or has had time to be heard.
     mutating func catchesUp(
         _ roster: Roster, isAlone: Bool, since start: Moment, at now: Moment
     ) -> Bool {
@@ -353,7 +357,7 @@ public struct FailureDetector: Hashable, Sendable {
         return isCaughtUp
     }
 
-    // MARK: Asking
+    // MARK: Beacon requests
 
     mutating func noteAsked(for other: MemberID, isProbe: Bool = false, at now: Moment) {
         watch.update(other) { peer in
@@ -376,15 +380,15 @@ public struct FailureDetector: Hashable, Sendable {
         feeds[author, default: [:]][link] = max(moment, feeds[author]?[link] ?? moment)
     }
 
-    // MARK: Walks
+    // MARK: Scans
 
     mutating func rest(_ walk: PeerWatch.Walk, until moment: Moment) {
         watch.rest(walk, until: moment)
     }
 
-    /// The roster has changed: every walk may find something.
+    /// Makes every scan due, after a change of the roster.
     mutating func followRoster() { watch.lookAgain() }
 
-    /// A link has come or gone: others may be worth dialling.
+    /// Makes the dial scan due, after a link has opened or closed.
     mutating func followLinks() { watch.lookAgain(for: .dialling) }
 }

@@ -1,15 +1,16 @@
 public import Replication
 
-/// The members that signed two writes of one version, as a machine does that was copied while it
-/// ran, or a dishonest one.
+/// The members that signed two different entries with the same version. This happens if a machine
+/// is copied while it runs, or is dishonest.
 ///
-/// Nodes may have taken in one or the other. Of one key all agree which counts (`Entry`), and those
-/// of two keys count both; who is as far and holds something else is shown all
-/// (`Progress.content`). So the honest nodes come to hold the same, and name the member.
+/// Nodes may have merged either entry. If the entries have the same key, all nodes pick the same
+/// winner (`Entry`); otherwise both apply. A peer with the same progress but different content is
+/// sent all of the member's entries (`Progress.content`). Honest nodes therefore converge, and
+/// report the member.
 struct Forks: Hashable, Sendable {
     private var seen: [MemberID: Moment] = [:]
 
-    /// Notes that it was seen now; true if that is news.
+    /// Records an equivocation. Returns true if the member was not already being reported.
     mutating func note(_ member: MemberID, at now: Moment) -> Bool {
         let isNews = !isNamed(member, at: now)
         seen[member] = now
@@ -24,12 +25,12 @@ struct Forks: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// The members that signed two writes of one version within the last day, in order.
+    /// The members that signed two entries with the same version within the last day, sorted.
     public var forkedMembers: [MemberID] {
         roster.orderedIDs.filter { forks.isNamed($0, at: moment) }
     }
 
-    /// Looks whether a member's write, which is about to be taken in, contradicts another one.
+    /// Checks whether an entry that is about to be merged contradicts a stored one, and reports it.
     mutating func noteFork(by entry: NewsroomEntry, _ out: inout Outbox) {
         guard replica.contradicts(entry), forks.note(entry.member, at: moment) else { return }
         out.add(.notify(.forked(entry.member)))

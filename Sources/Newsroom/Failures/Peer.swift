@@ -1,45 +1,46 @@
 public import Replication
 
-/// How alive another member looks from here.
+/// Another member's liveness, as observed by this node.
 public enum PeerStatus: String, Hashable, Sendable, CaseIterable {
-    /// Its beacons come.
+    /// Its beacons are arriving.
     case here
-    /// Beacons are missing, or its link broke: it is being probed.
+    /// Beacons are missing or its link broke, so it is being probed.
     case quiet
-    /// Nothing fresh was heard of it by any path, or it said goodbye.
+    /// No fresh beacon has arrived by any path, or it said goodbye.
     case gone
 }
 
-/// What this node has heard of another member in this run. It is local and never replicated.
+/// This node's observations of another member in this run. They are local and never replicated.
 public struct Peer: Hashable, Sendable {
-    /// The run that was shown to be alive, by a link or an echo.
+    /// The instance that a link or an echo has proved alive.
     public internal(set) var instance: Instance?
-    /// A newer run that only beacons spoke of so far: recorded beacons raise nobody.
+    /// A newer instance that is known only from beacons, which could be replays.
     public internal(set) var unproven: Instance?
-    /// The highest beacon counter heard of `instance`; 0 before the first.
+    /// The highest beacon counter received from `instance`; 0 before the first.
     public internal(set) var counter: UInt64 = 0
-    /// When a fresh sign of life came last.
+    /// When the last fresh sign of life arrived.
     public internal(set) var heard: Moment?
-    /// The same by this machine's wall clock, also from an earlier run.
+    /// The same time by this machine's wall clock. It may come from an earlier run.
     public internal(set) var heardWall: WallTime?
     /// How far its wall clock was ahead of this machine's at its last beacon.
     var clockLead: Span?
-    /// How alive it looks.
+    /// Its liveness.
     public internal(set) var status = PeerStatus.gone
-    /// Since when it is known to have left: it is down, or was silent while others were heard.
+    /// Since when it is known to have left: it is down, or was silent while other peers were heard.
     public internal(set) var goneSince: Moment?
-    /// It said goodbye, or its address refused a dial: it is known not to run.
+    /// Whether it is known not to be running, because it said goodbye or its address refused a
+    /// dial.
     public internal(set) var isDown = false
-    /// Since when its beacons have shown that this node lacks something of it, with no link to it:
-    /// nobody whom this node is linked to may have it either.
+    /// Since when its beacons have shown that this node lacks some of its entries, while there is
+    /// no link to it. The linked peers may lack them too.
     var behindSince: Moment?
-    /// Where its beacons come from; noted while they speak of a twin.
+    /// The host from which its beacons come. Recorded while they report a duplicate key.
     var host: String?
     var feed = BeaconFeed()
-    /// Its link broke and nothing has been heard since.
+    /// Whether its link broke and nothing has been heard from it since.
     public internal(set) var isSuspect = false
 
-    /// Whether walks through all members find the same in both, whatever signs of life came.
+    /// Returns whether a scan treats both values alike, ignoring new signs of life.
     func isAlike(_ other: Peer) -> Bool {
         (status, goneSince, isDown, isSuspect, unproven, behindSince) == (
             other.status, other.goneSince, other.isDown, other.isSuspect, other.unproven,
@@ -47,9 +48,8 @@ public struct Peer: Hashable, Sendable {
         ) && (feed.asked, feed.probed) == (other.feed.asked, other.feed.probed)
     }
 
-    /// Whether it is heard, and what it writes has not come since then: after a partition has
-    /// healed, all links may lie within the halves, and who is asked there for the other half has
-    /// nothing.
+    /// Returns whether the peer is heard, but its entries have been missing since `moment`. After a
+    /// partition heals, all links may lie within the former halves, so no linked peer has them.
     func isMissed(since moment: Moment) -> Bool {
         status == .here && behindSince.map { $0 <= moment } ?? false
     }

@@ -1,29 +1,29 @@
 internal import Replication
 
-/// The other members, and when it is next worth walking through them.
+/// The other members, and the deadlines for scanning them.
 ///
-/// At nearly every tick time alone changes nothing about nearly every member; in a newsroom of a
-/// thousand, walks at each would look at a million members five times a second. So each walk notes
-/// the first moment at which the next one can find anything: one next deadline instead of timers,
-/// as in quinn-proto. What happens to a member in between brings the next walk forward; a sign of
-/// life alone only puts off what is due, so the noted moment stays good, if early.
+/// At most ticks nothing changes for most members. With a thousand members, scanning at every tick
+/// would visit a million peers across the newsroom five times a second. Each scan therefore records
+/// the earliest time at which the next one can find anything: one deadline instead of timers, as in
+/// quinn-proto. A change to a peer makes the next scan due. A sign of life only postpones timeouts,
+/// so the recorded deadline stays valid, although it may be early.
 struct PeerWatch: Hashable, Sendable {
-    /// What a walk is for.
+    /// The purpose of a scan.
     enum Walk: Int, CaseIterable, Hashable, Sendable {
-        /// Who is quiet, gone or lapsed.
+        /// Finds members that are quiet, gone or past the grace period.
         case judging
-        /// Whose beacons are to be asked for.
+        /// Finds members whose beacons must be requested.
         case asking
-        /// Who is to be dialled.
+        /// Finds members to dial.
         case dialling
     }
 
     private(set) var peers: [MemberID: Peer] = [:]
-    /// How many of them are here.
+    /// The number of peers that are here.
     private(set) var hereCount = 0
-    /// How many of them are known to have left.
+    /// The number of peers that are known to have left.
     private(set) var leftCount = 0
-    /// The first moment at which a walk can find anything, by `Walk`.
+    /// The earliest time at which each scan can find anything, indexed by `Scan`.
     private var dues = [Moment](repeating: .distantPast, count: Walk.allCases.count)
 
     mutating func update<Result>(_ member: MemberID, _ change: (inout Peer) -> Result) -> Result {
@@ -49,14 +49,14 @@ struct PeerWatch: Hashable, Sendable {
         lookAgain()
     }
 
-    /// Something else has changed that a walk heeds: the roster, or what this node hears at all.
+    /// Makes every scan due, after a change of the roster or of contact with all peers.
     mutating func lookAgain() {
         for walk in Walk.allCases { lookAgain(for: walk) }
     }
 
     mutating func lookAgain(for walk: Walk) { dues[walk.rawValue] = .distantPast }
 
-    /// A walk found nothing more to do before this.
+    /// Records that a scan has nothing to do before `moment`.
     mutating func rest(_ walk: Walk, until moment: Moment) { dues[walk.rawValue] = moment }
 
     func isDue(_ walk: Walk, at moment: Moment) -> Bool { moment >= dues[walk.rawValue] }

@@ -1,26 +1,26 @@
 internal import Replication
 
-/// What a beacon shows of its member's runs.
+/// How a beacon's instance relates to the known instances of its member.
 enum Sighting: Hashable {
-    /// It is of an older run than the newest. It is news if its machine runs beside that one.
+    /// The instance is older than the newest. `isNews` is true if the two are running concurrently.
     case outdated(isNews: Bool)
-    /// It is of a newer run, which nothing has shown to be alive.
+    /// The instance is newer, but has not been proved alive.
     case unproven
-    /// It is of a newer run, and was not signed before that moment.
+    /// The instance is newer, and the beacon was signed no earlier than this time.
     case newRun(Moment)
-    /// It is of the newest run; recent if something shows that it was signed of late.
+    /// The instance is the newest. `isRecent` is true if the beacon is proved to be recent.
     case newestRun(isRecent: Bool)
 }
 
-/// What follows when something shows that a member's run is alive.
+/// The result of proving that a member's instance is alive.
 enum ProofOfLife: Hashable {
     case counts
-    /// A newer run is known, perhaps by this beacon.
+    /// A newer instance is known. This is its last beacon, if there is one.
     case isOutdated(by: Beacon?)
 }
 
 extension FailureDetector {
-    /// The last beacon of a member's newest run, unless the member is gone.
+    /// Returns the last beacon of a member's newest instance, or nil if the member is gone.
     func currentBeacon(of other: MemberID) -> Beacon? {
         guard let peer = peers[other], peer.status != .gone, let beacon = newestBeacons[other],
             beacon.instance == peer.instance
@@ -28,22 +28,22 @@ extension FailureDetector {
         return beacon
     }
 
-    /// Whether a beacon would change nothing, so that nobody need verify it.
+    /// Returns whether a beacon would change nothing, and so need not be verified.
     func isStale(_ beacon: Beacon) -> Bool {
         guard let peer = peers[beacon.member], let known = peer.instance else { return false }
         guard beacon.instance < known else {
             let isAsNew = beacon.instance == known && beacon.counter <= peer.counter
-            // Another copy of what a clone said may tell where it is.
+            // Another copy of a clone's beacon may reveal its host.
             return isAsNew && (beacon.twin == nil || peer.host != nil)
         }
-        // Of one who is not heard an older run may be the one that is left, where the newer was a
-        // clone's.
+        // If the member is not heard, the newer instance may have been a clone's, and this older
+        // one may be the survivor.
         return peer.status != .gone && !hearsNobody && !isNewsForTwin(beacon)
     }
 
-    /// Whether a beacon of an older run than the newest is of a machine that runs beside that one,
-    /// and was not heard before: the newest is to hear it, and only links may bring it there. Where
-    /// three machines run with one key, it may speak of a run newer still.
+    /// Returns whether an unseen beacon of an older instance comes from a machine that runs
+    /// concurrently with the newest. The newest instance must receive it, and may be reachable only
+    /// over links. If three machines use one key, the beacon may report an even newer instance.
     func isNewsForTwin(_ beacon: Beacon) -> Bool {
         guard let run = beacon.twin?.run, let newest = peers[beacon.member]?.instance else {
             return false
@@ -51,9 +51,9 @@ extension FailureDetector {
         return run >= newest && !echoes.holds(beacon.mark)
     }
 
-    /// Forgets a run that a link once spoke of and that nobody can show any more: every beacon of
-    /// an older run, should its machine go on with that, would be stale. A clone's run can be over
-    /// before its first beacon.
+    /// Forgets an instance that a link announced but that never sent a beacon. Otherwise all
+    /// beacons of an older instance that is still running would count as stale. A clone's instance
+    /// can end before its first beacon.
     func forgetUnheardRun(of other: MemberID, _ peer: inout Peer) {
         let newest = newestBeacons[other]
         guard newest?.instance != peer.instance else { return }

@@ -1,18 +1,18 @@
 public import Replication
 
-/// What a beacon says of another daemon that runs with the same key.
+/// A beacon's report of another daemon that uses the same key.
 public struct TwinReport: Hashable, Sendable, Codable {
-    /// The newest run of the other that its sender has heard of.
+    /// The other daemon's newest instance that the sender knows of.
     public let run: Instance
-    /// The sender's rank: of two daemons the one of the lower rank speaks for the member.
+    /// The sender's rank. Of two daemons, the one with the lower rank acts for the member.
     public let rank: Instance
-    /// Whether the other has shown that it runs beside the sender. If not, it may be a run that is
-    /// long over.
+    /// Whether the other daemon has proved that it runs concurrently with the sender. If not, its
+    /// instance may have ended long ago.
     public let isAlive: Bool
-    /// Where the other was heard; nil where only relays bring its beacons.
+    /// The other daemon's host; nil if its beacons arrive only through relays.
     public let host: Text?
 
-    /// A report by its parts.
+    /// Creates a report.
     public init(run: Instance, rank: Instance, isAlive: Bool, host: Text?) {
         self.run = run
         self.rank = rank
@@ -21,56 +21,54 @@ public struct TwinReport: Hashable, Sendable, Codable {
     }
 }
 
-/// The other runs of this member's key: what is left of old ones, or daemons on machines that were
-/// cloned.
+/// The other instances of this member's key: remains of old runs, or daemons on cloned machines.
 ///
-/// A restored disk and a quick restart leave runs behind of which others still speak, but none that
-/// is alive. A beacon of the own key shows that its run goes on beside this one if it echoes what
-/// was signed after this one had begun (`EchoLog`): no clock is asked, and no recording can show
+/// A restored disk or a quick restart leaves instances that peers still mention, but that are not
+/// alive. A beacon with this key proves that its instance runs concurrently if it echoes a beacon
+/// signed after this run started (`EchoLog`). The proof needs no clock, and a replay cannot fake
 /// it.
 struct Twin: Hashable, Sendable {
-    /// Which of the machines speaks for the member, as far as was heard.
+    /// The machine that acts for the member, as far as this node knows.
     struct Speaker: Hashable, Sendable {
         let rank: Instance
         let heard: Moment
     }
 
-    /// The newest run that was heard of.
+    /// The newest known instance.
     var run: Instance
-    /// When it was first heard of.
+    /// When that instance was first seen.
     var since: Moment
     var version = Version.zero
-    /// When any last showed that it runs beside this one; nil if none ever did.
+    /// When another instance last proved that it runs concurrently; nil if none has.
     var heard: Moment?
-    /// The one of the lowest rank, this one aside.
+    /// The lowest-ranked of the other machines.
     var speaker: Speaker?
     var host: Text?
 
     var isAlive: Bool { heard != nil }
 }
 
-/// The notice that a member's key runs on two machines.
+/// A notice that a member's key is in use on two machines.
 public struct CloneNotice: Hashable, Sendable {
-    /// Names the notice, and whose key it is.
+    /// The notice's id. Its member is the duplicated key.
     public let id: StampID
-    /// When that was noticed, by this machine's clock.
+    /// When the duplicate was detected, by this machine's clock.
     public let at: WallTime
     var isSeen = false
 }
 
-/// Two machines with one key can tell nobody apart, themselves included. Until one of them is gone,
-/// nobody vouches for what the member holds, and it claims nothing. The one that ran first speaks
-/// for both, so that its locks stay as they are for all others; the other one yields, and writes
-/// nothing that anybody heeds.
+/// Handles one key on two machines, which no node can tell apart. Until one of them is gone, the
+/// member's locks are unverified and it cannot claim. The machine that ran first acts for both, so
+/// that other members see no change in its locks. The second yields, and peers ignore its writes.
 extension NewsroomState {
-    /// Whether two machines run with a member's key.
+    /// Returns whether a member's key is in use on two machines.
     public func isCloned(_ other: MemberID) -> Bool {
         other == member
             ? cloneWatch.twin?.isAlive == true
             : detector.currentBeacon(of: other)?.twin?.isAlive == true
     }
 
-    /// Where the machines with a member's key are, as far as is known; of this member's the other.
+    /// Returns the known hosts that use a member's key. For this member, it is only the other host.
     public func hosts(ofCloned other: MemberID) -> [String] {
         guard other != member else { return [cloneWatch.twin?.host].compactMap { $0?.description } }
         let linked = linkTable.direct(to: other).flatMap { linkTable.links[$0]?.endpoint.host }
@@ -81,7 +79,7 @@ extension NewsroomState {
         return Set(hosts.compactMap(\.self)).sorted()
     }
 
-    /// Others heard this run, or will: it has its rank among the machines with this key.
+    /// Assigns this daemon's rank among the machines with this key, now that peers can hear it.
     mutating func takeRank() { cloneWatch.takeRank(instance, &clock) }
 
     mutating func meetTwin(_ beacon: Beacon, from endpoint: Endpoint?, _ out: inout Outbox) {
@@ -100,14 +98,14 @@ extension NewsroomState {
         if isCloned(member) { goOnAboveTwin(&out) }
     }
 
-    /// Another run of this member's key wrote something, now or once.
+    /// Records that another instance of this member's key exists or existed.
     mutating func meetTwin(_ run: Instance, _ out: inout Outbox) {
         hear(run.start, from: member, under: out.rules)
-        // It is named at once: if it is alive, it answers.
+        // Report the instance immediately. If it is alive, it will answer.
         if !isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(&out) }
     }
 
-    /// How long a run of this member's key that is alive takes to answer, at most.
+    /// The longest time that a live instance of this member's key takes to answer.
     private var twinAnswerTime: Span { roster.beaconPeriod * NewsroomLimits.twinAnswerBeacons }
 
     private mutating func goOnAboveTwin(_ out: inout Outbox) {
@@ -133,8 +131,8 @@ extension NewsroomState {
         cloneWatch.forgetTwin(below: instance)
     }
 
-    /// Tells admins, and the two of them, once, that a member's key runs on two machines; forgets
-    /// it when that is over and somebody has seen it.
+    /// Notifies admins and both machines, once, that a member's key is in use on two machines. The
+    /// notice is removed when the duplicate is gone and the notice has been seen.
     mutating func noteClone(of other: MemberID, _ out: inout Outbox) {
         guard isCloned(other) else { return cloneWatch.endClone(of: other) }
         guard !cloneWatch.hasNotice(of: other), other == member || isAdmin else { return }
@@ -143,7 +141,7 @@ extension NewsroomState {
         out.add(.notify(.cloned(notice)))
     }
 
-    /// Where a beacon came from. An address that another machine could use is preferred.
+    /// Returns a beacon's source host, or nil if it is link-local and so useless to other machines.
     static func host(_ endpoint: Endpoint) -> Text? {
         endpoint.host.hasPrefix("fe80:")
             ? nil : try? Text(endpoint.host, limit: NewsroomLimits.hostBytes)

@@ -2,38 +2,39 @@ public import Replication
 
 /// An address at which a daemon may listen.
 public struct Address: Hashable, Sendable {
-    /// Who was met there, or is said to be there.
+    /// The member that was reached at this address, or is reported to be there.
     public internal(set) var member: MemberID?
-    /// The administrator named it, or a member was met there: it is tried for ever.
+    /// Whether the address is retried forever, because it was configured or a member was reached
+    /// there.
     public internal(set) var isKept: Bool
-    /// Failed dials in a row.
+    /// The number of consecutive failed dials.
     public internal(set) var failures = 0
-    /// Not to be dialled before this.
+    /// The earliest time for the next dial.
     public internal(set) var nextDial: Moment
-    /// A dial is under way.
+    /// Whether a dial is in progress.
     public internal(set) var isDialling = false
 }
 
-/// The addresses that this node knows, from `--peer`, mDNS, beacons and earlier runs. They are
-/// hints: all they ever do is make the node dial.
+/// The addresses that this node knows from `--peer`, mDNS, beacons and earlier runs. They are only
+/// hints: their sole effect is that the node dials them.
 public struct AddressBook: Hashable, Sendable {
     /// The addresses.
     public private(set) var addresses: [Endpoint: Address] = [:]
-    /// Where each member is said to be.
+    /// The reported addresses of each member.
     private var endpointsOf: [MemberID: Set<Endpoint>] = [:]
-    /// Where mDNS speaks of daemons that no known member has.
+    /// The addresses from mDNS that belong to no known member.
     private var unclaimed: Set<Endpoint> = []
-    /// Before this moment no other address is due than when `due` last found none.
+    /// The earliest time at which another address can become due, after `due` last found none.
     private(set) var nextDue = Moment.distantPast
 
-    /// Failed dials in a row after which an address that was only a hint is forgotten.
+    /// The number of consecutive failed dials after which a hinted address is forgotten.
     static let hintFailures = 12
 
     mutating func learn(
         _ endpoint: Endpoint, member: MemberID? = nil, isKept: Bool = false, at now: Moment
     ) {
         let known = addresses[endpoint]
-        // Each beacon says it again.
+        // Every beacon repeats its address.
         if let known, known.isKept || !isKept, member == nil || member == known.member { return }
         if known == nil, addresses.count >= NewsroomLimits.addresses { return }
         nextDue = .distantPast
@@ -48,8 +49,8 @@ public struct AddressBook: Hashable, Sendable {
         addresses[endpoint] = address
     }
 
-    /// Takes in what mDNS says, which anybody can; false if there is enough of it. It never changes
-    /// what is known of an address.
+    /// Adds an address from mDNS, which anyone can send. Returns false if a limit is reached. It
+    /// never changes a known address.
     mutating func take(_ hint: Hint, at now: Moment) -> Bool {
         guard addresses[hint.endpoint] == nil else { return true }
         if let member = hint.member {
@@ -66,7 +67,8 @@ public struct AddressBook: Hashable, Sendable {
         return true
     }
 
-    /// Whether one more hint may join these. The one that failed most makes room, if any did.
+    /// Returns whether there is room for another hint. At the limit, it evicts the hint with the
+    /// most failures, if any has failed.
     private mutating func makeRoom(among endpoints: Set<Endpoint>, atMost limit: Int) -> Bool {
         // order-free: counted, and a maximum
         let hints = endpoints.filter { addresses[$0]?.isKept == false }
@@ -84,7 +86,7 @@ public struct AddressBook: Hashable, Sendable {
         return true
     }
 
-    /// Makes every address of a member due at once, without the pause after failures.
+    /// Makes every address of a member due immediately, cancelling the backoff.
     mutating func hasten(_ member: MemberID, at now: Moment) {
         // order-free: each address on its own
         for endpoint in endpointsOf[member] ?? [] {
@@ -108,11 +110,11 @@ public struct AddressBook: Hashable, Sendable {
         addresses[endpoint]?.isDialling = true
     }
 
-    /// A dial came through to this key; whether it belongs here is yet to be seen.
+    /// Records that a dial reached this key. Its membership has not been checked yet.
     mutating func reached(_ endpoint: Endpoint, _ member: MemberID, at now: Moment) {
         learn(endpoint, member: member, at: now)
         nextDue = .distantPast
-        // A restarted daemon listens elsewhere on its machine; where it was, nobody is now.
+        // A restarted daemon listens on another port of the same host, so its old address is dead.
         // order-free: each address on its own
         for other in endpointsOf[member] ?? []
         where other.host == endpoint.host && other != endpoint {
@@ -122,14 +124,14 @@ public struct AddressBook: Hashable, Sendable {
         addresses[endpoint]?.nextDial = now + NewsroomLimits.dialPause
     }
 
-    /// Who was dialled there has greeted as a member.
+    /// Records that the dialled daemon completed the handshake as a member.
     mutating func met(_ member: MemberID, at endpoint: Endpoint) {
         guard addresses[endpoint]?.member == member else { return }
         addresses[endpoint]?.isKept = true
         addresses[endpoint]?.failures = 0
     }
 
-    /// Notes a failed dial; the pause before the next doubles, up to `most`.
+    /// Records a failed dial. The backoff doubles, up to `most`.
     mutating func failed(
         _ endpoint: Endpoint, at now: Moment, most: Span = NewsroomLimits.dialPauseMax
     ) {
@@ -145,8 +147,8 @@ public struct AddressBook: Hashable, Sendable {
         addresses[endpoint] = address
     }
 
-    /// The addresses to dial now, the most promising first, one a member, in an order of this
-    /// node's own: if all dialled the same few, these would have no room.
+    /// Returns the addresses to dial now, one per member, fewest failures first. Ties are shuffled,
+    /// because if all nodes dialled the same few peers, those would run out of links.
     mutating func due(
         at now: Moment, using random: inout SplitMix64, wants: (MemberID?) -> Bool
     ) -> [Endpoint] {

@@ -1,14 +1,14 @@
 public import Replication
 
-/// An address at which mDNS speaks of a daemon of this newsroom. Anybody on the network can say
-/// that: it is worth a dial and no more.
+/// An address at which mDNS reports a daemon of this newsroom. Anyone on the network can send such
+/// a report, so it is used only for dialling.
 public struct Hint: Hashable, Sendable, Codable {
-    /// Where it is said to listen.
+    /// The reported address.
     public let endpoint: Endpoint
-    /// Whose it is said to be; nil if nobody in the roster is called so.
+    /// The reported member; nil if the name matches nobody in the roster.
     public let member: MemberID?
 
-    /// A hint by its parts.
+    /// Creates a hint.
     public init(_ endpoint: Endpoint, of member: MemberID?) {
         self.endpoint = endpoint
         self.member = member

@@ -1,44 +1,44 @@
 public import Replication
 
-/// A TCP link whose other side has proven its key.
+/// A TCP link to a peer that has proved its key.
 public struct Link: Hashable, Sendable {
-    /// Whose key the other side proved.
+    /// The key that the peer proved.
     public let member: MemberID
-    /// Where the other side is.
+    /// The peer's address.
     public let endpoint: Endpoint
-    /// Whether this node opened it.
+    /// Whether this node opened the link.
     public let isDialled: Bool
-    /// When it came up.
+    /// When the link came up.
     public let since: Moment
-    /// The other side's greeting, once it came.
+    /// The peer's hello, once it has arrived.
     public internal(set) var hello: Hello?
-    /// This side has greeted.
+    /// Whether this node has sent its hello.
     var hasGreeted = false
-    /// This side has shown that it is a member.
+    /// Whether this node has sent proof of its membership.
     var isIntroduced = false
-    /// Both sides are members and have greeted: entries flow.
+    /// Whether both sides are members and have exchanged hellos, so that entries can flow.
     public internal(set) var isGreeted = false
-    /// It was opened over the cap to fetch what no other link brings.
+    /// Whether the link was opened over the limit to fetch entries that no other link delivers.
     var isCatchingUp = false
-    /// The other side said that it will close; a broken link then means nothing.
+    /// Whether the link is being closed on purpose, so that its end does not indicate a failure.
     public internal(set) var isEnding = false
-    /// The facts that it brought with an expired invite, until it shows that it is a member.
+    /// The facts that the peer sent with an expired invite, kept until it proves its membership.
     var expired: [Fact]?
-    /// The generation of the newsroom's key that was handed over on it.
+    /// The generation of the newsroom key that was sent on this link.
     var handedKey: UInt32?
-    /// What the other side has shown to hold, while this node lacks some of it.
+    /// The peer's digest, while this node lacks some of its entries.
     var awaited: Digest?
-    /// What the other side says that it has brought, beyond what the writes themselves show to be
-    /// held: it is asked for nothing of that again, and others are.
+    /// The progress that the peer claims to have delivered, beyond what the entries themselves
+    /// prove. That range is requested again only from other peers.
     var brought = Digest()
-    /// With whose writes one side is behind, and since when it has stood still.
+    /// The members on whose entries one side is behind, and since when it has made no progress.
     var standstills: [MemberID: Standstill] = [:]
-    /// When the other side was last shown all of members of whom it holds something else.
+    /// When the peer was last sent all entries of the members for which its content differs.
     var lastComparison: Moment?
-    /// When a digest was last sent on it.
+    /// When a digest was last sent on this link.
     public internal(set) var lastDigest: Moment?
 
-    /// A link that has just come up.
+    /// Creates a link that has just come up.
     public init(member: MemberID, endpoint: Endpoint, isDialled: Bool, since: Moment) {
         self.member = member
         self.endpoint = endpoint

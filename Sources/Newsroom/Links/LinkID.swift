@@ -1,16 +1,16 @@
 internal import Replication
 
-/// One TCP link of this run. Numbers are never used again within a run.
+/// Identifies a TCP link. Numbers are never reused within a run.
 public struct LinkID: Hashable, Comparable, Sendable, Codable {
-    /// Counts the links of this run, from 1.
+    /// The link's sequence number in this run, from 1.
     public let number: UInt64
 
-    /// The link with this number.
+    /// Creates an id.
     public init(_ number: UInt64) { self.number = number }
 
-    /// What dictionaries and sets ask.
+    /// A fast hash for dictionaries and sets.
     public func _rawHashValue(seed: Int) -> Int { number.quickHash(seed: seed) }
 
-    /// Older links first.
+    /// Orders older links first.
     public static func < (left: LinkID, right: LinkID) -> Bool { left.number < right.number }
 }

@@ -6,11 +6,11 @@ extension NewsroomState {
         _ out: inout Outbox
     ) {
         if other == member {
-            // mDNS and multicast bring this node its own address, too.
+            // mDNS and multicast also report this node's own address.
             linkTable.addresses.forget(endpoint)
             return out.add(.close(id))
         }
-        // Whatever strangers may have is room beside that of members.
+        // Links of non-members do not reduce the number available to members.
         let beside = roster.includes(other) ? NewsroomLimits.strangersLinks : 0
         guard linkTable.links.count < NewsroomLimits.links + beside else {
             drop(.linkCap)
@@ -20,8 +20,7 @@ extension NewsroomState {
         detector.followLinks()
         linkTable.open(
             id, Link(member: other, endpoint: endpoint, isDialled: isDialled, since: moment))
-        // To a stranger a listener says nothing: whoever dials first shows that it knows the
-        // newsroom.
+        // A listener sends nothing to a non-member until that proves that it knows the newsroom.
         if isDialled || roster.includes(other) { sayHello(on: id, &out) }
     }
 
@@ -31,15 +30,15 @@ extension NewsroomState {
         var hello = Hello(
             tag: tag,
             instance: instance, lamport: clock.now, factsDigest: facts.digest, port: port,
-            // A stranger need not know who there is.
+            // A non-member must learn nothing about the members.
             digestHint: !roster.includes(other) ? 0 : digestHint, wall: now.wall,
             proof: invitation == nil ? nil : out.signing.proveInvite(over: tag))
         hello.readsFormat1 = true
         out.send(.hello(hello), to: [id])
     }
 
-    /// Shows the other side that this one is a member, if it may not know: with names in clear, so
-    /// only to members, and to whom this side dialled and who knows the newsroom.
+    /// Sends proof of this node's membership if the peer may lack it. The proof contains names, so
+    /// it goes only to members, and to peers that this node dialled and that know the newsroom.
     mutating func introduce(on id: LinkID, _ out: inout Outbox) {
         guard invitation == nil, linkTable.links[id]?.hello?.factsDigest != facts.digest,
             linkTable.introduces(on: id)
@@ -54,7 +53,7 @@ extension NewsroomState {
         guard link.isGreeted, !link.isEnding, !linkTable.isLinked(to: other),
             let peer = detector.peers[other], peer.status != .gone
         else { return }
-        // A broken link is the first sign of a crash: probe at once.
+        // A broken link is the first sign of a crash, so probe immediately.
         detector.suspect(other)
         linkTable.addresses.hasten(other, at: moment)
         dialSoon(&out)
@@ -63,16 +62,16 @@ extension NewsroomState {
     mutating func dialFailed(_ endpoint: Endpoint, isRefused: Bool, _ out: inout Outbox) {
         let address = linkTable.addresses.addresses[endpoint]
         linkTable.addresses.failed(endpoint, at: moment, most: longestDialPause(address))
-        // A hint, which anyone can give, says nothing of where the member really is.
+        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
         guard isRefused, let other = address?.member, address?.isKept == true,
             let peer = detector.peers[other], peer.isSuspect, !linkTable.isLinked(to: other)
         else { return }
         takeLeave(of: other, saysGoodbye: false, &out)
     }
 
-    /// Whoever is heard can be reached before long, as after a partition. Where multicast does not
-    /// pass, dials alone tell that the network is back: the fewer members are missing, the sooner
-    /// each is tried again.
+    /// Returns the maximum dial backoff for an address. It is short for a member that is heard,
+    /// which will soon be reachable, as after a partition. Without multicast only dials detect that
+    /// the network is back, so the fewer members are missing, the sooner each is retried.
     private func longestDialPause(_ address: Address?) -> Span {
         guard let other = address?.member, roster.includes(other) else {
             return NewsroomLimits.dialPauseMax
@@ -91,7 +90,7 @@ extension NewsroomState {
         dialSoon(&out)
     }
 
-    /// Takes in the other side's greeting; members begin to exchange what they hold.
+    /// Handles the peer's hello. If the peer is a member, the two begin to sync.
     mutating func greet(_ hello: Hello, on id: LinkID, _ out: inout Outbox) {
         guard let link = linkTable.links[id], link.hello == nil else { return drop(.outOfPlace) }
         let tag = Hello.tag(of: newsroom, from: link.member, to: member, hash: out.signing.hash)
@@ -105,18 +104,19 @@ extension NewsroomState {
         if roster.removed[link.member] != nil {
             drop(.refusedLink)
             out.send(.facts(facts.evidence(against: link.member)), to: [id])
-            // Whoever removed it may be out itself, and only it may know that.
+            // The member that removed the peer may itself be removed, and only the peer may know
+            // that.
             if hello.factsDigest == facts.digest { refuse(id, .removed, &out) }
             return
         }
         if turnsAway(hello, on: link) { return refuse(id, .notAMember, &out) }
         if let proof = hello.proof { welcome(proof, on: id, &out) }
-        // Whoever dialled shows first who it is; a stranger learns no names before that.
+        // The dialler identifies itself first, so a non-member learns no names before that.
         if link.isDialled { introduce(on: id, &out) }
         completeGreeting(of: id, &out)
     }
 
-    /// Goes on with a link whose other side has greeted and is known as a member.
+    /// Completes the handshake once the peer has sent its hello and is known to be a member.
     mutating func completeGreeting(of id: LinkID, _ out: inout Outbox) {
         guard let link = linkTable.links[id], let hello = link.hello, !link.isGreeted,
             roster.includes(link.member)
@@ -126,18 +126,18 @@ extension NewsroomState {
         takeRank()
         if link.isDialled { out.write([.peer(link.member, link.endpoint)]) }
         introduce(on: id, &out)
-        // The facts first: they tell which key is the newsroom's.
+        // Send the facts first, because they identify the current newsroom key.
         if hello.factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
         handKey(to: [id], &out)
         proveAlive(link.member, hello.instance, at: moment, &out)
-        // A handshake needs both directions.
+        // A handshake proves that both directions work.
         noteAcknowledgement(by: link.member, sent: link.since, received: moment)
         acknowledgeAgain(to: id, &out)
         let isBehind = detector.peers[link.member]?.behindSince != nil
         if let surplus = linkTable.prune(after: id, of: member, isBehind: isBehind) {
             end(surplus, &out)
         }
-        // Who dialled knows whether the link will stay, and so whether a sync is worth its bytes.
+        // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == digestHint {
             detector.noteSync()
         } else if link.isDialled, linkTable.links[id]?.isEnding == false {
@@ -152,7 +152,7 @@ extension NewsroomState {
     }
 
     mutating func refuse(_ id: LinkID, _ refusal: Refusal, _ out: inout Outbox) {
-        // Whoever does not belong here is dialled ever more rarely.
+        // Back off from an address whose daemon does not belong to the newsroom.
         if refusal != .enoughLinks, let link = linkTable.links[id], link.isDialled {
             linkTable.addresses.failed(link.endpoint, at: moment)
         }
@@ -162,7 +162,7 @@ extension NewsroomState {
         out.add(.close(id))
     }
 
-    /// Links that do not show in time that they belong here are closed.
+    /// Closes links that did not complete the handshake in time.
     mutating func closeUngreeted(_ out: inout Outbox) {
         for id in linkTable.overdue(at: moment) {
             drop(.refusedLink)
@@ -171,8 +171,8 @@ extension NewsroomState {
         }
     }
 
-    /// Dials at once, except in a large newsroom, where every walk through the addresses is long
-    /// and the next tick is soon enough.
+    /// Dials immediately, except in a large newsroom, where scanning the addresses is slow and the
+    /// next tick is soon enough.
     mutating func dialSoon(_ out: inout Outbox) {
         if !roster.isLarge { dialDue(&out) }
     }

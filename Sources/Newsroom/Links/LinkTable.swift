@@ -4,15 +4,16 @@ internal import Replication
 public struct LinkTable: Hashable, Sendable {
     /// The TCP links that are up.
     public private(set) var links: [LinkID: Link] = [:]
-    /// The links to ask once their pause is over: a beacon has shown that something is lacking.
+    /// The links on which to send a digest after the rate limit, because a beacon showed missing
+    /// data.
     private(set) var digestsOwed: Set<LinkID> = []
-    /// The addresses known.
+    /// The known addresses.
     public internal(set) var addresses = AddressBook()
-    /// Who last refused a link of this node, if any member did. It tells a newcomer why nobody lets
-    /// it in.
+    /// The last refusal of this node's link by a member. It tells a newcomer why it is not
+    /// admitted.
     public private(set) var lastRebuff: Rebuff?
 
-    /// The links over which entries flow, in order.
+    /// Returns the links that have completed the handshake and are not closing, sorted.
     func greeted(except source: LinkID? = nil) -> [LinkID] {
         var ids: [LinkID] = []
         // order-free: sorted
@@ -23,7 +24,7 @@ public struct LinkTable: Hashable, Sendable {
         return ids
     }
 
-    /// The first of the greeted links to a member's newest run.
+    /// Returns the oldest established link to a member's newest instance.
     func direct(to member: MemberID) -> LinkID? {
         var best: (run: Instance, id: LinkID)?
         // order-free: a maximum
@@ -50,8 +51,8 @@ public struct LinkTable: Hashable, Sendable {
 
     mutating func end(_ id: LinkID) { links[id]?.isEnding = true }
 
-    /// The other side closes a link. Anyone may say no; only who knows the newsroom says it for
-    /// that.
+    /// Records that the peer is closing a link. Anyone can send a refusal, so its reason is kept
+    /// only if the peer knows the newsroom.
     mutating func end(_ id: LinkID, because refusal: Refusal, _ roster: Roster, at now: Time) {
         guard let link = links[id] else { return }
         links[id]?.isEnding = true
@@ -62,8 +63,8 @@ public struct LinkTable: Hashable, Sendable {
         }
     }
 
-    /// Notes why a newcomer is not let in over a link. Who does not know it says nothing against
-    /// who knows why.
+    /// Records why a newcomer was refused on a link. A refusal from a peer that lacks information
+    /// does not replace a final one.
     mutating func note(_ refusal: Refusal, on id: LinkID, at now: Time) {
         guard let link = links[id], refusal.isFinal || lastRebuff?.refusal.isFinal != true else {
             return
@@ -77,7 +78,7 @@ public struct LinkTable: Hashable, Sendable {
             since: since ?? now.monotonic)
     }
 
-    /// The links that did not show in time that they belong here, in order.
+    /// Returns the links that did not complete the handshake in time, sorted.
     func overdue(at now: Moment) -> [LinkID] {
         var ids: [LinkID] = []
         // order-free: sorted
@@ -90,13 +91,14 @@ public struct LinkTable: Hashable, Sendable {
 
     mutating func hear(_ hello: Hello, on id: LinkID) { links[id]?.hello = hello }
 
-    /// Whether this side has not greeted on this link yet; now it does.
+    /// Marks this node's hello as sent on a link. Returns true if it had not been sent before.
     mutating func greetsFirst(on id: LinkID) -> Bool {
         defer { links[id]?.hasGreeted = true }
         return links[id]?.hasGreeted == false
     }
 
-    /// Whether this side has not shown yet on this link that it is a member; now it does.
+    /// Marks the proof of membership as sent on a link. Returns true if it had not been sent
+    /// before.
     mutating func introduces(on id: LinkID) -> Bool {
         defer { links[id]?.isIntroduced = true }
         return links[id]?.isIntroduced == false
@@ -122,24 +124,25 @@ public struct LinkTable: Hashable, Sendable {
 
     mutating func keepExpired(_ facts: [Fact], on id: LinkID) { links[id]?.expired = facts }
 
-    /// The other side has shown that it is a member: the facts that it brought count after all.
+    /// Removes and returns the facts sent with an expired invite, once the peer proves its
+    /// membership.
     mutating func takeExpired(on id: LinkID) -> [Fact]? {
         defer { links[id]?.expired = nil }
         return links[id]?.expired
     }
 
-    /// The links among these on which a key of this generation was not handed over; now it is.
+    /// Marks this key generation as sent on the links, and returns those that did not have it yet.
     mutating func handKey(_ generation: UInt32, to ids: [LinkID]) -> [LinkID] {
         let targets = ids.filter { links[$0]?.handedKey != generation }
         for id in targets { links[id]?.handedKey = generation }
         return targets
     }
 
-    /// Notes what the other side has shown to hold, while this node lacks some of it.
+    /// Records the peer's digest while this node lacks some of its entries.
     mutating func expect(_ digest: Digest?, on id: LinkID) { links[id]?.awaited = digest }
 
-    /// Notes what a delta says that it brought of a run, as far as signed writes show that there is
-    /// so much.
+    /// Records the range that a delta claims to cover, up to the newest version that a signed entry
+    /// proves to exist.
     mutating func note(
         _ delta: NewsroomDelta, of log: InstanceLog<EntryKey, NewsroomPayload>, on id: LinkID
     ) {
@@ -148,7 +151,7 @@ public struct LinkTable: Hashable, Sendable {
             let last = link.brought.members[delta.member]
             let reached = max(
                 log.contiguous, last?.instance == log.instance ? last?.version ?? .zero : .zero)
-            // A range that does not join on follows one that was refused.
+            // A range that leaves a gap follows one that was refused.
             guard delta.from <= reached else { return }
             let said = max(reached, min(delta.upTo, log.newest))
             link.brought.members[delta.member] =
@@ -156,7 +159,7 @@ public struct LinkTable: Hashable, Sendable {
         }
     }
 
-    /// Has every link asked for all that is lacking: some of it was not taken in.
+    /// Makes every link request all missing entries again, because some were not accepted.
     mutating func forgetBrought() {
         for id in links.keys { links[id]?.brought = Digest() }  // order-free: each on its own
     }
@@ -172,10 +175,10 @@ public struct LinkTable: Hashable, Sendable {
 
     mutating func oweDigest(on id: LinkID) { digestsOwed.insert(id) }
 
-    /// The other side has brought something: what else it holds is asked for without a pause.
+    /// Lifts the digest rate limit on a link that delivered new entries, to fetch the rest at once.
     mutating func goesOn(on id: LinkID) { links[id]?.lastDigest = nil }
 
-    /// Whether the other side is shown now all of members of whom it holds something else.
+    /// Returns whether to send the peer all entries of the members for which its content differs.
     mutating func startsComparison(on id: LinkID, at now: Moment) -> Bool {
         guard let link = links[id],
             link.lastComparison.map({ now - $0 >= NewsroomLimits.comparisonPause }) ?? true
@@ -184,7 +187,7 @@ public struct LinkTable: Hashable, Sendable {
         return true
     }
 
-    /// Keeps one link a member, and few dialled ones in all; gives the link that is one too many.
+    /// Keeps one link per member and limits the dialled links. Returns the link to close, if any.
     mutating func prune(after id: LinkID, of member: MemberID, isBehind: Bool) -> LinkID? {
         guard let link = links[id] else { return nil }
         let lower = min(member, link.member)
@@ -193,22 +196,23 @@ public struct LinkTable: Hashable, Sendable {
             if let hello = link.hello, let twinHello = twin.hello,
                 hello.instance != twinHello.instance
             {
-                // An older run on a newer link is another machine with the same key, or one whose
-                // old disk was put back: it is to hear of the newer one.
+                // An older instance on a newer link is another machine with the same key, or a
+                // restored disk. Keep the link, so that it learns of the newer instance.
                 guard hello.instance > twinHello.instance else { continue }
-                // At another address it may be a copy, and this node all that joins the two. A link
-                // that is dead ends by itself.
+                // At another address it may be a clone, and this node may be the only path between
+                // the two. A dead link closes by itself.
                 guard twin.endpoint.host == link.endpoint.host else { continue }
-                // The other side has restarted; what is left of its last run is dead.
+                // The peer has restarted, so the link to its previous instance is dead.
                 return other
             }
-            // Both sides judge alike: the lower member's dial stays; of two, the newer one.
+            // Both sides apply the same rule: keep the lower member's dial, or else the newer link.
             let twinDialler = twin.isDialled ? member : twin.member
             let dialler = link.isDialled ? member : link.member
             return twinDialler == lower && dialler != lower ? id : other
         }
         if isBehind {
-            // Kept until what it brings has come; later links are over the cap with it.
+            // Keep the link until its entries have arrived. It counts towards the limit for later
+            // links.
             links[id]?.isCatchingUp = true
             return nil
         }
@@ -216,8 +220,9 @@ public struct LinkTable: Hashable, Sendable {
         return link.isDialled && dialled > NewsroomLimits.activeLinks ? id : nil
     }
 
-    /// What a link over the cap was opened for has come. It stays, for it may be all that joins two
-    /// halves of the newsroom, and another makes room for it: that one comes out.
+    /// Records that a link over the limit has delivered its entries, and returns another link to
+    /// close instead. This one stays, because it may be the only path between two halves of the
+    /// newsroom.
     mutating func caughtUp(on id: LinkID, using random: inout SplitMix64) -> LinkID? {
         guard links[id]?.isCatchingUp == true else { return nil }
         links[id]?.isCatchingUp = false
@@ -229,8 +234,8 @@ public struct LinkTable: Hashable, Sendable {
         return dialled.filter { $0 != id }.randomElement(using: &random)
     }
 
-    /// Dials the addresses that promise something: strangers, members not heard, and a few more. If
-    /// none is due, says until when that stays so unless something happens.
+    /// Chooses the addresses to dial: unknown daemons, members that are not heard, and a few more.
+    /// If none is due, also returns the time until which that holds unless an event occurs.
     mutating func dial(
         as member: MemberID, _ peers: [MemberID: Peer], _ roster: Roster, at now: Moment,
         using random: inout SplitMix64
@@ -256,7 +261,7 @@ public struct LinkTable: Hashable, Sendable {
             return !isAtEase && other != member && !linked.contains(other) && removed[other] == nil
         }
         guard !due.isEmpty else {
-            // Whoever lags long enough is missed, and dialled.
+            // A member whose entries stay missing for long enough will be dialled.
             let isNone = firstBehind == .never
             return ([], isNone ? .never : firstBehind + roster.beaconPeriod * 2)
         }
@@ -264,7 +269,7 @@ public struct LinkTable: Hashable, Sendable {
         // order-free: a set
         let linkedHosts = Set(links.values.filter(\.isDialled).map(\.endpoint))
         var catchUps = links.values.filter { $0.isDialled && $0.isCatchingUp }.count  // order-free
-        // In a large newsroom echoes prove most runs before a dial could.
+        // In a large newsroom, echoes prove most instances alive before a dial could.
         var room = NewsroomLimits.dials
         if roster.isLarge {
             room = max(NewsroomLimits.activeLinks - dialled, NewsroomLimits.proofDials)

@@ -9,7 +9,7 @@ public struct Memory: Hashable, Sendable, Codable {
     public var lastSeen: [LastSeen] = []
     /// The networks on which colleagues were met, oldest first.
     public var knownNetworks: [NetworkID] = []
-    /// Who was present when the node went away.
+    /// Whether colleagues were present when the node went away, and the locks that are unverified.
     public var departure = Departure()
     /// The known saves, by article and then by id.
     public var saves: [Save] = []
@@ -37,19 +37,19 @@ public struct LastSeen: Hashable, Sendable, Codable {
     }
 }
 
-/// A change of the stored `Memory`.
+/// A change to the stored `Memory`.
 public enum MemoryRecord: Hashable, Sendable, Codable {
-    /// Stores entries; each replaces the one of its member and key.
+    /// Stores entries. Each replaces the stored entry with the same member and key.
     case peerEntries([NewsroomEntry])
     /// Deletes a member's entries.
     case forgetPeerEntries(MemberID)
-    /// Replaces what is stored of this peer.
+    /// Replaces the record of when this peer was last heard.
     case lastSeen(LastSeen)
     /// Replaces the known networks.
     case knownNetworks([NetworkID])
     /// Replaces the departure.
     case departure(Departure)
-    /// Stores a save with the signed entry that reported it, unless it is stored.
+    /// Stores a save with the signed entry that reported it, unless it is already stored.
     case save(Save, evidence: SignedStatement)
     /// Deletes a save.
     case forgetSave(ArticleID, StampID)

@@ -1,18 +1,18 @@
 internal import Replication
 
-/// Tracks which of the peers' entries and last-heard times the disk has.
+/// Tracks which of the peers' entries and last-heard times are persisted.
 ///
-/// Whole namespaces are stored, so that they load into the replica like those of a sync, and locks
-/// stay a function of the replica alone. Changes are written about once a second, and nothing that
-/// is sent waits for them.
+/// Whole namespaces are stored, so that they load into the replica as in a sync, and locks remain a
+/// function of the replica alone. Changes are written about once a second, and no outgoing message
+/// waits for them.
 struct PeerCache: Hashable, Sendable {
     /// The keys that changed since the last write.
     private(set) var changed: [MemberID: Set<EntryKey>] = [:]
-    /// The run of each member whose entries the disk has.
+    /// The instance of each member whose entries are persisted.
     private var stored: [MemberID: Instance] = [:]
-    /// Whether each peer had left, as the disk has it.
+    /// Whether each peer is persisted as having left.
     private var storedAsLeft: [MemberID: Bool] = [:]
-    /// Members whose entries come from the disk alone, because no sync has happened yet.
+    /// Members whose entries come only from the disk, because no sync has happened yet.
     private(set) var lastKnown: Set<MemberID> = []
     private var hasPresenceChanged = false
     private var lastWrite = Moment.distantPast
@@ -40,7 +40,7 @@ struct PeerCache: Hashable, Sendable {
         (hasPresenceChanged || !changed.isEmpty) && now >= lastWrite + period
     }
 
-    /// The records that bring the disk up to date with the replica.
+    /// Returns the records that bring the disk up to date with the replica.
     mutating func takeEntries(of replica: NewsroomReplica, at now: Moment) -> [MemoryRecord] {
         lastWrite = now
         var records: [MemoryRecord] = []
@@ -50,12 +50,14 @@ struct PeerCache: Hashable, Sendable {
                 records.append(.forgetPeerEntries(member))
                 continue
             }
-            // With a gap it would not load; the disk keeps the last whole state until that closes.
+            // A log with a gap would not load. The disk keeps the last complete state until it
+            // closes.
             guard log.contiguous == log.newest, let keys = changed.removeValue(forKey: member)
             else { continue }
             // order-free: sorted
             let entries = keys.compactMap { log.entries[$0] }.sorted { $0.version < $1.version }
-            // Keys vanish only when their member collects tombstones, which rewrites all others.
+            // Keys disappear only when their member collects tombstones, which rewrites all other
+            // keys.
             if stored.updateValue(log.instance, forKey: member) != log.instance
                 || entries.count < keys.count
             {
@@ -69,7 +71,8 @@ struct PeerCache: Hashable, Sendable {
         return records
     }
 
-    /// The records of the peers who came or left, and on request of all who are still here.
+    /// Returns the records of peers that arrived or left, and with `refreshing` of all present
+    /// peers.
     mutating func takeLastSeen(of peers: [MemberID: Peer], refreshing: Bool) -> [MemoryRecord] {
         guard hasPresenceChanged || refreshing else { return [] }
         hasPresenceChanged = false
@@ -85,7 +88,7 @@ struct PeerCache: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Writes what changed, and when the peers who are here were last heard.
+    /// Persists the changed entries, and when the present peers were last heard.
     mutating func savePeerCache(refreshing: Bool = true, _ out: inout Outbox) {
         guard !isDiskRefusing else { return }
         let records =
@@ -94,8 +97,8 @@ extension NewsroomState {
         out.write(records.map { .memory($0) })
     }
 
-    /// Loads the peers' entries as last known. Those of a member that has been silent beyond the
-    /// horizon are dropped, as that member drops them itself.
+    /// Loads the peers' last known entries. Entries of a member that has been silent beyond the
+    /// horizon are dropped, because that member drops them too.
     mutating func restorePeerCache(_ memory: Memory, _ out: inout Outbox) {
         var recent: Set<MemberID> = []
         for seen in memory.lastSeen where seen.member != member && roster.includes(seen.member) {
@@ -123,7 +126,7 @@ extension NewsroomState {
         }
     }
 
-    /// Last known locks are no news: hooks and the log had them in the last run.
+    /// Marks the last known locks as announced, because hooks and the log got them in the last run.
     mutating func markLastKnownLocksAnnounced() {
         for article in lockTable.contests.keys.sorted() {
             guard let lock = lockTable.lock(of: article), lock.member != member else { continue }

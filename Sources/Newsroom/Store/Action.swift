@@ -1,39 +1,39 @@
 public import Replication
 
-/// Something that happened, with the time at which it did: all that a reducer knows of clocks.
+/// An event and the time at which it occurred. This is the reducer's only source of time.
 public struct Action: Hashable, Sendable, Codable {
-    /// Both clocks' readings.
+    /// The monotonic and wall clock readings.
     public let time: Time
-    /// What happened.
+    /// The event.
     public let event: Event
 
-    /// An event at a time.
+    /// Creates an action.
     public init(at time: Time, _ event: Event) {
         self.time = time
         self.event = event
     }
 }
 
-/// What can happen to a node.
+/// An input to a node's reducer.
 public indirect enum Event: Hashable, Sendable, Codable {
-    /// The daemon started; the first action of a run.
+    /// The daemon started. This is the first action of a run.
     case started(Boot)
     /// Time passed.
     case tick
-    /// Somebody on this machine asks for something.
+    /// A local client sent a command.
     case command(RequestID, Command)
-    /// A datagram came, opened and verified.
+    /// A datagram arrived, and was decrypted and verified.
     case datagram(Message, from: Endpoint)
-    /// A link came up; both sides proved their keys.
+    /// A link came up, and both sides have proved their keys.
     case linkUp(LinkID, MemberID, Endpoint, isDialled: Bool)
-    /// A message came over a link, verified.
+    /// A message arrived over a link and was verified.
     case message(LinkID, Message)
-    /// A link is down.
+    /// A link went down.
     case linkDown(LinkID)
-    /// A dial failed. Refused means that the machine answered and nobody listens there.
+    /// A dial failed. `isRefused` means that the machine answered, but nothing listens on the port.
     case dialFailed(Endpoint, isRefused: Bool)
-    /// The machine's network is another one, or may be: a carrier was lost, an address or the
-    /// default route changed.
+    /// The machine may be on a different network: it lost a carrier, or an address or the default
+    /// route changed.
     case networkChanged
     /// The result of `Effect.surveyNetwork`.
     case networkSurveyed(NetworkSurvey)
@@ -43,20 +43,20 @@ public indirect enum Event: Hashable, Sendable, Codable {
     case sleeping
     /// The machine has woken, or the sleep was cancelled.
     case woke
-    /// mDNS has spoken of these addresses since the last tick.
+    /// mDNS reported these addresses since the last tick.
     case discovered([Hint])
-    /// All writes up to this one are on disk; the records are those that came to it now.
+    /// All writes up to this number are durable. The records are those that were just persisted.
     case written(UInt64, [Record])
-    /// The disk took none of these records, the last of which are of this write. It is given them
-    /// again with the next one.
+    /// The transaction with these records, which ends with this write, failed. The records are
+    /// retried with the next write.
     case refused(UInt64, [Record])
-    /// What was gathered since `Effect.gather` is to leave now.
+    /// The delay started by `Effect.gather` has passed, so the batched acks can be sent.
     case gathered
-    /// A program on this machine asked whether it may save the article, perhaps from a revision.
+    /// A local program asked whether it may save the article, optionally naming its base revision.
     case checked(ArticleID, revision: Text? = nil)
-    /// A connection of a session closed; it may have others.
+    /// One of a session's connections closed. The session may have others.
     case sessionClosed(SessionID)
-    /// The local journal did what an effect asked it for.
+    /// The local journal completed an `Effect.journal` task.
     case journalAnswered(JournalAnswer)
     /// The daemon is about to stop.
     case stopping

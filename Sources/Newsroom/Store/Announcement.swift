@@ -1,70 +1,69 @@
 public import Replication
 
-/// What whoever watches is told.
+/// An event for local subscribers.
 public enum Announcement: Hashable, Sendable {
-    /// Somebody has the article who had it not before; nobody's word was broken.
+    /// The article has a new holder, without a take-over.
     case claimed(Claim)
-    /// Nobody has the article any more; this was the last claim.
+    /// The article is now free. This was its last claim.
     case released(Claim)
-    /// Nobody has the article, though its holder did not give it up: the claim's certificate counts
-    /// no more, and it waits for acks again (policy `quorum`).
+    /// The article has no holder although it was not released: the claim's certificate is no longer
+    /// valid, and the claim is waiting for acks again (policy `quorum`).
     case uncertified(Claim)
-    /// Nobody has the article any more, and its last holder left it to this member.
+    /// The article is now free, and its last holder offered it to the given member.
     case offered(Claim, to: MemberID)
-    /// This member has the article, which that one left to it; or which it waited for, and which is
-    /// nobody's gift.
+    /// This member received the article from the given member, or, if that is nil, by waiting for
+    /// it.
     case given(Claim, by: MemberID?)
-    /// Somebody asks this member for its article.
+    /// A member is asking for an article that this member holds.
     case asked(Wish)
-    /// This member's question was answered.
+    /// This member's ask was answered.
     case answered(HeardAnswer)
     /// The line for the article changed.
     case line(ArticleID)
-    /// Somebody took the article over from the holder of the second claim.
+    /// A member took the article over from the holder of the second claim.
     case taken(Claim, from: Claim)
-    /// The holder stays, but the lock's revision, context or changes are new.
+    /// The holder is unchanged, but the lock's revision, context or unsaved changes are new.
     case amended(Claim)
-    /// This member's programs must save now, because the lock is about to go to that member.
+    /// This member's programs must save now, because the lock is about to pass to the given member.
     case yield(Claim, to: MemberID)
-    /// This member waits for an article whose holder is gone with unsaved changes.
+    /// This member is waiting for an article whose holder is gone with unsaved changes.
     case blocked(Claim)
-    /// A claim waits for the acks of a majority (policy `quorum`).
+    /// A claim is waiting for acks from a majority (policy `quorum`).
     case pending(Claim)
-    /// A claim that waited was given up before it was certified.
+    /// A pending claim was withdrawn before it was certified.
     case withdrawn(Claim)
     /// This member lost the article.
     case lost(Notice)
-    /// The editor has seen these notices, by `Command.see`'s ids.
+    /// The editor has seen these notices. The ids are those of `Command.see`.
     case seen([StampID])
-    /// Two machines run with one key: told to admins and to the two.
+    /// Two machines are using one key. Announced to admins and to both machines.
     case cloned(CloneNotice)
     /// This member and a colleague saved different texts from one revision.
     case revisionForked(RevisionFork)
-    /// A member signed two writes of one version.
+    /// A member signed two different entries with the same version.
     case forked(MemberID)
-    /// More machines redeemed an invite than may: told to admins and to those machines.
+    /// An invite was redeemed more often than allowed. Announced to admins and to those machines.
     case inviteOverused(by: [MemberID])
-    /// This member cannot tell any more whether it still holds the article.
+    /// This member can no longer confirm that it holds the article.
     case unverified(Claim)
-    /// It can again, and holds it.
+    /// This member has confirmed that it still holds the article.
     case verified(Claim)
-    /// This run knows the newsroom as it is; told once.
+    /// This run has caught up with the newsroom's current state. Announced once.
     case caughtUp
-    /// An article that a session of this member claimed goes on in another place, by doing of this
-    /// member alone.
+    /// An article that a local session claimed has moved elsewhere, solely by this member's action.
     case moved(ArticleID, of: SessionID, to: Whereabouts)
-    /// The holder is gone for the grace time.
+    /// The holder has been gone for the grace period.
     case orphaned(Claim)
-    /// The holder is back before anyone else claimed.
+    /// The holder returned before anyone else claimed the article.
     case restored(Claim)
-    /// This fact changed a member's place in the newsroom: it is out, or an admin.
+    /// This fact removed a member or made it an admin.
     case membership(MemberID, Fact)
-    /// A member is called otherwise than so from now on.
+    /// A member was renamed. These are its previous names.
     case renamed(MemberID, from: Names)
     /// A member is here.
     case memberHere(MemberID)
     /// A member is gone.
     case memberGone(MemberID)
-    /// An application action, of any member, this one included.
+    /// An application action from any member, including this one.
     case action(ApplicationAction)
 }

@@ -24,7 +24,7 @@ extension NewsroomState {
         switch (before, after) {
         case (nil, nil): return
         case (let before?, nil):
-            // A loss is told by its notice, which is on disk first.
+            // A loss is announced by its notice, which is persisted first.
             if before.claim.member != member || !wasLost(before.claim) {
                 out.add(.notify(end(of: before.claim)))
             }
@@ -38,7 +38,7 @@ extension NewsroomState {
         }
     }
 
-    /// Why nobody holds an article any more.
+    /// Returns the announcement that explains why an article no longer has a holder.
     private func end(of lock: Claim) -> Announcement {
         if pendingClaim(lock.article, of: lock.member)?.since == lock.since {
             return .uncertified(lock)
@@ -47,8 +47,9 @@ extension NewsroomState {
         return heir.map { .offered(lock, to: $0) } ?? .released(lock)
     }
 
-    /// Whether watchers know a lock as orphaned. While cut off nobody is judged absent, and after
-    /// it whoever was gone has its grace again, so what was said stands until the holder is here.
+    /// Returns whether to announce a lock as orphaned. A node that is cut off declares nobody gone,
+    /// and restarts every grace period afterwards. A lock that was announced as orphaned therefore
+    /// stays so until its holder is here.
     private func isToldOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
         if isOrphaned(lock) { return true }
         guard let before, before.isOrphaned, before.claim.member == lock.member else {
@@ -57,15 +58,15 @@ extension NewsroomState {
         return isCutOff || detector.peers[lock.member]?.status != .here
     }
 
-    /// Tells of an article that this member was given, or has in its turn.
+    /// Announces an article that this member was given or claimed in its turn.
     private mutating func announceGift(_ mine: Claim, _ out: inout Outbox) {
         // order-free: a claim names one release to its member
         let giver = lockTable.contests[mine.article]?.contenders.values.first {
             mine.supersedes.contains($0.claim.id) && $0.claim.offer?.member == member
         }?.claim.member
-        // The last run announced that.
+        // The last run already announced this gift.
         if let giver, peerCache.lastKnown.contains(giver) { return }
-        // A wish is spent by the claim that fulfils it.
+        // The claim that fulfils a wait request marks it as spent.
         let isTurn = waitQueue.spent[.wish(mine.article)] == moment
         if giver != nil || isTurn { out.add(.notify(.given(mine, by: giver))) }
     }
@@ -76,7 +77,7 @@ extension NewsroomState {
         if before.claim.member == member, before.claim.id != after.id,
             let notice = loss(of: before.claim)
         {
-            // It has told who has the article now, if that is still so.
+            // The loss notice has already named the new holder, unless that has changed since.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
         } else if before.claim.member == after.member {
             if isOrphaned && !before.isOrphaned {
@@ -100,7 +101,8 @@ extension NewsroomState {
         }
     }
 
-    /// Whether a claim was released before the other one was made: a later release is a withdrawal.
+    /// Returns whether `claim` was released before `next` was made. A later release is a
+    /// withdrawal.
     private func wasReleased(_ claim: Claim, before next: Claim) -> Bool {
         guard let entry = replica.entry(claim.member, .claim(claim.article)),
             case .claim(let last) = entry.payload.body
@@ -108,7 +110,7 @@ extension NewsroomState {
         return last.id == claim.id && !last.isHeld && entry.lamport < next.id.lamport
     }
 
-    /// A claim that was made again waits on: it is told once.
+    /// Announces new and withdrawn pending claims. A retried claim is not announced again.
     private mutating func announcePending(_ article: ArticleID, _ out: inout Outbox) {
         var after: [MemberID: Claim] = [:]
         for claim in lockTable.contests[article]?.pending ?? [] { after[claim.member] = claim }
@@ -120,7 +122,7 @@ extension NewsroomState {
                 let isNew = before[claimant].map { claimant == member && wasLost($0) } ?? true
                 if isNew { out.add(.notify(.pending(claim))) }
             } else if let claim = before[claimant], claimant != holder {
-                // A loss is told by its notice, which is on disk first.
+                // A loss is announced by its notice, which is persisted first.
                 if claimant != member || !wasLost(claim) { out.add(.notify(.withdrawn(claim))) }
             }
         }

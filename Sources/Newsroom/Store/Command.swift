@@ -1,21 +1,22 @@
 public import Replication
 
-/// One request from this machine; its answer carries the same number.
+/// Identifies a local request. Its reply carries the same id.
 public struct RequestID: Hashable, Sendable, Codable {
-    /// Counts the requests of this run.
+    /// The request's sequence number in this run.
     public let number: UInt64
 
-    /// The request with this number.
+    /// Creates an id.
     public init(_ number: UInt64) { self.number = number }
 }
 
-/// What people on this machine ask for.
+/// A request from a local client.
 public enum Command: Hashable, Sendable, Codable {
-    /// Claim what is free or orphaned; while cut off, what others hold too if `offline` says so.
+    /// Claim a free or orphaned article. With `offline`, a node that is cut off can also claim an
+    /// article that another member holds.
     case claim(ArticleID, ClaimDetails, offline: Bool)
-    /// Take it over from whoever holds it.
+    /// Take an article over from its holder.
     case take(ArticleID, ClaimDetails, offline: Bool, Insistence = .asking)
-    /// Give up what this member holds, with the last revision and a note for the next holder.
+    /// Release an article, with the last revision and a note for the next holder.
     case release(ArticleID, revision: Text? = nil, note: Text? = nil)
     /// Claim all of these articles, or none.
     case claimAll([ArticleID], ClaimDetails, offline: Bool)
@@ -29,7 +30,7 @@ public enum Command: Hashable, Sendable, Codable {
     case setFolders([Text], SessionID?)
     /// Record a save without releasing the article.
     case saved(ArticleID, SaveReport)
-    /// Claim an article, or stand in line for it; a lasting claim outlasts its session.
+    /// Claim an article, or join its line. A lasting claim outlives its session.
     case wait(ArticleID, ClaimDetails, isLasting: Bool)
     /// Leave the line for an article.
     case unwait(ArticleID)
@@ -37,63 +38,63 @@ public enum Command: Hashable, Sendable, Codable {
     case give(ArticleID, MemberID, note: Text? = nil)
     /// Ask the holder of an article for it.
     case ask(ArticleID, Question)
-    /// Answer the one who asks for an article, or this one of them; without a word, give it.
+    /// Answer the only asker for an article, or the named one. A nil answer gives the article away.
     case answer(ArticleID, to: MemberID?, Answer.Word?, Text?)
-    /// Take in a fact that this member signed elsewhere, such as a rotation of the newsroom's key.
+    /// Merge a fact that this member signed outside the reducer, such as a key rotation.
     case adopt(Fact)
-    /// Let whoever has the invite's private key join.
+    /// Allow anyone with the invite's private key to join.
     case invite(Invite)
-    /// Take an invite back: nobody else joins with it.
+    /// Withdraw an invite, so that nobody else can join with it.
     case withdraw(FactID)
     /// Make a member an admin.
     case grant(MemberID)
-    /// Remove a member for good. Whom it let in stays, and what it decided about others.
+    /// Remove a member permanently. The members it admitted and its decisions about others remain.
     case remove(MemberID, reason: Text? = nil)
-    /// End a member's key, and let its editor join under a fresh one with the invite's private key.
+    /// Revoke a member's key, and let its editor rejoin under a new key with this invite.
     case rekey(MemberID, Invite, reason: Text? = nil)
-    /// Leave the newsroom for good.
+    /// Leave the newsroom permanently.
     case leave
-    /// Call this member's editor and machine so.
+    /// Set this member's editor and device names.
     case rename(Names)
-    /// Tell the applications of all members an action, by its type and payload.
+    /// Broadcast an action, given as its type and payload, to every member's applications.
     case emit(Text, [UInt8])
-    /// Open a session, of a person's program or of an agent, or one more connection of it.
+    /// Open a session for a person's program or an agent, or add a connection to an open session.
     case openSession(SessionID, agent: Text? = nil)
-    /// A session tells what its person does.
+    /// Report the activity of a session's user.
     case report(SessionID, ActivityReport)
-    /// End a session, whatever connections it has, and release what it claimed.
+    /// End a session, regardless of its connections, and release its claims.
     case endSession(SessionID)
-    /// Say of another member that it is this editor's, too; or say it no more.
+    /// Add another member to this editor's devices, or remove it from them.
     case vouch(MemberID, isOwn: Bool)
-    /// The editor has seen these notices, by the lost claim, or by `HeardAnswer.id`.
+    /// Mark notices as seen. Each is identified by the lost claim or by `HeardAnswer.id`.
     case see([StampID])
 }
 
-/// What must hold before a command's own rule is asked, and what it tells of whoever asks.
+/// The preconditions that are checked before a command runs, and whether it counts as activity.
 public struct Requirements: Hashable, Sendable {
     enum Role: Hashable, Sendable { case anyone, member, admin }
 
-    /// Which of two machines that run with one key may do it.
+    /// Which machine may run the command when two machines use one key.
     enum Machine: Hashable, Sendable {
         case any
-        /// The one that speaks for the member.
+        /// Only the machine that acts for the member.
         case speaker
-        /// None, until the other is gone.
+        /// Neither, until the other machine is gone.
         case single
     }
 
-    /// The article that the command is about, if it is about one.
+    /// The article that the command refers to, if there is exactly one.
     public internal(set) var article: ArticleID?
-    /// The session that it belongs to, which must be open.
+    /// The command's session, which must be open.
     public internal(set) var session: SessionID?
     let role: Role
     var machine = Machine.any
-    /// A person asks for it, unless the session is a program's: somebody is at work here.
+    /// Whether the command counts as a person's activity. It never does in an agent's session.
     var isWork = false
 }
 
 extension Command {
-    /// The one table of what commands require.
+    /// The command's requirements. This is the only place that defines them.
     public var requirements: Requirements {
         switch self {
         case .claim(let article, let details, _), .take(let article, let details, _, _),
@@ -115,7 +116,7 @@ extension Command {
         case .release(let article, _, _), .unwait(let article), .give(let article, _, _),
             .answer(let article, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
-        // Whoever leaves takes the other of two machines with one key along.
+        // Leaving would also remove the other machine that uses this key.
         case .leave: Requirements(role: .member, machine: .single, isWork: true)
         case .emit, .vouch, .rename, .setAway, .setFolders:
             Requirements(role: .member, machine: .speaker)
@@ -124,7 +125,7 @@ extension Command {
         }
     }
 
-    /// What a command that may claim an article says besides the article.
+    /// The claim details of a command that may claim an article.
     var claimDetails: ClaimDetails? {
         switch self {
         case .claim(_, let details, _), .take(_, let details, _, _), .wait(_, let details, _):
@@ -133,7 +134,7 @@ extension Command {
         }
     }
 
-    /// Whether it changes the roster, and so takes effect only once it is on disk.
+    /// Whether the command changes the roster, and so takes effect only once it is durable.
     package var signsFacts: Bool {
         switch self {
         case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
@@ -146,7 +147,7 @@ extension Command {
 }
 
 extension NewsroomState {
-    /// Carries a command out, or answers what it lacks.
+    /// Executes a command, or answers with the requirement that it does not meet.
     mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         out.request = request
         defer { out.request = nil }
@@ -166,8 +167,8 @@ extension NewsroomState {
         }
     }
 
-    /// The articles whose claim shows that the editor is back. A program that claims for itself, or
-    /// repeats a claim after reconnecting, shows nothing.
+    /// Returns the articles whose claim shows that the editor is back. An agent's claim, or a claim
+    /// that a program repeats after reconnecting, does not count.
     private func articlesClaimedByHand(in command: Command) -> [ArticleID] {
         var (articles, details) = (
             command.requirements.article.map { [$0] } ?? [], command.claimDetails

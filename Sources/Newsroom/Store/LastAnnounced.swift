@@ -1,8 +1,8 @@
 internal import Replication
 
-/// What watchers on this machine know: it is told once, so each `note` gives whether it is news.
+/// The state that was last announced to local subscribers, so that each change is announced once.
 public struct LastAnnounced: Hashable, Sendable {
-    /// A member's place in line.
+    /// A member's position in a line.
     struct Place: Hashable, Sendable {
         let member: MemberID
         let asks: Bool
@@ -24,7 +24,7 @@ public struct LastAnnounced: Hashable, Sendable {
 
     mutating func note(_ lock: AnnouncedLock?, of article: ArticleID) { locks[article] = lock }
 
-    /// Notes the claims of an article that wait; gives those that were known, by claimant.
+    /// Records an article's pending claims, and returns the previous ones by claimant.
     mutating func note(
         pending claims: [MemberID: Claim], of article: ArticleID
     ) -> [MemberID: Claim] {
@@ -37,7 +37,7 @@ public struct LastAnnounced: Hashable, Sendable {
         return lines[article] ?? [] != line
     }
 
-    /// Notes which own locks are trusted; gives what was known before, if that differs.
+    /// Records which of this member's locks are trusted. Returns the previous value if it differs.
     mutating func note(_ trust: Trust) -> Trust? {
         defer { self.trust = trust }
         return self.trust == trust ? nil : self.trust
@@ -47,9 +47,9 @@ public struct LastAnnounced: Hashable, Sendable {
 
     mutating func note(departureOf member: MemberID) -> Bool { here.remove(member) != nil }
 
-    /// The articles whose locks of this holder are known as orphaned.
+    /// Returns the articles of this holder that were announced as orphaned.
     func orphans(of holder: MemberID) -> [ArticleID] {
-        // order-free: its callers make a set of them
+        // order-free: callers put them in a set
         locks.filter { $0.value.isOrphaned && $0.value.claim.member == holder }.map(\.key)
     }
 }

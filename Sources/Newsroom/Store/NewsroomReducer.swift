@@ -1,11 +1,11 @@
 public import Redux
 
-/// The reducer that every node runs: the daemon's and the simulator's.
+/// The reducer that every node runs, in the daemon and in the simulator.
 public struct NewsroomReducer: Reducer {
     private let signing: any Signing
     private let rules: @Sendable (LockPolicy) -> LockRules
 
-    /// A reducer that signs what its node says, and goes by the rules of the newsroom's policy.
+    /// Creates a reducer that signs its node's statements and applies the newsroom's lock policy.
     public init(
         signing: any Signing, rules: @escaping @Sendable (LockPolicy) -> LockRules = { $0.rules }
     ) {
@@ -13,7 +13,7 @@ public struct NewsroomReducer: Reducer {
         self.rules = rules
     }
 
-    /// Takes `action` into `state`; returns the effects in the order to carry them out.
+    /// Applies `action` to `state`, and returns the effects in the order in which to perform them.
     public func reduce(_ state: inout NewsroomState, _ action: Action) -> [Effect] {
         var out = Outbox(signing: signing, rulesOf: rules, rules: rules(state.policy))
         state.take(action, &out)

@@ -1,22 +1,22 @@
 public import Replication
 
-/// All that one node knows: what is replicated, what it heard lately, and what it promised.
+/// A node's complete state: the replicated data, its recent observations and its promises.
 public struct NewsroomState: Hashable, Sendable {
     /// This member.
     public internal(set) var member: MemberID
-    /// This run.
+    /// The current instance.
     public internal(set) var instance = Instance(start: .zero, nonce: 0)
-    /// This run's newest write.
+    /// The version of this instance's newest write.
     public internal(set) var version = Version.zero
     /// The logical clock.
     public internal(set) var clock = LamportClock(restartingFrom: .zero)
-    /// What each member has used of this node.
+    /// Each member's use of this node's resources.
     var quotas = Quotas()
-    /// What members wanted beyond their quotas, and how often.
+    /// How often members have exceeded each quota.
     public internal(set) var overQuota: [Quota: UInt64] = [:]
-    /// Whose words moved the clock, and how far.
+    /// Which members advanced the logical clock, and how far.
     public internal(set) var clockPushes = ClockPushes()
-    /// Where this daemon listens for TCP links.
+    /// The port on which this daemon listens for TCP links.
     public internal(set) var port: UInt16 = 0
     /// This daemon's version.
     var software: Text?
@@ -24,42 +24,43 @@ public struct NewsroomState: Hashable, Sendable {
     public internal(set) var now: Time
     /// When this run started.
     public internal(set) var started: Moment
-    /// The daemon is about to stop: nothing is started any more.
+    /// Whether the daemon is shutting down and starts no new work.
     public internal(set) var isStopping = false
     var random = SplitMix64(seed: 0)
 
-    /// Who belongs to the newsroom.
+    /// The signed facts from which the roster is derived.
     public internal(set) var facts: FactSet
-    /// What every member wrote.
+    /// The entries of all members.
     public internal(set) var replica = NewsroomReplica()
-    /// The exchange with others' journals; nil where this node keeps none.
+    /// The exchange of history with peers' journals; nil if this node has no journal.
     var history: HistoryExchange?
     var gate = WriteGate()
-    /// The change of the roster that waits for the disk.
+    /// The roster change that is waiting to be persisted.
     var staged: StagedFacts?
-    /// What was refused or dropped, and how often.
+    /// The number of refused or dropped inputs, by reason.
     public internal(set) var drops: [Drop: UInt64] = [:]
-    /// Entries and facts of a later version that were kept and relayed without being understood.
+    /// The number of entries and facts from a later version that were stored and relayed without
+    /// being understood.
     public internal(set) var unknownStatements: UInt64 = 0
-    /// The claims of every article that this node holds, and what it promised about them.
+    /// The known claims on every article, and this node's promises about them.
     public internal(set) var lockTable = LockTable()
-    /// What this member's editor was told and has not seen.
+    /// The notices that this member's editor has not seen yet.
     public internal(set) var inbox = Inbox()
-    /// What crashes undid: this member's last run, and those of others.
+    /// Tracks the claims and releases that this member or its peers lost in a crash.
     public internal(set) var pastRuns = PastRuns()
-    /// Who waits for which article, and what is asked and answered.
+    /// The wait lines, with their asks and answers.
     public internal(set) var waitQueue = WaitQueue()
-    /// The people and programs at this machine.
+    /// The sessions and activity of the people and programs on this machine.
     public internal(set) var workplace: Workplace
-    /// Application actions: the own ones, and how far each member's were told in this run.
+    /// This member's application actions, and how far each member's were delivered in this run.
     public internal(set) var actionWindow = ActionWindow()
-    /// Who is here, as far as this node hears.
+    /// This node's view of which members are present.
     public internal(set) var detector: FailureDetector
     /// Whether this node is connected, alone or cut off.
     var monitor: ConnectivityMonitor
     /// What this node may have missed while it was away.
     var verification = ClaimVerification()
-    /// What the disk has of the peers' entries.
+    /// Tracks which of the peers' entries are persisted.
     var peerCache = PeerCache()
     /// The latest saves of every article.
     var revisions = RevisionLedger()
@@ -72,30 +73,31 @@ public struct NewsroomState: Hashable, Sendable {
     /// The names of this machine's folders. They are not stored: the watcher reports them again.
     var ownFolders: [Text] = []
     var folderSession: SessionID?
-    /// The runs of this member's key, and the keys that two machines run with.
+    /// The instances of this member's key, and the keys that are in use on two machines.
     public internal(set) var cloneWatch = CloneWatch()
-    /// The members that signed two writes of one version.
+    /// The members that signed two different entries with the same version.
     var forks = Forks()
-    /// The members whose daemons greeted in format 1 and have not been heard since.
+    /// The members whose daemons sent a format 1 hello and have not been heard since.
     var format1Peers: Set<MemberID> = []
-    /// The last newcomer that was too old for this newsroom of format 1.
+    /// The link of the last newcomer whose software was too old for this format 1 newsroom.
     var turnedAway: Link?
     /// The links that are up, and the addresses to dial.
     public internal(set) var linkTable = LinkTable()
-    /// The newsroom's key, and when another is due.
+    /// The newsroom key and its rotation schedule.
     public internal(set) var keyring = Keyring()
-    /// When this voter begins a ballot about who votes next (policy `quorum`).
+    /// The schedule on which this voter starts ballots about the next voters (policy `quorum`).
     var ballots = Ballots()
-    /// What this newcomer holds, until it has redeemed its invite.
+    /// This newcomer's invite, until it has been redeemed.
     package internal(set) var invitation: HeldInvite?
-    /// Whether this member has taken up what it was left, if it took another one's place.
+    /// Whether this member has inherited the articles and devices of the member it replaced, if
+    /// any.
     var hasInherited = false
-    /// When an admin was heard last, as far as this machine's disk knows.
+    /// When an admin was last heard, according to this machine's disk.
     var adminHeard: WallTime?
-    /// What watchers on this machine know.
+    /// The state that was last announced to local subscribers.
     public internal(set) var lastAnnounced = LastAnnounced()
 
-    /// A node before its first action.
+    /// Creates the state of a node before its first action.
     public init(member: MemberID, newsroom: NewsroomID, at time: Time) {
         self.member = member
         facts = FactSet(newsroom: newsroom)
@@ -106,16 +108,16 @@ public struct NewsroomState: Hashable, Sendable {
         monitor = ConnectivityMonitor(at: time.monotonic)
     }
 
-    /// Keeps less of what is over, for tests that have no week's time.
+    /// Shortens the retention of ended claims, for tests that cannot wait a week.
     package mutating func keep(_ keeping: Keeping) { lockTable.keep(keeping) }
 
     /// The newsroom.
     public var newsroom: NewsroomID { facts.newsroom }
 
-    /// Who belongs to the newsroom.
+    /// The newsroom's members.
     public var roster: Roster { facts.roster }
 
-    /// The rule that decides locks here.
+    /// The newsroom's lock policy.
     public var policy: LockPolicy { roster.genesis?.policy ?? .advisory }
 
     /// How long this run has lasted.
@@ -128,38 +130,38 @@ public struct NewsroomState: Hashable, Sendable {
     mutating func drop(_ reason: Drop) { drops[reason, default: 0] += 1 }
 }
 
-/// A lock as it was announced to this machine.
+/// A lock as it was announced to local subscribers.
 struct AnnouncedLock: Hashable, Sendable {
     let claim: Claim
     var isOrphaned: Bool
 }
 
-/// Why something from outside was not taken in; counted, never fatal.
+/// The reason why an input was dropped. Drops are counted and are never fatal.
 public enum Drop: String, Hashable, Sendable, CaseIterable {
-    /// A statement of a key that the roster does not know.
+    /// A statement signed by a key that is not in the roster.
     case notAMember
-    /// A message that does not belong on that path, or before a greeting.
+    /// A message that is not allowed on its transport, or that arrived before the handshake.
     case outOfPlace
-    /// A beacon that was heard before, or of an older run.
+    /// A beacon that was already received, or that belongs to an older instance.
     case staleBeacon
-    /// A beacon of a run that no link has shown to be alive yet.
+    /// A beacon of an instance that has not yet been proved alive.
     case unprovenBeacon
-    /// An ack of a claim that is not known or does not decide.
+    /// An ack of a claim that is unknown or is not the deciding claim.
     case strayAck
-    /// A refusal of a claim that is not pending, or of another policy.
+    /// A refusal of a claim that is not pending, or a refusal under another policy.
     case strayRefusal
-    /// A stamp or term further ahead of this node's clock than its member may move that.
+    /// A stamp or term that would advance this node's clock by more than its sender's limit.
     case farAhead
-    /// A link of another newsroom.
+    /// A link from another newsroom.
     case otherNewsroom
     /// A link whose key is not in the roster.
     case refusedLink
-    /// A link over the cap.
+    /// A link over the limit.
     case linkCap
-    /// An address that mDNS speaks of, above the caps.
+    /// An mDNS address over the limits.
     case hintCap
-    /// A fact on which nothing rests, of an author who has said enough.
+    /// A fact that nothing depends on, from an author who has exceeded the quota of facts.
     case factQuota
-    /// Records that the disk did not take.
+    /// A failed disk write.
     case diskFailure
 }

@@ -1,11 +1,11 @@
 internal import Replication
 
-/// What one action sets in motion across the slices, in its order. A slice's own rules are in its
-/// folder; whatever has several of them change is here.
+/// The order in which one action updates the slices. Each slice's rules are in its own folder;
+/// changes that span several slices are here.
 extension NewsroomState {
     // MARK: One action
 
-    /// Takes in one action: what time has changed, then what happens now, then what follows.
+    /// Applies one action: first the elapsed time, then the event, then their consequences.
     mutating func take(_ action: Action, _ out: inout Outbox) {
         let slept = action.time.monotonic - now.monotonic
         now = action.time
@@ -14,7 +14,7 @@ extension NewsroomState {
                 resume(after: slept, &out)
                 expireWaits(&out)
             } else if slept > NewsroomLimits.beaconPeriod {
-                // Ticks were missed, as in a nap.
+                // Ticks were missed, for example during a short suspend.
                 tick(&out)
             }
         }
@@ -24,11 +24,11 @@ extension NewsroomState {
         // After the vote, which may change whose majority counts.
         updateConnectivity(&out)
         tendHandovers(&out)
-        // Before the announcements: what this member takes in its turn is never told as free.
+        // Before announcing, so an article that this member takes in its turn never appears free.
         tendLines(&out)
         announce(&out)
         deliverActions(&out)
-        // Last, so that all acks of the action are one message.
+        // Last, so that all acks of the action go in one message.
         sendAcks(&out)
         if !out.journal.isEmpty { out.add(.journal(.note(out.journal))) }
     }
@@ -50,7 +50,7 @@ extension NewsroomState {
             monitor.networks.endSurvey(with: survey, at: moment)
         case .networkIdentified(let network): learnNetwork(network, &out)
         case .sleeping: announceSleep(&out)
-        // After a longer sleep the gap in time has shown that already.
+        // After a longer sleep, the gap in time has already triggered the resume.
         case .woke: if monitor.sleepAnnounced != nil { resume(after: .zero, &out) }
         case .discovered(let hints): discovered(hints, &out)
         case .written(let write, let records): written(write, records, &out)
@@ -80,7 +80,7 @@ extension NewsroomState {
             resume(after: .zero, &out)
         }
         if detector.isBeaconDue(at: moment) { sendBeacon(&out) }
-        // Who is here is judged first: what follows asks it.
+        // Update liveness first, because the following steps depend on it.
         follow(detector.judge(roster, at: moment), &out)
         monitorConnectivity(&out)
         if detector.catchesUp(roster, isAlone: monitor.state == .alone, since: started, at: moment)
@@ -92,15 +92,15 @@ extension NewsroomState {
         if !linkTable.digestsOwed.isEmpty {
             for link in linkTable.digestsOwed.sorted() { askForMore(on: link, &out) }
         }
-        // Links that end make room for dials.
+        // Closing links makes room for dials.
         closeUngreeted(&out)
         dialDue(&out)
-        // What has expired is not written anew above the tombstones' floor.
+        // Expire first, so that expired actions are not rewritten above the tombstone floor.
         expireActions(&out)
         collectTombstones(&out)
         rotateKeyIfDue(&out)
         beginBallotIfDue(&out)
-        // What a session left behind is released, not pursued.
+        // Release the claims of abandoned sessions before pending claims are retried.
         for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
         withdrawFoldersIfUnwatched(&out)
         pursue(&out)
@@ -111,15 +111,15 @@ extension NewsroomState {
         }
         expireSaves(&out)
         judgeTwin(&out)
-        // What has not come back in time is free.
+        // An article whose vanished claim has not reappeared in time is free.
         let span = roster.beaconPeriod * NewsroomLimits.vanishedBeacons
         out.touched.formUnion(lockTable.dropVanished(for: span, at: moment))
         exchangeHistory(&out)
         followSuccessions(&out)
     }
 
-    /// The machine was suspended: what it knew is of the past, its peers have given its links up,
-    /// and until it has heard otherwise it can tell nothing of itself or of others.
+    /// Handles the end of a suspend. The node's state is stale and its peers have closed its links,
+    /// so it cannot vouch for its own claims or for other members until it hears from a peer.
     private mutating func resume(after slept: Span, _ out: inout Outbox) {
         for link in linkTable.links.keys.sorted() where linkTable.links[link]?.isEnding == false {
             linkTable.end(link)
@@ -141,10 +141,10 @@ extension NewsroomState {
         detector.verify()
     }
 
-    // MARK: Start and end
+    // MARK: Startup and shutdown
 
-    /// Begins a run: a fresh instance, whose first batch is the claims that this member keeps; its
-    /// window of actions follows.
+    /// Starts a run with a new instance. The instance's first batch contains the claims that this
+    /// member keeps, and its window of application actions follows.
     private mutating func start(_ boot: Boot, _ out: inout Outbox) {
         restore(boot, &out)
         let kept = keepClaims(boot, &out)
@@ -154,7 +154,7 @@ extension NewsroomState {
         if let last = actionWindow.restore(boot, at: now) {
             out.write([.forgetOwnActions(through: last)])
         }
-        // Whoever waits for an article does not know yet who has it.
+        // A member that waits for an article does not know the current holder yet.
         let isAtStake = !waitQueue.waits.isEmpty || kept.contains(where: \.isHeld)
         if !isAtStake || roster.members.count <= 1 { detector.verify() }
         detector.beginListening(roster)
@@ -162,7 +162,7 @@ extension NewsroomState {
         beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
         markLastKnownLocksAnnounced()
         noteAbsence()
-        // No sync will bring the last known claims again, so they are acknowledged now.
+        // No sync will deliver the last known claims again, so they are acknowledged now.
         let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
         settle(others.union(needsMajority ? kept.map(\.article) : []), &out)
         if !needsMajority {
@@ -178,8 +178,8 @@ extension NewsroomState {
         if boot.hasJournal && !boot.memory.hasImportedSaves { out.add(.journal(.listSaves)) }
     }
 
-    /// Takes up what the last run left on disk and binds this one: all of it before the first stamp
-    /// is drawn, which must be above every one that was promised.
+    /// Restores the state that the last run persisted. This must finish before the first stamp is
+    /// issued, because that stamp must be above every promised one.
     private mutating func restore(_ boot: Boot, _ out: inout Outbox) {
         port = boot.port
         software = boot.software
@@ -205,7 +205,7 @@ extension NewsroomState {
         out.follow(policy)
         followKey(&out)
         if needsMajority {
-            // A fresh claim's stamp must be above every promised one.
+            // A new claim's stamp must be above every promised one.
             for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
                 clock.merge(promised.lamport)
             }
@@ -219,8 +219,8 @@ extension NewsroomState {
         }
     }
 
-    /// Takes up what this member claimed, waited for and answered, unless it is a member no more or
-    /// was away beyond the horizon; gives the claims that it keeps.
+    /// Restores this member's claims, wait requests and answers, unless it was removed or was away
+    /// beyond the horizon. Returns the claims that it keeps.
     private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
         let isOut = standing == .outsider
         let away = boot.lastAlive.map {
@@ -245,16 +245,16 @@ extension NewsroomState {
         isStopping = true
         out.write(signsOfLife())
         savePeerCache(&out)
-        // Says goodbye, now that the state says that it stops.
+        // With `isStopping` set, this beacon is a goodbye.
         sendBeacon(&out)
         for link in linkTable.links.keys.sorted() { out.add(.close(link)) }
     }
 
     // MARK: Facts
 
-    /// Takes in facts that this member, a link or a stranger brought, and does what they ask for.
+    /// Merges facts from this member, a peer or a non-member, and applies their consequences.
     ///
-    /// - Parameter stranger: who brings them, unless it is a member or this machine.
+    /// - Parameter stranger: the sender, or nil if it is a member or this machine.
     mutating func merge(
         _ new: [Fact], from id: LinkID?, stranger: MemberID?, _ out: inout Outbox
     ) {
@@ -264,13 +264,14 @@ extension NewsroomState {
         let credible = stranger.map { facts.credible(new, from: $0) } ?? new
         let (added, left) = facts.take(
             credible, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
-        // What was said of who votes is of no use once that is decided.
+        // Facts about a change of voters are obsolete once it is decided, so they are not counted.
         for fact in credible where facts.facts[fact.id] == nil && fact.succeeding == nil {
             drop(.factQuota)
         }
         out.follow(policy)
         if !added.isEmpty || !left.isEmpty {
-            // All facts count: they are judged as a set, and no claim need beat their stamps.
+            // No fact is rejected for its stamp: facts are evaluated as a set, and no claim has to
+            // exceed their stamps.
             for fact in added where roster.includes(fact.author) {
                 hear(fact.lamport, from: fact.author, under: out.rules)
             }
@@ -279,12 +280,12 @@ extension NewsroomState {
             detector.followRoster()
             let unwritten = added.filter { !stagedFacts.contains($0) }
             out.write(unwritten.map { .fact($0) } + left.map { .forgetFact($0) })
-            // Before links are cut: who is out hears why.
+            // Send before closing links, so that a removed member learns the reason.
             out.send(.facts(added), to: linkTable.greeted(except: id))
             followRoster(after: knew, wasOutsider: wasOutsider, &out)
             if facts.voters.current?.id != voted { followVoters(&out) }
         }
-        // Who has not been let in itself is no gatekeeper.
+        // A node that has not been admitted itself does not refuse others.
         if let id, let stranger, !roster.includes(stranger), linkTable.links[id]?.hello != nil,
             standing != .joining
         {
@@ -316,12 +317,13 @@ extension NewsroomState {
                 for claim in ownClaims where claim.isHeld {
                     noteLoss(of: claim, to: nil, .removed, &out)
                 }
-                // Should the removal fall, colleagues who were away still have some of them.
+                // If the removal is invalidated, peers that were away still have some of these
+                // claims.
                 pastRuns.drop(through: clock.now)
             }
             out.write(ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
         }
-        // All that those who are out said falls before any lock is settled.
+        // Discard all entries of removed members before any lock is settled.
         cutOutsiders(&out)
         out.touchedMembers.formUnion(roster.orderedIDs)
         for other in replica.namespaces.keys.sorted() where out.rules.isForgotten(other, roster) {
@@ -333,13 +335,13 @@ extension NewsroomState {
         if needsMajority {
             acknowledgeAgain(to: nil, &out)
         } else {
-            // Those who acknowledged a claim may be a majority now.
+            // The members that acknowledged a claim may now be a majority.
             establish(ownClaims.filter(\.isHeld).map(\.article), &out)
         }
-        // Whoever joined lately may have been dropped before it was known.
+        // A new member's entries may have been dropped before its admission was known.
         linkTable.forgetBrought()
         for link in linkTable.greeted() { askForMore(on: link, &out) }
-        // Whoever is out says no more, until it is back because the removal fell.
+        // A removed member writes nothing more, unless its removal is invalidated.
         if isOutsider {
             lockTable.forgetReleases()
         } else if wasOutsider {

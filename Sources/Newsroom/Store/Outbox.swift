@@ -1,13 +1,13 @@
 internal import Replication
 
-/// What one action brings about, as it gathers, and the means to sign it.
+/// Collects the effects and records of one action, and provides the signer.
 struct Outbox {
-    /// What the disk must have before an effect is carried out.
+    /// The writes that must be durable before an effect is performed.
     enum Rests {
         case onNothing
-        /// What this member claims and promised.
+        /// This member's claims and promises.
         case onOwnWord
-        /// All that was written so far, this action's records included.
+        /// All writes so far, including this action's records.
         case onAllWrites
     }
 
@@ -15,25 +15,25 @@ struct Outbox {
     let rulesOf: @Sendable (LockPolicy) -> LockRules
     private(set) var rules: LockRules
     private(set) var effects: [(Effect, Rests)] = []
-    /// What waited for the disk, and may leave before all else.
+    /// Effects whose writes have become durable. They are performed before all others.
     private(set) var released: [Effect] = []
-    /// What is to be on disk: one write.
+    /// The records to persist, as one write.
     private(set) var records: [Record] = []
-    /// The request whose command is being carried out.
+    /// The request whose command is being executed.
     var request: RequestID?
-    /// Commands that wait for their stamps.
+    /// Commands that are waiting for stamps to be reserved.
     var deferred: [(RequestID, Command)] = []
     /// Articles whose claims, or whose holder's liveness, changed in this action.
     var touched: Set<ArticleID> = []
     var touchedMembers: Set<MemberID> = []
-    /// Pending claims that were written, or written again, in this action: they ask for acks.
+    /// Pending claims that were written or rewritten in this action, and so request acks.
     var asking: Set<StampID> = []
     var acks: [Ack] = []
-    /// Members who have actions to tell.
+    /// Members that have application actions to deliver.
     var authors: Set<MemberID> = []
     var journal: [JournalEntry] = []
 
-    /// The touched articles, in order. Most actions touch none, and sorting nothing takes its time.
+    /// The touched articles, sorted. Most actions touch none, and even an empty sort has a cost.
     var touchedInOrder: [ArticleID] { touched.isEmpty ? [] : touched.sorted() }
 
     mutating func follow(_ policy: LockPolicy) { rules = rulesOf(policy) }
@@ -42,7 +42,7 @@ struct Outbox {
         effects.append((effect, rests))
     }
 
-    /// Answers the request whose command is being carried out, if one is.
+    /// Answers the request whose command is being executed, if there is one.
     mutating func answer(_ reply: Reply, resting rests: Rests = .onNothing) {
         if let request { add(.answer(request, reply), resting: rests) }
     }

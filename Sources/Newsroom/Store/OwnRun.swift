@@ -3,7 +3,7 @@ internal import Replication
 extension NewsroomState {
     var isAtStake: Bool { !waitQueue.waits.isEmpty || ownClaims.contains(where: \.isHeld) }
 
-    /// Starts a new instance above every stamp known, and writes its first batch.
+    /// Starts a new instance above every known stamp, and writes its first batch.
     mutating func beginInstance(keeping claims: [Claim], _ out: inout Outbox) {
         instance = freshInstance()
         cloneWatch.begin(instance)
@@ -21,12 +21,13 @@ extension NewsroomState {
             base: version.next, forgotten: lockTable.forgotten, software: software)
         batch.append(write(.presence(presence), .presence, &out))
         publish(batch, &out)
-        // Above the base, so that no lock waits for them.
+        // Written above the base version, so that no lock waits for these actions to arrive.
         rewriteActions(&out)
     }
 
-    /// A run above every one of this member's that is known. At their end stamps rise no more, and
-    /// random bits alone may fall below those of an earlier run, which would then count for good.
+    /// Returns an instance above every known instance of this member. Once stamps reach their
+    /// maximum, a random nonce alone could be below that of an earlier instance, which would then
+    /// win permanently.
     private mutating func freshInstance() -> Instance {
         let start = clock.tick()
         let nonce = random.next()
@@ -38,11 +39,11 @@ extension NewsroomState {
             start: highest.start, nonce: highest.nonce + 1 + nonce % (.max - highest.nonce))
     }
 
-    /// Whether what this run writes counts: until it has gone on above a run that came to its
-    /// knowledge, that one's entries do.
+    /// Whether this instance's writes are in effect. If a higher instance of this member is known,
+    /// its entries apply until this daemon starts an instance above it.
     var isHeeded: Bool { replica.namespaces[member]?.current?.instance == instance }
 
-    /// Signs and keeps one own write. The caller sends it.
+    /// Signs and stores one of this member's entries. The caller sends it.
     mutating func write(
         _ body: EntryBody, _ key: EntryKey, stamp: LamportStamp? = nil, _ out: inout Outbox
     ) -> NewsroomEntry {
@@ -54,16 +55,17 @@ extension NewsroomState {
                 floor: body.presence?.floor))
         precondition(
             entry.member == member && entry.instance == instance && entry.version > version,
-            "an own entry is the next one of the own run")
+            "a new entry must have this member's instance and a higher version")
         version = entry.version
         index(replica.append(entry), of: member, &out)
         return entry
     }
 
-    /// Sends own new entries to all, and passes on those of others.
+    /// Multicasts this member's new entries, and relays those of other members.
     ///
-    /// Over links go those that fit no datagram, and all to whom multicast does not reach; whoever
-    /// missed a datagram learns so from the next beacon.
+    /// This member's entries also go over links if they are too large for a datagram, or if
+    /// multicast does not reach the peer. A peer that misses a datagram finds out from the next
+    /// beacon.
     mutating func push(_ entries: [NewsroomEntry], except source: LinkID?, _ out: inout Outbox) {
         guard !entries.isEmpty else { return }
         guard entries.contains(where: { $0.member != member }) else {
@@ -82,8 +84,9 @@ extension NewsroomState {
         }
     }
 
-    /// Whether multicast is about to bring what a link has brought, or the beacon that tells all of
-    /// it. That shows nobody behind; passed on, it would make a busy newsroom busier.
+    /// Returns whether an entry that arrived over a link is probably just ahead of its multicast
+    /// copy, or of the beacon that announces it. Such an entry does not show that any node is
+    /// behind, and relaying it would only add load to a busy newsroom.
     func hasOvertakenDatagram(_ entry: NewsroomEntry) -> Bool {
         guard detector.peers[entry.member]?.feed.isHeardByMulticast == true,
             let beacon = detector.currentBeacon(of: entry.member)
@@ -92,7 +95,7 @@ extension NewsroomState {
             && entry.payload.statement.fitsDatagram
     }
 
-    /// This member's newest claims, held and released, by article.
+    /// This member's newest claim on each article, held or released.
     var ownClaims: [Claim] {
         replica.namespaces[member]?.current?.entries(above: .zero).compactMap { entry in
             guard case .claim(let claim) = entry.payload.body else { return nil }

@@ -1,44 +1,44 @@
 public import Replication
 
-/// Why a held claim stopped deciding its article.
+/// The reason why a held claim stopped being the deciding claim of its article.
 public enum LossReason: String, Hashable, Sendable, Codable, CaseIterable {
-    /// Two members claimed without knowing of each other; the other's claim was earlier, or a
-    /// majority had acknowledged it.
+    /// Two members claimed concurrently, and the other claim was earlier or had been acknowledged
+    /// by a majority.
     case tie
-    /// Somebody took the article over, naming this claim.
+    /// A member took the article over, naming this claim.
     case takenOver
-    /// Somebody claimed it while this member was away.
+    /// Another member claimed the article while this member was away.
     case away
-    /// The claim was still pending, and another's went before it.
+    /// The claim was still pending, and another member's claim took precedence.
     case outvoted
-    /// Nobody answered who asked for it, nor did anything else in time: it went to them.
+    /// An ask got no answer or other activity before its deadline, so the lock passed to the asker.
     case unanswered
-    /// This member was away beyond the horizon, and gave up by itself what it had claimed before.
+    /// This member was away beyond the horizon, and dropped its earlier claims.
     case expired
-    /// The same editor went on with it on another device.
+    /// The same editor continued the article on another device.
     case continued
-    /// The daemon ended before its disk had the claim.
+    /// The daemon exited before the claim was persisted.
     case unwritten
-    /// The daemon ended before its disk had the release, which counts all the same.
+    /// The daemon exited before the release was persisted. The release still applies.
     case undone
-    /// This machine is no member of the newsroom any more.
+    /// This machine is no longer a member of the newsroom.
     case removed
 }
 
-/// Tells an editor that a lock was lost: once, and for as long as it has not been seen.
+/// A notice that a lock was lost. It is issued once and kept until the editor has seen it.
 public struct Notice: Hashable, Sendable, Codable {
-    /// The claim that was lost; it identifies the notice.
+    /// The claim that was lost. It identifies the notice.
     public let claim: StampID
     /// The article.
     public let article: ArticleID
-    /// The claim that decides the article now; nil where none came in the way of the one lost.
+    /// The article's new deciding claim; nil if no other claim caused the loss.
     public let winner: Claim?
-    /// Why.
+    /// The reason for the loss.
     public let reason: LossReason
-    /// When it was noticed.
+    /// When the loss was detected.
     public let at: WallTime
 
-    /// A notice by its parts.
+    /// Creates a notice.
     public init(
         claim: StampID, article: ArticleID, winner: Claim?, reason: LossReason, at: WallTime
     ) {
@@ -50,68 +50,69 @@ public struct Notice: Hashable, Sendable, Codable {
     }
 }
 
-/// A change of what is on disk.
+/// A change to the persistent state.
 public enum Record: Hashable, Sendable, Codable {
     /// The highest stamp that may be used.
     case ceiling(LamportStamp)
     /// A fact.
     case fact(Fact)
-    /// This fact is kept no more: its author has said more than is kept of anyone.
+    /// Deletes a fact because its author has exceeded the quota of facts.
     case forgetFact(FactID)
-    /// This member's newest claim of an article, held or released, and when it was written.
+    /// This member's newest claim on an article, held or released, and when it was written.
     case ownClaim(Claim, written: WallTime)
-    /// This member's claim of an article is forgotten: its tombstone was collected.
+    /// Deletes this member's claim on an article, after its tombstone was collected.
     case forgetOwnClaim(ArticleID)
-    /// All that was forgotten of claims is at or below this stamp.
+    /// The upper bound on the stamps of all deleted claims.
     case forgotten(LamportStamp)
-    /// What this member acknowledged of an article is forgotten.
+    /// Deletes this member's promises for an article.
     case forgetPromises(ArticleID)
-    /// Who has this member's claim of an article open: the daemon alone, unless this says more. A
-    /// released claim loses it, and one that is written again keeps it.
+    /// The owners that have this member's claim open; by default only the daemon. A release clears
+    /// them, and rewriting the claim keeps them.
     case claimOwners(ArticleID, ClaimOwners)
-    /// This member waits for an article.
+    /// This member's wait request for an article.
     case ownWish(Wait)
-    /// It waits no more.
+    /// Deletes this member's wait request for an article.
     case forgetOwnWish(ArticleID)
-    /// What this member answered to whoever asked for its article.
+    /// This member's answer to an ask.
     case ownAnswer(Answer)
-    /// That answer has been heard, or is of no use any more: the article's, and the asker's.
+    /// Deletes the answer for this article and asker, because it was received or is obsolete.
     case forgetOwnAnswer(ArticleID, MemberID)
-    /// An answer to tell the editor about, which it asked for.
+    /// An answer to this editor's ask, to be shown to the editor.
     case answerHeard(HeardAnswer)
-    /// The editor has seen the answer to the question of this stamp.
+    /// The editor has seen the answer to the ask with this stamp.
     case answerSeen(LamportStamp)
     /// This member acknowledged a claim.
     case promise(ArticleID, Term, StampID)
-    /// A loss to tell the editor about.
+    /// A loss notice for the editor.
     case notice(Notice)
     /// The editor has seen the notice.
     case noticeSeen(StampID)
-    /// The editor has seen what this fact did to this member.
+    /// The editor has seen the notice about this fact's effect on this member.
     case factSeen(FactID)
-    /// The other members that this editor is, too; these and no more.
+    /// The complete list of this editor's other devices.
     case ownDevices([MemberID])
-    /// An application action of this member; of all, the newest `NewsroomLimits.actionWindow` stay.
+    /// An application action of this member. Only the newest `NewsroomLimits.actionWindow` are
+    /// kept.
     case ownAction(ApplicationAction)
-    /// This member's application actions up to this stamp are forgotten.
+    /// Deletes this member's application actions up to this stamp.
     case forgetOwnActions(through: LamportStamp)
     /// A member was reached at this address.
     case peer(MemberID, Endpoint)
-    /// The newsroom's key.
+    /// The newsroom key.
     case newsroomKey(NewsroomKey)
     /// The daemon was running at this time.
     case alive(WallTime)
-    /// An admin's was, too.
+    /// An admin's daemon was running at this time.
     case adminHeard(WallTime)
-    /// This member has taken up what it was left.
+    /// This member has inherited the articles and devices of the member it replaced.
     case inherited
-    /// This editor's away note, or that she has none.
+    /// This editor's away note, or nil to clear it.
     case away(Away?)
-    /// A change of what is remembered of the newsroom.
+    /// A change to the stored `Memory`.
     case memory(MemoryRecord)
 }
 
-/// What a daemon starts from: what the disk holds, and what the machine gives.
+/// The input from which a daemon starts: its persisted state and the machine's settings.
 public struct Boot: Hashable, Sendable, Codable {
     /// This member.
     public var member: MemberID
@@ -121,47 +122,48 @@ public struct Boot: Hashable, Sendable, Codable {
     public var ceiling = LamportStamp.zero
     /// All facts.
     public var facts: [Fact]
-    /// This member's claims, held and released, at most one an article.
+    /// This member's claims, held and released, at most one per article.
     public var ownClaims: [Claim] = []
-    /// Who has some of them open; the others belong to the daemon.
+    /// The owners of some of these claims. The other claims belong to the daemon.
     public var claimOwners: [ArticleID: ClaimOwners] = [:]
-    /// The other members that its editor is, too, in order.
+    /// This editor's other devices, sorted.
     public var ownDevices: [MemberID] = []
-    /// What this member waits for, at most one wish an article.
+    /// This member's wait requests, at most one per article.
     public var waits: [Wait] = []
-    /// What this member answered and nobody is known to have heard.
+    /// This member's answers that are not known to have been received.
     public var ownAnswers: [Answer] = []
-    /// Answers to its questions that the editor has not seen, the oldest first.
+    /// The answers to this member's asks that the editor has not seen, oldest first.
     public var answers: [HeardAnswer] = []
     /// This member's window of application actions, oldest first.
     public var ownActions: [ApplicationAction] = []
-    /// What this member acknowledged.
+    /// The claims that this member has acknowledged.
     public var promises: [ArticleID: [Term: StampID]] = [:]
-    /// The highest stamp, or term, of a claim that was forgotten.
+    /// The highest stamp or term of any deleted claim.
     public var forgotten = LamportStamp.zero
     /// Losses that the editor has not seen.
     public var notices: [Notice] = []
-    /// The claims whose loss the editor has seen, in order.
+    /// The claims whose loss the editor has seen, sorted.
     public var seenLosses: [StampID] = []
-    /// Facts about this member that its editor has seen, in order.
+    /// The facts about this member that its editor has seen, sorted.
     public var seenFacts: [FactID] = []
     /// Addresses at which members were reached before.
     public var peers: [Endpoint: MemberID] = [:]
-    /// Addresses that the machine's keeper named.
+    /// The addresses that the machine's administrator configured.
     public var namedPeers: [Endpoint] = []
-    /// The newsroom's key, once known.
+    /// The newsroom key, if known.
     public var newsroomKey: NewsroomKey?
-    /// What a newcomer holds in place of facts.
+    /// The invite of a newcomer, which has no facts yet.
     public var invitation: HeldInvite?
-    /// When the last run was last alive, by the wall clock.
+    /// When the previous run was last alive, by the wall clock.
     public var lastAlive: WallTime?
-    /// When an admin was heard last, if one ever was.
+    /// When an admin was last heard; nil if never.
     public var adminHeard: WallTime?
-    /// Whether this member has taken up what it was left, if it took another one's place.
+    /// Whether this member has inherited the articles and devices of the member it replaced, if
+    /// any.
     public var hasInherited = false
     /// This editor's away note.
     public var away: Away?
-    /// Where this daemon listens for TCP links.
+    /// The port on which this daemon listens for TCP links.
     public var port: UInt16 = 0
     /// This daemon's version, which it announces to its peers.
     public var software: Text?
@@ -173,7 +175,7 @@ public struct Boot: Hashable, Sendable, Codable {
     private var storedMemory: Memory?
     private var ignoresNetworks: Bool?
 
-    /// What the disk remembers of the newsroom.
+    /// The persisted newsroom state besides this member's own claims.
     public var memory: Memory {
         get { storedMemory ?? Memory() }
         set { storedMemory = newValue }
@@ -185,16 +187,16 @@ public struct Boot: Hashable, Sendable, Codable {
         set { ignoresNetworks = !newValue }
     }
 
-    /// What a new home holds: a member and its newsroom's facts.
+    /// Creates the state of a new home: a member and its newsroom's facts.
     public init(member: MemberID, newsroom: NewsroomID, facts: [Fact]) {
         self.member = member
         self.newsroom = newsroom
         self.facts = facts
     }
 
-    /// A ceiling for a disk whose own one is damaged: a block above every stamp that this member is
-    /// known to have used. Taken as it is, one flipped bit would put the clock years ahead, where
-    /// nobody takes in what it says.
+    /// A replacement for a corrupt ceiling: one block above every stamp that this member is known
+    /// to have used. In the stored ceiling, one flipped bit could put the clock years ahead, and
+    /// peers would reject this member's writes.
     public var reckonedCeiling: LamportStamp {
         var stamps = [forgotten]
         stamps += ownClaims.map(\.id.lamport) + ownActions.map(\.id.lamport)

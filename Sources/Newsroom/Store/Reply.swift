@@ -1,95 +1,96 @@
 public import Replication
 
-/// What became of a command.
+/// The result of a command.
 public enum Reply: Hashable, Sendable {
     /// This member holds the article.
     case held(Claim)
-    /// This member's claim waits for the acks of a majority (policy `quorum`).
+    /// This member's claim is waiting for acks from a majority (policy `quorum`).
     case pending(Claim)
-    /// Somebody else does; nothing changed.
+    /// This claim prevents the command; nothing changed.
     case refused(Claim, RefusalReason)
-    /// This member gave it up; the claim says to whom, if somebody was first in line for it.
+    /// This member released the article. The claim names the next holder if the line was not empty.
     case released(Claim)
-    /// The save under this claim is recorded.
+    /// The save under this claim was recorded.
     case saved(Claim)
-    /// The report about changes under this claim is taken.
+    /// The report about unsaved changes under this claim was accepted.
     case reported(Claim)
-    /// This member has not lost the article lately; nothing changed.
+    /// This member has not lost the article recently; nothing changed.
     case nothingToUndo
-    /// A claim or release of several articles is done.
+    /// A claim or release of several articles succeeded.
     case batch([BatchItem])
-    /// These articles are in the way of a claim or release of several; nothing changed.
+    /// These articles prevent a claim or release of several articles; nothing changed.
     case blocked([BatchItem])
-    /// The named claim is over, and a later one was made; nothing changed.
+    /// The named claim has ended and a later one was made; nothing changed.
     case superseded
-    /// This member has this place in the line for the article, from 1.
+    /// This member's position in the line for the article, counted from 1.
     case waiting(ArticleID, place: Int)
-    /// This member holds the article already; nothing changed.
+    /// This member already holds the article; nothing changed.
     case mine(Claim)
-    /// Nobody holds the article, and it is that member's turn; nothing changed.
+    /// The article is free but reserved for the member whose turn it is; nothing changed.
     case kept(for: MemberID)
     /// This member left the line.
     case leftLine
     /// This member was not in line; nothing changed.
     case notWaiting
-    /// The member to whom the article was to be given is not here; nothing changed.
+    /// The recipient of the article is not here; nothing changed.
     case absent(MemberID)
     /// There is no such member; nothing changed.
     case noMember
-    /// That member has as many articles that this one gave as it may; nothing changed.
+    /// The recipient has reached the limit of articles given by this member; nothing changed.
     case enoughGifts(to: MemberID)
-    /// The holder of this claim is asked for the article.
+    /// An ask was sent to the holder of this claim.
     case asked(Claim)
-    /// The holder answered what this member asked.
+    /// The holder answered this member's ask.
     case heard(HeardAnswer)
-    /// That member has its answer; the claim stays this member's.
+    /// This member answered the asker and keeps the claim.
     case answered(Claim, to: MemberID)
-    /// Nobody, or not that member, asks for this member's article; nothing changed.
+    /// Nobody, or not the named member, is asking for this member's article; nothing changed.
     case notAsked(Claim)
-    /// Several members ask for the article: which is meant? Nothing changed.
+    /// Several members are asking for the article, and the command named none; nothing changed.
     case askedByMany([MemberID])
-    /// Nobody held it; nothing changed.
+    /// Nobody held the article; nothing changed.
     case free
-    /// The fact is on disk and in effect.
+    /// The fact is durable and in effect.
     case adopted
     /// There is no such invite; nothing changed.
     case noInvite
-    /// The action is on disk, and being said.
+    /// The application action is durable and is being broadcast.
     case emitted(StampID)
     /// The token to exceed is further ahead than peers accept; nothing changed.
     case tokenTooHigh(limit: LamportStamp)
-    /// A cap was reached; nothing changed.
+    /// A limit was reached; nothing changed.
     case full(limit: Int)
-    /// This member may not: it is none any more, no admin, or not senior to whom it means.
+    /// This member lacks permission: it was removed, is not an admin, or is not senior to the
+    /// target.
     case forbidden
-    /// The session is open and holds these articles, or ended and held them.
+    /// The articles that the session holds, or that it held when it ended.
     case session([ArticleID])
-    /// Two machines run with this member's key; nothing changed.
+    /// Two machines are using this member's key; nothing changed.
     case cloned
-    /// There is no such session open; nothing changed.
+    /// No such session is open; nothing changed.
     case noSession
-    /// The other members that this editor is, too, by this member's word.
+    /// The members that this member lists as its editor's other devices.
     case devices([MemberID])
-    /// The report was taken in.
+    /// The report was accepted.
     case noted
-    /// These notices, unseen until now, are on disk as seen.
+    /// These previously unseen notices are now durably marked as seen.
     case seen([StampID])
-    /// The disk took nothing. What was asked for is done all the same, and is written once there is
-    /// room; or nothing was changed.
+    /// A disk write failed. If `isDone`, the command took effect and is persisted when the disk
+    /// recovers. Otherwise nothing changed.
     case diskRefused(isDone: Bool)
 }
 
-/// Why a claim or release was refused.
+/// The reason why a claim or release was refused.
 public enum RefusalReason: String, Hashable, Sendable, CaseIterable {
-    /// Somebody else holds the article.
+    /// Another member holds the article.
     case heldByOther
     /// This node is cut off, or alone without knowing that the holder has left.
     case cutOff
-    /// Somebody else's claim waits for the acks of a majority.
+    /// Another member's claim is waiting for acks from a majority.
     case pendingOther
-    /// Somebody holds it who is here, and may be at work on it.
+    /// The holder is here and may be working on the article.
     case needsConfirmation
-    /// A program asks for what a person holds.
+    /// An agent requested an article that a person holds.
     case agentMustForce
     /// The holder has unsaved changes, so only a take-over gets the article.
     case unsaved

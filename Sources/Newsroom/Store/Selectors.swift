@@ -1,58 +1,59 @@
 public import Replication
 
-/// A lock as people see it.
+/// A lock as it is shown to users.
 public struct LockView: Hashable, Sendable {
     /// How far the lock can be trusted.
     public enum Condition: String, Hashable, Sendable, CaseIterable {
-        /// The holder edits.
+        /// The holder is editing the article.
         case held
-        /// The holder is gone for the grace time; anyone may claim.
+        /// The holder has been gone for the grace period, so anyone may claim the article.
         case orphaned
-        /// This node cannot tell: it was away, is cut off, or hears no majority (policy
-        /// `quorum`); two machines run with the holder's key; or the claim is its own, and its disk
-        /// refuses it.
+        /// This node cannot confirm the lock: it was away, is cut off or hears no majority (policy
+        /// `quorum`), two machines use the holder's key, or the node failed to persist its own
+        /// claim.
         case unverified
     }
 
     /// The deciding claim.
     public let claim: Claim
-    /// How far it can be trusted.
+    /// How far the lock can be trusted.
     public let condition: Condition
-    /// Whether a majority of the roster acknowledged it.
+    /// Whether a majority of the roster has acknowledged the claim.
     public let isEstablished: Bool
-    /// How many of the members here have acknowledged it, the holder included; nil for another's
-    /// lock, for acks go to the holder alone, and under the policy `quorum`.
+    /// The number of present members that have acknowledged the claim, including the holder. It is
+    /// nil under the policy `quorum`, and for another member's lock, because only the holder gets
+    /// acks.
     public let seenBy: Int?
-    /// How many members are here, this one included.
+    /// The number of present members, including this one.
     public let membersHere: Int
 }
 
-/// A claim that waits for the acks of a majority, as people see it (policy `quorum`).
+/// A claim that is waiting for acks from a majority, as it is shown to users (policy `quorum`).
 public struct PendingView: Hashable, Sendable {
     /// The claim.
     public let claim: Claim
-    /// For an own claim, how many acks it lacks; nil for another's.
+    /// The number of acks that the claim still needs; nil for another member's claim.
     public let missing: Int?
-    /// For an own claim, the members that have not acknowledged it, by id.
+    /// The voters that have not acknowledged the claim, by id; empty for another member's claim.
     public let waitingFor: [MemberID]
 }
 
-/// A member as people see it.
+/// A member as it is shown to users.
 public struct PresenceView: Hashable, Sendable {
     /// The member.
     public let member: Member
-    /// How alive it looks; this member is always here.
+    /// The member's liveness. The local member is always here.
     public let status: PeerStatus
-    /// The articles that it holds, in order.
+    /// The articles that the member holds, sorted.
     public let editing: [ArticleID]
-    /// When it was last heard, by this machine's wall clock; nil if never.
+    /// When the member was last heard, by this machine's wall clock; nil if never.
     public let heard: WallTime?
-    /// What its people do; nil where nothing is known of it now.
+    /// The activity that the member reports; nil if it is currently unknown.
     public let activity: Activity?
 }
 
 extension NewsroomState {
-    /// The lock of an article, or nil when it is free.
+    /// Returns the lock on an article, or nil if the article is free.
     public func lock(of article: ArticleID) -> LockView? {
         guard let lock = lockTable.contests[article]?.lock else { return nil }
         let isCounted = lock.claim.member == member && !needsMajority
@@ -67,7 +68,8 @@ extension NewsroomState {
             membersHere: 1 + detector.watch.hereCount)
     }
 
-    /// The claims of an article that wait for the acks of a majority, the first to go on first.
+    /// Returns an article's claims that are waiting for acks from a majority, in order of
+    /// precedence.
     public func pending(of article: ArticleID) -> [PendingView] {
         (lockTable.contests[article]?.pending ?? []).map { claim in
             guard claim.member == member else {
@@ -83,20 +85,20 @@ extension NewsroomState {
         }
     }
 
-    /// This member's claims that wait for the acks of a majority, by article.
+    /// This member's claims that are waiting for acks from a majority, sorted by article.
     public var ownPending: [PendingView] {
         lockTable.attempts.keys.sorted().flatMap { article in
             pending(of: article).filter { $0.claim.member == member }
         }
     }
 
-    /// All locks, by article.
+    /// All locks, sorted by article.
     public var locks: [LockView] { lockTable.contests.keys.sorted().compactMap { lock(of: $0) } }
 
-    /// Every member of the roster, by id.
+    /// The presence of every member of the roster, sorted by id.
     public var presence: [PresenceView] { roster.orderedIDs.compactMap { presence(of: $0) } }
 
-    /// One member of the roster; nil for any other key.
+    /// Returns a member's presence, or nil if the key is not in the roster.
     public func presence(of id: MemberID) -> PresenceView? {
         var editing: [ArticleID] = []
         // order-free: sorted
@@ -107,7 +109,8 @@ extension NewsroomState {
         return presence(of: id, editing: editing.sorted())
     }
 
-    /// The same, for a caller that knows its articles or has no use for them.
+    /// Returns a member's presence, for a caller that already has its articles or does not need
+    /// them.
     public func presence(of id: MemberID, editing: [ArticleID]) -> PresenceView? {
         guard let known = roster.members[id] else { return nil }
         return PresenceView(
@@ -116,13 +119,13 @@ extension NewsroomState {
             activity: activity(of: id))
     }
 
-    /// The members whose beacons come, and this one.
+    /// This member and the members whose beacons are arriving.
     public var membersHere: Set<MemberID> {
         Set(roster.members.keys.filter { $0 == member || detector.peers[$0]?.status == .here })
     }
 
-    /// A digest of all that is replicated, for people to compare: equal on two nodes that hold the
-    /// same, and else hardly ever by chance. It hashes the sums that each write keeps up to date.
+    /// Returns a digest of the replicated state for users to compare. It is equal on nodes with the
+    /// same state, and rarely equal by chance. It hashes the running sums that each write updates.
     public func summary(hash: ([UInt8]) -> Bytes32) -> Bytes32 {
         var bytes = facts.digest.bytes
         for author in replica.namespaces.keys.sorted() {
@@ -132,7 +135,7 @@ extension NewsroomState {
         return hash(bytes)
     }
 
-    /// The digest of every fact and entry, for checkers, which trust no sum.
+    /// Returns a digest of every fact and entry, for checkers, which do not trust the running sums.
     package func digest(hash: ([UInt8]) -> Bytes32) -> Bytes32 {
         var bytes: [UInt8] = []
         for fact in facts.ordered {

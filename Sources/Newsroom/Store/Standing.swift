@@ -1,22 +1,23 @@
-/// Where this node stands in its newsroom. It is asked once for every event: what is taken in
-/// follows from it.
+/// This node's membership state. It is evaluated once per event and decides whether the event is
+/// handled.
 public enum Standing: Hashable, Sendable {
-    /// No member has let it in yet: it has no newsroom key.
+    /// No member has admitted the node yet, so it has no newsroom key.
     case joining
-    /// It is a member among others, or alone.
+    /// The node is a member, and is connected or alone.
     case member
-    /// It is a member that is neither connected nor alone.
+    /// The node is a member, but is neither connected nor alone.
     case cutOff
-    /// It was a member: its key was removed, or the key that invited it.
+    /// The node is no longer a member: its key, or the key that invited it, was removed.
     case outsider
-    /// Its daemon is about to stop: nothing is started any more.
+    /// The daemon is shutting down and starts no new work.
     case stopping
 
-    /// Whether the node acts of its own accord: dials, takes its turn, answers for its claims.
+    /// Whether the node acts on its own initiative: dials, takes its turn and maintains its claims.
     var isActive: Bool { self != .outsider && self != .stopping }
 
-    /// The one table of what a node takes in. Whatever others send is heard in any standing: an
-    /// outsider may hear that it is back, and a stopping node still owes answers.
+    /// Returns whether the node handles an event in this state. Messages from peers are handled in
+    /// every state: a removed node may learn that it is a member again, and a stopping node still
+    /// has requests to answer.
     func takesIn(_ event: Event) -> Bool {
         switch event {
         case .tick, .stopping: self != .stopping
@@ -29,9 +30,9 @@ public enum Standing: Hashable, Sendable {
     }
 }
 
-// Inlined: a call would copy the whole state, several times for each action.
+// Inlined, because a call would copy the whole state several times per action.
 extension NewsroomState {
-    /// Where this node stands now. A removal that is taken in changes it in the middle of an event.
+    /// The current membership state. Merging a removal can change it in the middle of an event.
     @inline(__always) public var standing: Standing {
         if isStopping { return .stopping }
         if isOutsider { return .outsider }
@@ -39,7 +40,7 @@ extension NewsroomState {
         return isCutOff ? .cutOff : .member
     }
 
-    /// Whether this machine is out: its key was removed, or the key that invited it and with that
-    /// what it invited. One that has just joined may not know yet why it is a member.
+    /// Whether this machine has lost its membership, because its key or the key that invited it was
+    /// removed. A node that has just joined may still lack the facts that make it a member.
     @inline(__always) public var isOutsider: Bool { facts.hasLost(member) }
 }

@@ -2,14 +2,14 @@ internal import Replication
 
 /// Delays effects until the writes they depend on are durable. See Architecture.md, Durability.
 ///
-/// The records of one action are one write, and writes are numbered. What rests on any of them
-/// waits until all writes up to the newest are on disk. That is the whole rule for stamps,
-/// promises, losses and answers: nobody waits for one record, so no order among records can be got
-/// wrong.
+/// The records of one action form one numbered write. An effect that depends on any record waits
+/// until all writes up to the newest are durable. This single rule covers stamps, promises, losses
+/// and answers. Nothing waits for an individual record, so there are no dependencies among records
+/// to get wrong.
 ///
-/// A disk that refuses a write is asked again, in order, with all that came since (`WriteQueue`).
-/// Whoever waited is told at once, and no message is sent: messages may get lost, and what others
-/// lack of this node they ask for.
+/// A failed write is retried in order, together with all later writes (`WriteQueue`). Waiting
+/// requests are answered immediately and waiting messages are dropped. That is safe because
+/// messages can be lost anyway, and peers request the entries that they lack.
 struct WriteGate: Hashable, Sendable {
     private struct Held: Hashable, Sendable {
         let write: UInt64
@@ -23,23 +23,23 @@ struct WriteGate: Hashable, Sendable {
     }
 
     private(set) var issued: UInt64 = 0
-    /// All writes up to this one are on disk.
+    /// All writes up to this number are durable.
     private(set) var written: UInt64 = 0
-    /// The last write that says what this member claims or promised.
+    /// The last write that contains this member's claims or promises.
     private var binding: UInt64 = 0
     private var held: [Held] = []
     private var commands: [Deferred] = []
     private(set) var isRefusing = false
     private(set) var retry: Moment?
-    /// Own claims that are not on disk, for it refused them.
+    /// This member's claims whose write failed.
     private(set) var unsaved: Set<StampID> = []
 
     var hasWrittenOwnWord: Bool { binding <= written }
 
-    /// Whether commands wait for their stamps: later ones do not overtake them.
+    /// Whether commands are waiting for stamps. Later commands must queue behind them.
     var defersCommands: Bool { !commands.isEmpty }
 
-    /// The losses and answers that the editor is about to be told of, once the disk has them.
+    /// The losses, answers and revision forks that will be announced once they are durable.
     var untold: Set<StampID> {
         Set(
             held.compactMap { waiting in
@@ -52,7 +52,7 @@ struct WriteGate: Hashable, Sendable {
             })
     }
 
-    /// Takes in the records of one action; gives what brings them to the disk.
+    /// Numbers the records of one action, and returns the effect that writes them.
     mutating func issue(_ records: [Record]) -> Effect? {
         guard !records.isEmpty else { return nil }
         issued += 1
@@ -60,7 +60,8 @@ struct WriteGate: Hashable, Sendable {
         return .write(issued, records)
     }
 
-    /// Keeps an effect until the disk has all that it rests on; gives it back if it has.
+    /// Returns the effect if the writes it depends on are durable. Otherwise holds it until they
+    /// are.
     mutating func pass(_ effect: Effect, _ rests: Outbox.Rests) -> Effect? {
         var write: UInt64 =
             switch rests {
@@ -68,7 +69,7 @@ struct WriteGate: Hashable, Sendable {
             case .onOwnWord: binding
             case .onAllWrites: issued
             }
-        // Watchers are told of locks in the order in which things happened.
+        // Lock events must reach subscribers in the order in which they occurred.
         if effect.isNews { write = max(write, held.last { $0.effect.isNews }?.write ?? 0) }
         guard write > written else { return effect }
         held.append(Held(write: write, effect: effect))
@@ -79,11 +80,11 @@ struct WriteGate: Hashable, Sendable {
         commands.append(Deferred(write: issued, request: request, command: command))
     }
 
-    /// All writes up to this one are on disk; gives what waited for that.
+    /// Marks all writes up to `write` as durable, and returns the effects and commands that waited.
     mutating func complete(
         _ write: UInt64
     ) -> (effects: [Effect], commands: [(RequestID, Command)]) {
-        precondition(write > written && write <= issued, "the disk takes writes in their order")
+        precondition(write > written && write <= issued, "writes must complete in order")
         written = write
         isRefusing = false
         retry = nil
@@ -92,9 +93,9 @@ struct WriteGate: Hashable, Sendable {
         return (due.effects, due.commands.map { ($0.request, $0.command) })
     }
 
-    /// The disk took none of the writes up to this one; gives what is to be done all the same. No
-    /// loss is kept from an editor, links are opened and closed as the state believes they are, and
-    /// whoever asked hears that the disk failed.
+    /// Records that the writes up to `write` failed, and returns the effects to perform anyway.
+    /// Editors are still notified of losses, links are opened and closed to match the state, and
+    /// waiting requests are answered with a disk error.
     mutating func refuse(_ write: UInt64, at moment: Moment) -> [Effect] {
         isRefusing = true
         retry = moment + NewsroomLimits.diskPause
@@ -122,22 +123,22 @@ struct WriteGate: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Whether the disk refused the last write that it was given.
+    /// Whether the last disk write failed.
     public var isDiskRefusing: Bool { gate.isRefusing }
 
-    /// Whether this write was issued and is not on disk yet.
+    /// Returns whether a write has been issued but is not yet durable.
     public func isAwaiting(write: UInt64) -> Bool { write > gate.written && write <= gate.issued }
 
-    /// Carries a command out, or lets it wait until the disk has the stamps that it may take.
+    /// Executes a command, or defers it until the stamps it may need are durably reserved.
     ///
-    /// What this node says waits for those. Begun before, a command would be answered as failed by
-    /// a disk that refuses them, and yet be done.
+    /// This node's output waits for that reservation. If the command ran earlier and the
+    /// reservation failed, it would be reported as failed although it had taken effect.
     mutating func begin(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         if let token = command.claimDetails?.above, !raiseClock(to: token) {
             let limit = clock.now.advanced(by: NewsroomLimits.clockAdvance)
             return out.add(.answer(request, .tokenTooHigh(limit: limit)))
         }
-        // Whoever asks for two things gets them in that order.
+        // Commands are executed in the order in which they arrive.
         let isNext = !gate.defersCommands && out.deferred.isEmpty
         let awaitsFacts = staged != nil && command.signsFacts
         guard isNext && !awaitsFacts && out.rules.hasRoom(clock, stampsOfACommand) else {
@@ -149,18 +150,19 @@ extension NewsroomState {
         perform(command, request, &out)
     }
 
-    /// The end of a session, or a removal, may have each own entry written anew, and again.
+    /// The stamps to reserve for a command. Ending a session or removing a member may rewrite each
+    /// of this member's entries twice.
     private var stampsOfACommand: UInt64 {
         64 + 2 * UInt64(replica.namespaces[member]?.current?.count ?? 0)
     }
 
-    /// Lets out what may leave now, and holds back the rest.
+    /// Returns the effects that can be performed now, and holds back the rest.
     mutating func release(_ out: inout Outbox) -> [Effect] {
-        // Raised well ahead, so that a claim hardly ever waits for it.
+        // The ceiling is raised well in advance, so a claim rarely waits for it.
         if let ceiling = clock.reserve() { out.write([.ceiling(ceiling)]) }
         precondition(
             clock.now <= clock.reserving ?? clock.reserved,
-            "a stamp is above every ceiling that the disk was given")
+            "the clock must not exceed the reserved stamp ceiling")
         let write = gate.issue(out.records)
         var effects = out.released
         for (effect, rests) in out.effects {
@@ -173,14 +175,15 @@ extension NewsroomState {
     }
 
     private func rest(of effect: Effect, _ rests: Outbox.Rests, isHeldBack: Bool) -> Outbox.Rests {
-        // It is on its author's disk before anybody hears of it.
+        // An application action is durable on its author's disk before it is sent.
         if case .notify(.action) = effect { return .onNothing }
-        // It carries no stamp, and its result is awaited only briefly.
+        // A survey carries no stamp, and its result is awaited only briefly.
         if case .surveyNetwork = effect { return .onNothing }
         guard clock.isDurable else { return .onAllWrites }
         guard isHeldBack, rests == .onNothing else { return rests }
-        // What its owner has ended, others may promise over. Were that said first, a crash could
-        // bring the ended claim back beside the one that a majority acknowledged meanwhile.
+        // Once a claim's owner has ended it, voters may promise another. If the end were sent
+        // before it is durable, a crash could restore the ended claim next to one that a majority
+        // has acknowledged since.
         switch effect {
         case .multicast(let message), .send(let message, _):
             return message.carriesWord(of: member) ? .onOwnWord : .onNothing
@@ -203,25 +206,25 @@ extension NewsroomState {
             }
         }
         for claim in unsaved.sorted() where isTrusted {
-            // order-free: a claim is of one article
+            // order-free: a claim belongs to one article
             let lock = lockTable.contests.values.lazy.compactMap(\.lock?.claim)
                 .first { $0.id == claim }
             if let lock { out.add(.notify(.verified(lock))) }
         }
         commitStagedFacts(upTo: write, &out)
-        // The acks that waited were not sent.
+        // The acks that were waiting for the failed write were dropped.
         if wasRefusing { acknowledgeAgain(to: nil, &out) }
         for (request, command) in due.commands { begin(command, request, &out) }
     }
 
-    /// The disk took none of these records. A promise binds all the same, for it may be on disk.
+    /// Handles a failed write. A promise stays binding, because it may have reached the disk.
     mutating func refused(_ write: UInt64, _ records: [Record], _ out: inout Outbox) {
         drop(.diskFailure)
         abandonStagedFacts(upTo: write, &out)
         out.release(gate.refuse(write, at: moment))
         for case .promise(let article, _, let claim) in records where claim.member == member {
-            // It is everybody's word that this member holds the article, but a restart would forget
-            // it: nothing is to rest on it.
+            // Peers agree that this member holds the article, but a restart would lose the claim,
+            // so it must not be relied on.
             guard gate.noteUnsaved(claim), isTrusted, let lock = lockTable.lock(of: article),
                 lock.id == claim
             else { continue }
@@ -229,7 +232,7 @@ extension NewsroomState {
         }
     }
 
-    /// Asks a refusing disk again, and notes from time to time that the daemon is alive.
+    /// Retries failed writes, and periodically persists the time at which the daemon was running.
     mutating func keepDurable(_ out: inout Outbox) {
         let isRetry = gate.retry.map { moment >= $0 } ?? false
         if isRetry { gate.endPause() }
@@ -241,7 +244,7 @@ extension NewsroomState {
 }
 
 extension Message {
-    /// Whether it says what a member claims, or whom it votes for.
+    /// Returns whether the message contains a member's claims or its votes about the next voters.
     fileprivate func carriesWord(of member: MemberID) -> Bool {
         switch self {
         case .entries(let entries): entries.contains { $0.member == member }
@@ -254,7 +257,7 @@ extension Message {
 }
 
 extension Effect {
-    /// Whether watchers are told something other than an application's action.
+    /// Whether the effect announces anything other than an application action.
     fileprivate var isNews: Bool {
         switch self {
         case .notify(.action): false

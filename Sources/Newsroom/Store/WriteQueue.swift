@@ -1,33 +1,33 @@
-/// The writes on their way to a disk, for whoever carries effects out.
+/// The queue of disk writes, for the code that performs effects.
 ///
-/// The disk takes them in their order, all that wait as one transaction, and skips none: what it
-/// refused goes along with the next write.
+/// All queued writes are committed in order as one transaction. None is skipped: the records of a
+/// failed transaction are retried with the next write.
 public struct WriteQueue: Sendable {
-    /// All records that are not known to be on disk, in their order.
+    /// All records that are not known to be durable, in order.
     public private(set) var pending: [Record] = []
     private var last: UInt64 = 0
     private var underWay: (write: UInt64, count: Int)?
 
-    /// Nothing waits yet.
+    /// Creates an empty queue.
     public init() {}
 
-    /// Whether a transaction is with the disk.
+    /// Whether a transaction is in progress.
     public var isBusy: Bool { underWay != nil }
 
-    /// Takes in a write (`Effect.write`).
+    /// Queues a write (`Effect.write`).
     public mutating func add(_ write: UInt64, _ records: [Record]) {
         last = write
         pending += records
     }
 
-    /// The transaction to hand to the disk now; nil while it is busy, or where nothing waits.
+    /// Returns the next transaction, or nil if one is in progress or the queue is empty.
     public mutating func begin() -> [Record]? {
         guard underWay == nil, !pending.isEmpty else { return nil }
         underWay = (last, pending.count)
         return pending
     }
 
-    /// Notes what became of the transaction; gives what to tell the store.
+    /// Ends the transaction, and returns the event that reports its result to the store.
     public mutating func end(isWritten: Bool) -> Event {
         guard let (write, count) = underWay else {
             preconditionFailure("no transaction is under way; begin one first")
@@ -35,7 +35,7 @@ public struct WriteQueue: Sendable {
         underWay = nil
         let done = Array(pending.prefix(count))
         guard isWritten else {
-            // A later one says more; kept, they would pile up for as long as the disk is full.
+            // Later records supersede these. If kept, they would accumulate while the disk is full.
             pending.removeAll { record in
                 switch record {
                 case .alive, .adminHeard: true

@@ -2,13 +2,13 @@ internal import Replication
 
 /// Merges the entries that peers send, and settles the locks that they change.
 extension NewsroomState {
-    /// Takes in entries that came by themselves. Each is merged before any lock is settled: what is
-    /// said of a lock rests on all that is known.
+    /// Merges entries that a peer pushed. All are merged before any lock is settled, so that lock
+    /// announcements are based on complete information.
     mutating func receive(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
         var fresh: [NewsroomEntry] = []
         for entry in entries {
             if entry.member == member {
-                // Colleagues remind over links. A datagram may be anybody's recording, of any age.
+                // Peers send reminders over links. A datagram could be a replay of any age.
                 if source != nil { recall(entry, &out) }
                 meetTwin(entry.instance, &out)
                 continue
@@ -21,7 +21,7 @@ extension NewsroomState {
             guard !replica.knows(entry), admits(entry, under: out.rules) else { continue }
             let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
             index(changed, of: entry.member, &out)
-            // What found no room here is not passed on: it would come back as news for ever.
+            // An entry that was not stored is not relayed, or it would keep returning as new.
             guard replica.knows(entry) else {
                 refuse(.claims, of: entry.member)
                 continue
@@ -61,7 +61,8 @@ extension NewsroomState {
         countUnknown(fresh)
         noteSynced(with: source, &out)
         settle(out.touched, &out)
-        // Whole windows of actions that came late are not pushed from link to link.
+        // Application actions that arrive in a delta can fill whole windows, so they are not
+        // relayed.
         let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
         push(pushed, except: source, &out)
         askAfter(fresh, on: source, &out)

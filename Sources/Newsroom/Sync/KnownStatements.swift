@@ -1,11 +1,10 @@
 public import Replication
 
-/// What a statement says of itself before its signature is verified: enough to see whether that is
-/// worth the work.
+/// A statement whose signature has not been verified yet, decoded to decide whether it needs to be.
 public enum UnverifiedStatement {
-    /// A write.
+    /// An entry.
     case entry(NewsroomEntry)
-    /// A sign of life.
+    /// A beacon.
     case beacon(Beacon)
     /// An ack of a claim.
     case ack(Ack)
@@ -14,13 +13,13 @@ public enum UnverifiedStatement {
 }
 
 extension NewsroomState {
-    /// Whether a statement is held, stale or of no use, so that nobody need verify it: a claim that
-    /// comes by multicast and again over four links costs one verification.
+    /// Returns whether a statement is already known, stale or useless, and so need not be verified.
+    /// A claim that arrives by multicast and again over four links then costs one verification.
     ///
-    /// Ask the store's state where it is: a copy of it would cost more than this spares.
+    /// Call this on the store's state in place: copying the state would cost more than this saves.
     public func knows(_ statement: UnverifiedStatement) -> Bool {
         switch statement {
-        // An own one that comes back may be of another machine with this key.
+        // An entry signed by this member's key may come from another machine with the same key.
         case .entry(let entry):
             entry.member != member && replica.knows(entry) && !replica.contradicts(entry)
         case .beacon(let beacon): detector.isStale(beacon)

@@ -1,18 +1,18 @@
 public import Replication
 
-/// The secret from which the keys of sealed multicast are derived. A new generation follows a
-/// removal; it never appears in a recorded log.
+/// The secret from which the multicast encryption keys are derived. A removal starts a new
+/// generation. The secret never appears in a recorded log.
 public struct NewsroomKey: Hashable, Sendable, Codable {
-    /// Counts the newsroom's keys, from 1.
+    /// The key's sequence number in the newsroom, from 1.
     public let generation: UInt32
-    /// The SHA-256 digest of the secret: what facts and recorded runs know of the key.
+    /// The SHA-256 digest of the secret, which identifies the key in facts and recorded runs.
     public let commitment: Bytes32
-    /// 32 random bytes; zeros in the replay of a recorded run, which holds no secrets.
+    /// 32 random bytes. They are zeros in a replay, because a recorded run contains no secrets.
     public private(set) var secret = Bytes32.zero
 
     private enum CodingKeys: CodingKey { case generation, commitment }
 
-    /// A key by its parts.
+    /// Creates a key.
     public init(generation: UInt32, commitment: Bytes32, secret: Bytes32) {
         self.generation = generation
         self.commitment = commitment
@@ -20,28 +20,28 @@ public struct NewsroomKey: Hashable, Sendable, Codable {
     }
 }
 
-/// The first message on a link, each way.
+/// The first message that each side sends on a link.
 public struct Hello: Hashable, Sendable, Codable {
-    /// Shows the receiver that the sender knows the newsroom, and nothing to anybody else.
+    /// Proves to the receiver that the sender knows the newsroom, and reveals nothing to others.
     public let tag: Bytes32
-    /// The sender's run, which the link proves to be alive.
+    /// The sender's instance, which the link proves to be alive.
     public let instance: Instance
-    /// The sender's clock.
+    /// The sender's logical clock.
     public let lamport: LamportStamp
     /// The digest of the facts that the sender holds.
     public let factsDigest: Bytes32
-    /// Where the sender listens for TCP links.
+    /// The port on which the sender listens for TCP links.
     public let port: UInt16
-    /// A hash of all that the sender holds, as in its beacons; 0 for a stranger, who need not know.
+    /// A hash of the sender's replicated state, as in its beacons; 0 if sent to a non-member.
     public let digestHint: UInt64
-    /// The sender's wall clock, if it says so: an invite's expiry is judged by it.
+    /// The sender's wall clock, if it sent one. It is used to check an invite's expiry.
     public let wall: WallTime?
-    /// That the sender, who knows no facts yet, holds an invite.
+    /// Proof that the sender, which has no facts yet, holds an invite.
     public let proof: InviteProof?
     /// True if the sender understands facts of format 1; nil from a daemon of 0.1.0.
     public var readsFormat1: Bool?
 
-    /// A greeting by all its parts.
+    /// Creates a hello.
     public init(
         tag: Bytes32, instance: Instance, lamport: LamportStamp, factsDigest: Bytes32,
         port: UInt16, digestHint: UInt64, wall: WallTime? = nil, proof: InviteProof? = nil
@@ -56,8 +56,8 @@ public struct Hello: Hashable, Sendable, Codable {
         self.proof = proof
     }
 
-    /// The digest of the newsroom's id and both keys. The id never travels in clear, so only
-    /// members and whoever has a code can say it, each for itself alone.
+    /// Returns the digest of the newsroom's id and both keys. The id is never sent in clear, so
+    /// only members and holders of a code can compute the tag, and it is valid for one sender only.
     public static func tag(
         of newsroom: NewsroomID, from sender: MemberID, to receiver: MemberID,
         hash: ([UInt8]) -> Bytes32
@@ -68,65 +68,65 @@ public struct Hello: Hashable, Sendable, Codable {
     }
 }
 
-/// Why a link is refused; travels as its number.
+/// The reason why a link is refused. It is sent as its raw value.
 public enum Refusal: UInt32, Hashable, Sendable, Codable {
     /// The other side belongs to another newsroom.
     case otherNewsroom = 1
-    /// The other side's key is not in the roster, and it brought no invite.
+    /// The other side's key is not in the roster, and it presented no invite.
     case notAMember = 2
     /// The other side's invite has expired.
     case inviteExpired = 3
     /// The other side's invite was used up by others.
     case inviteUsed = 4
-    /// This side has as many links as it may, or has one to this member already.
+    /// This side has reached its link limit, or already has a link to this member.
     case enoughLinks = 5
-    /// The other side's key was removed from the newsroom, or the key that invited it.
+    /// The other side's key, or the key that invited it, was removed from the newsroom.
     case removed = 6
-    /// The other side's invite was taken back, or its author is no admin any more.
+    /// The other side's invite was withdrawn, or its author is no longer an admin.
     case inviteWithdrawn = 7
-    /// This side has not heard of the other's invite.
+    /// This side does not know the other side's invite.
     case inviteUnknown = 8
-    /// The other side lacks facts that this side's invite rests on.
+    /// The other side lacks facts that this side's invite depends on.
     case factsMissing = 9
 }
 
-/// What nodes say to each other. Datagrams carry `entries`, `beacons`, `plainAcks`,
-/// `acks` and `ackRefusal`; links carry all.
+/// A message between nodes. Datagrams carry `entries`, `beacons`, `plainAcks`, `acks` and
+/// `ackRefusal`. Links carry every kind.
 public enum Message: Hashable, Sendable, Codable {
-    /// New writes, as they happen.
+    /// New entries, pushed as they are written.
     case entries([NewsroomEntry])
-    /// Signs of life, own or relayed.
+    /// The sender's own or relayed beacons.
     case beacons([Beacon])
-    /// Others' signs of life that the sender heard this long ago: they tell of no later time.
+    /// Other members' beacons that the sender received this long ago. They prove nothing later.
     case heardBeacons([Beacon], ago: Span)
-    /// A member's acks of claims that decide (policy `advisory`).
+    /// A member's acks of deciding claims (policy `advisory`).
     case plainAcks([PlainAck], by: MemberID)
-    /// Acks of pending claims, own or relayed (policy `quorum`).
+    /// The sender's own or relayed acks of pending claims (policy `quorum`).
     case acks([Ack])
-    /// Why a pending claim gets no ack, own or relayed.
+    /// The sender's own or a relayed refusal to acknowledge a pending claim.
     case ackRefusal(AckRefusal)
     /// A link's first message.
     case hello(Hello)
-    /// All facts of the sender: sent when the digests of facts differ.
+    /// The sender's facts, all of which are sent when the facts digests differ.
     case facts([Fact])
-    /// What the sender holds: asks for what it lacks.
+    /// The versions that the sender holds. It requests the entries that the sender lacks.
     case digest(Digest, factsDigest: Bytes32)
-    /// What a digest lacked.
+    /// The entries that the sender of a digest lacked.
     case deltas([NewsroomDelta])
-    /// Asks for the newest beacon of these members, and perhaps for those that follow for a while:
-    /// a direct probe when the receiver is named, an indirect one otherwise.
+    /// Requests the newest beacon of these members and, with `follows`, their next beacons for a
+    /// while. It is a direct probe if it names the receiver, and an indirect probe otherwise.
     case beaconRequest([MemberID], follows: Bool)
-    /// The newsroom's key, for a member.
+    /// The newsroom key, sent to a member.
     case newsroomKey(NewsroomKey)
-    /// The link's end, and why.
+    /// The sender is closing the link for this reason.
     case refused(Refusal)
-    /// Of the daemons' journals, for whoever was away.
+    /// An exchange between journals, which lets a node catch up on history after being away.
     case history(HistoryMessage)
 }
 
 extension Message {
-    /// Whether nothing of it is news: what is known was left out as it was read. Most of what a
-    /// member sends comes several times, so no store need hear of such a message.
+    /// Whether the message is empty after decoding removed its known statements. Most statements
+    /// arrive several times, and an empty message need not be dispatched to the store.
     public var isEmpty: Bool {
         switch self {
         case .entries(let entries): entries.isEmpty

@@ -1,7 +1,7 @@
 internal import Replication
 
 extension NewsroomState {
-    /// Takes in a datagram. The fast path carries news only; all else needs a link.
+    /// Handles a datagram. The fast path carries only updates; all other messages need a link.
     mutating func receive(_ message: Message, from endpoint: Endpoint, _ out: inout Outbox) {
         switch message {
         case .entries(let entries): receive(entries, on: nil, &out)
@@ -24,8 +24,8 @@ extension NewsroomState {
         default: break
         }
         guard link.isGreeted else { return drop(.outOfPlace) }
-        // What is read from a link that ends, after a sleep for one, may be old: it shows nobody
-        // alive. A last word is good at any age.
+        // Data from a closing link may be old, for example after a sleep, so it proves nobody
+        // alive. A goodbye is valid at any age.
         switch message {
         case .entries(let entries): receive(entries, on: id, &out)
         case .beacons(let beacons):
@@ -49,8 +49,8 @@ extension NewsroomState {
         }
     }
 
-    /// Sends what a digest lacks. If the two differ, the own digest follows, which asks for what is
-    /// lacking here, and shows the other side when it holds all.
+    /// Sends the entries that a digest lacks. If the replicas differ, this node's digest follows.
+    /// It requests the entries missing here, and lets the peer see when it is up to date.
     private mutating func reply(to digest: Digest, on id: LinkID, _ out: inout Outbox) {
         let different = replica.differences(from: digest)
         let isShown = !different.isEmpty && linkTable.startsComparison(on: id, at: moment)
@@ -66,12 +66,13 @@ extension NewsroomState {
         if isLacking || !deltas.isEmpty { askForMore(on: id, &out) }
     }
 
-    /// Once all that a peer has shown is held, own claims that still decide are good.
+    /// Marks the node as synced once it has everything in the peer's digest. Its claims that are
+    /// still deciding are then verified.
     mutating func noteSynced(with id: LinkID, _ out: inout Outbox) {
         guard let link = linkTable.links[id], let awaited = link.awaited else { return }
         var others = awaited
         others.members[member] = nil
-        // What a flood has too much of tells nothing of anybody's locks but its own.
+        // Entries that a flooding member wrote beyond its quota affect only that member's locks.
         let period = NewsroomLimits.entriesPeriod
         others.members = others.members.filter { other, _ in
             !quotas.isExceeded(.entries, by: other, within: period, at: moment)
@@ -80,19 +81,19 @@ extension NewsroomState {
             askForMore(on: id, &out)
         } else {
             linkTable.expect(nil, on: id)
-            // An empty digest shows nothing: every member has written something.
+            // An empty digest proves nothing, because every member has written at least one entry.
             if !link.isEnding && !awaited.members.isEmpty { detector.noteSync() }
         }
     }
 
-    /// Asks over one link for what it holds more; not too often.
+    /// Requests missing entries by sending a digest over one link. Requests are rate-limited.
     mutating func askForMore(on id: LinkID, _ out: inout Outbox) {
         guard linkTable.sendsDigest(on: id, at: moment), let link = linkTable.links[id] else {
             return
         }
         var digest = replica.digest
         digest.merge(link.brought)
-        // Or all would send it again and again what it does not take in.
+        // Report rate-limited members as up to date, or peers would keep resending their entries.
         // order-free: each on its own
         for (other, progress) in link.awaited?.members ?? [:]
         where quotas.isResting(from: other, at: moment)
@@ -106,17 +107,18 @@ extension NewsroomState {
         out.send(.digest(digest, factsDigest: facts.digest), to: [id])
     }
 
-    /// A beacon shows that its member holds something that this node lacks: ask the member, or
-    /// anyone else.
+    /// Starts a sync if a beacon shows that its member has data that this node lacks. It uses the
+    /// link to that member, or else a random link.
     ///
-    /// - Parameter isNew: it is known to be, and did not wait in a socket while this machine slept.
+    /// - Parameter isNew: whether the beacon is known to be recent, rather than left in a socket
+    ///   while this machine slept.
     mutating func syncIfBehind(_ beacon: Beacon, isNew: Bool, _ out: inout Outbox) {
         let isBehind =
             !(replica.namespaces[beacon.member]?.progress.map {
                 $0.instance == beacon.instance && $0.version >= beacon.version
             } ?? false)
         let isAlike = beacon.digestHint == digestHint
-        // Equal hints stand for equal state, as good as a digest that shows nothing new.
+        // Equal hints imply equal state, just like a digest that shows nothing new.
         if isNew && !isBehind && isAlike { detector.noteSync() }
         let direct = linkTable.direct(to: beacon.member)
         detector.note(beacon.member, isMissed: isBehind && direct == nil, at: moment)
@@ -134,6 +136,6 @@ extension NewsroomState {
         }
     }
 
-    /// A hash of facts and progress. It may collide: it only starts syncs.
+    /// A hash of the facts and the replica's progress. It may collide, as it only triggers syncs.
     package var digestHint: UInt64 { facts.digest.mixed(into: replica.mark) }
 }

@@ -1,18 +1,18 @@
 internal import Replication
 
-/// What crashes undid: this member's last run, and those of others.
+/// Tracks the claims and releases that this member or its peers lost in a crash.
 public struct PastRuns: Hashable, Sendable {
-    /// What members said in their last run and know nothing of in this one, until they are told.
+    /// The entries that each member lost in its last restart, until they are sent to it.
     private var reminders: [MemberID: [NewsroomEntry]] = [:]
-    /// Own claims of earlier runs of which this run was reminded.
+    /// This member's claims from earlier runs of which this run has been reminded.
     private var recalled: Set<StampID> = []
-    /// Claims of whose loss the disk has a notice, seen or not: a reminder tells nothing new.
+    /// Claims that have a persisted loss notice, seen or not. Reminders of them are ignored.
     private let notedLosses: Set<StampID>
-    /// When the last run was last alive: earlier claims were on disk.
+    /// When the previous run was last alive. Claims made before then were persisted.
     let lastAlive: WallTime
-    /// All claims up to this stamp were dropped: a reminder of one tells nothing new.
+    /// All claims up to this stamp were dropped. Reminders of them are ignored.
     private var dropped = LamportStamp.zero
-    /// When it was last noted on disk that the daemon is alive.
+    /// When the daemon last persisted that it is alive.
     private var aliveNoted: Moment?
 
     init(lastAlive: WallTime = .unknown, notedLosses: [StampID] = []) {
@@ -20,7 +20,8 @@ public struct PastRuns: Hashable, Sendable {
         self.notedLosses = Set(notedLosses)
     }
 
-    /// Keeps what a member's new run contradicts of its last one.
+    /// Stores as reminders the entries of a member's last instance that its new instance
+    /// contradicts.
     mutating func compare(
         _ last: [EntryKey: NewsroomEntry], with next: [EntryKey: NewsroomEntry],
         of author: MemberID
@@ -44,7 +45,8 @@ public struct PastRuns: Hashable, Sendable {
         reminders.removeValue(forKey: author) ?? []
     }
 
-    /// Notes that this run knows of an earlier one's claim; true if that is news, and has room.
+    /// Records a reminder of a claim from an earlier run. Returns true if it is new and within the
+    /// limit.
     @discardableResult
     mutating func recall(_ claim: StampID) -> Bool {
         claim.lamport > dropped && !notedLosses.contains(claim)

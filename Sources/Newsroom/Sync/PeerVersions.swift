@@ -1,8 +1,8 @@
 public import Replication
 
-/// Daemons of different versions in one newsroom.
+/// Support for daemons of different versions in one newsroom.
 extension NewsroomState {
-    /// The version of a member's daemon; nil if nothing of that daemon was heard in this run.
+    /// Returns the version of a member's daemon, or nil if this run has no information about it.
     public func software(of other: MemberID) -> String? {
         if isTooOld(other) { return Self.unannouncedVersion }
         guard let presence = replica.entry(other, .presence)?.payload.presence else { return nil }

@@ -1,14 +1,15 @@
 internal import Replication
 
-/// What a crash undid. A claim and a release are answered and told to everybody before the disk has
-/// them; a member that begins a run without them is reminded by whoever heard them.
+/// Crash recovery. Claims and releases are answered and broadcast before they are durable. If a
+/// member restarts without them, the peers that received them send it reminders.
 extension NewsroomState {
-    /// Takes in what a run of a member wrote, and keeps what the run contradicts of the last one.
+    /// Merges entries of a member's instance, and keeps any entries of its previous instance that
+    /// they contradict.
     mutating func merge(
         from author: MemberID, at instance: Instance,
         _ merge: (inout NewsroomReplica) -> Set<EntryKey>
     ) -> Set<EntryKey> {
-        // Only a log that will be replaced whole: of another this would be a copy.
+        // Keep only a log that will be replaced entirely. Keeping any other would force a copy.
         let last = replica.namespaces[author]?.current.flatMap {
             $0.instance < instance ? $0 : nil
         }
@@ -20,7 +21,7 @@ extension NewsroomState {
         return changed
     }
 
-    /// Sends a member what it forgot, over the first link on which it can be told.
+    /// Sends each member the entries that it lost, as soon as there is a direct link to it.
     mutating func remind(_ out: inout Outbox) {
         for author in pastRuns.forgetful {
             guard let link = linkTable.direct(to: author) else { continue }
@@ -28,8 +29,9 @@ extension NewsroomState {
         }
     }
 
-    /// Hears what an earlier run of this member said: it stands, as far as it can. Of a key that is
-    /// in use elsewhere nobody can tell whose word it was.
+    /// Applies a reminder of a claim or release from an earlier run of this member, as far as
+    /// possible. It is ignored while two machines use the key, because either could have written
+    /// it.
     mutating func recall(_ entry: NewsroomEntry, _ out: inout Outbox) {
         guard entry.instance < instance, standing.isActive, !isCloned(member),
             case .claim(let said) = entry.payload.body, pastRuns.recall(said.id)
@@ -37,7 +39,7 @@ extension NewsroomState {
         let mine = lockTable.claim(of: said.article, by: member)
         if let mine, mine.isHeld, mine.id <= said.id {
             if !said.isHeld { return lose(mine, to: nil, .undone, &out) }
-            // The same tenure under a later token, which others have seen.
+            // The same tenure under a later token, which peers have already seen.
             if mine.id < said.id { claimAgain(mine, naming: [mine.id, said.id], &out) }
         } else if said.isHeld, mine.map({ $0.id < said.id }) ?? true,
             said.since >= pastRuns.lastAlive, said.id.lamport > lockTable.forgotten

@@ -1,15 +1,15 @@
 public import Replication
 
-/// One side of a link is behind with a member's writes and does not get on: a relay leaves some
-/// out, a daemon takes nothing in, or the writes do not add up.
+/// A stalled sync: one side of a link is behind on a member's entries and makes no progress. A
+/// relay may be omitting entries, a daemon may be rejecting them, or they may be inconsistent.
 ///
-/// In a busy newsroom digests nearly always differ, for something is on its way. So what counts is
-/// how long the side that is behind has stood still.
+/// In a busy newsroom digests nearly always differ, because some entries are in flight. What
+/// matters is therefore how long the lagging side has made no progress.
 struct Standstill: Hashable, Sendable {
-    /// How far that side is.
+    /// The progress of the lagging side.
     let progress: Progress
     private let since: Moment
-    /// When that was last shown.
+    /// When that progress was last observed.
     private let shown: Moment
 
     init(at progress: Progress, after last: Standstill?, now: Moment) {
@@ -18,20 +18,20 @@ struct Standstill: Hashable, Sendable {
         shown = now
     }
 
-    /// Whether it has lasted, and was shown within `span`.
+    /// Returns whether the stall has lasted long enough to report, and was observed within `span`.
     func isLasting(within span: Span, at now: Moment) -> Bool {
         shown - since >= NewsroomLimits.standstill && now - shown <= span
     }
 }
 
 extension LinkTable {
-    /// Notes what the other side lacked, by its digest, of what third members wrote.
+    /// Records which entries of third members the peer lacked, according to its digest.
     mutating func noteLacking(_ deltas: [NewsroomDelta], on id: LinkID, at now: Moment) {
         guard let link = links[id] else { return }
-        // Its own writes are the other kind, which its beacons show.
+        // A stall on the peer's own entries is detected from its beacons, so keep it.
         var standstills: [MemberID: Standstill] = [:]
         standstills[link.member] = link.standstills[link.member]
-        // What is held beyond a gap is sent again and again until the gap is closed.
+        // Entries beyond a gap are resent until the gap is closed.
         for delta in deltas where delta.member != link.member && delta.upTo > delta.from {
             standstills[delta.member] = Standstill(
                 at: Progress(instance: delta.instance, version: delta.from),
@@ -40,7 +40,7 @@ extension LinkTable {
         change(id) { $0.standstills = standstills }
     }
 
-    /// Notes how far this node is with what the other side wrote itself; nil if it holds all.
+    /// Records this node's progress with the peer's own entries; nil if it has them all.
     mutating func noteBehind(at progress: Progress?, on id: LinkID, now: Moment) {
         change(id) { link in
             link.standstills[link.member] = progress.map {
@@ -51,7 +51,7 @@ extension LinkTable {
 }
 
 extension NewsroomState {
-    /// The members with whom this one has held different things for long, neither side getting on.
+    /// The members with which a sync has been stalled for a long time, in either direction.
     public var membersAtOdds: [MemberID] {
         // order-free: sorted
         let links = linkTable.links.values.filter { link in

@@ -3,7 +3,7 @@ public struct ArticleID: Hashable, Comparable, Sendable, Codable, CustomStringCo
     /// The id's text.
     public let text: Text
 
-    /// Takes in an id, unless it is empty, too long, or holds a control character.
+    /// Creates an id. Throws if the string is empty, too long or contains a control character.
     public init(_ string: String) throws(TextError) {
         text = try Text(string, limit: NewsroomLimits.articleBytes)
     }
@@ -14,9 +14,9 @@ public struct ArticleID: Hashable, Comparable, Sendable, Codable, CustomStringCo
     /// The id as a string.
     public var description: String { text.description }
 
-    /// Reads a string.
+    /// Decodes the id from a string.
     public init(from decoder: any Decoder) throws { text = try Text(from: decoder) }
 
-    /// Writes a string.
+    /// Encodes the id as a string.
     public func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }
 }

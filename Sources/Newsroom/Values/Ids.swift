@@ -1,7 +1,7 @@
 public import Replication
 
-/// A newsroom: the first half of its genesis fact's id. It fits into a code that people type, and
-/// nobody finds another genesis with these 128 bits.
+/// Identifies a newsroom by the first half of its genesis fact's id. These 128 bits fit into a code
+/// that people type, and finding another genesis fact with the same bits is infeasible.
 public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
     private let high: UInt64
     private let low: UInt64
@@ -9,10 +9,10 @@ public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
     /// The number of bytes.
     public static let byteCount = 16
 
-    /// The newsroom that this fact founded.
+    /// Creates the id of the newsroom that this fact founded.
     public init(of genesis: FactID) { (high, low, _, _) = genesis.digest.words }
 
-    /// The newsroom with these bytes, or nil unless there are exactly 16.
+    /// Creates an id from its bytes. Returns nil unless there are exactly 16.
     public init?(_ bytes: some Collection<UInt8>) {
         guard bytes.count == NewsroomID.byteCount else { return nil }
         func word(_ bytes: some Sequence<UInt8>) -> UInt64 {
@@ -30,7 +30,7 @@ public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
     /// 32 lower-case hexadecimal digits.
     public var description: String { high.hex + low.hex }
 
-    /// The fact that founded it. Of several, which nobody has the time to make, the first counts.
+    /// Returns the fact that founded the newsroom. If several collide, the lowest id wins.
     func genesis(among facts: [FactID: Fact]) -> Fact? {
         // order-free: a minimum
         facts.values.filter { fact in
@@ -39,36 +39,36 @@ public struct NewsroomID: Hashable, Sendable, Codable, CustomStringConvertible {
     }
 }
 
-/// A fact: the SHA-256 digest of its content.
+/// Identifies a fact by the SHA-256 digest of its content.
 public struct FactID: Hashable, Comparable, Sendable, Codable {
     /// The digest.
     public let digest: Bytes32
 
-    /// A fact by its digest.
+    /// Creates an id from a digest.
     public init(_ digest: Bytes32) { self.digest = digest }
 
-    /// That of the digest.
+    /// Returns the digest's hash.
     public func _rawHashValue(seed: Int) -> Int { digest._rawHashValue(seed: seed) }
 
     /// Byte-wise order.
     public static func < (left: FactID, right: FactID) -> Bool { left.digest < right.digest }
 
-    /// Reads 64 hexadecimal digits.
+    /// Decodes the id from 64 hexadecimal digits.
     public init(from decoder: any Decoder) throws { self.init(try Bytes32(from: decoder)) }
 
-    /// Writes 64 hexadecimal digits.
+    /// Encodes the id as 64 hexadecimal digits.
     public func encode(to encoder: any Encoder) throws { try digest.encode(to: encoder) }
 }
 
-/// Names what a member said once: a claim, an action, a question. It is the Lamport stamp at which
-/// it was said, and who said it; no stamp is used twice, so no two things have one name.
+/// Identifies a claim, application action or ask by its Lamport stamp and its author. A member
+/// never reuses a stamp, so the id is unique.
 public struct StampID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// When, by the member's clock.
+    /// The stamp, from the author's logical clock.
     public let lamport: LamportStamp
-    /// By whom.
+    /// The author.
     public let member: MemberID
 
-    /// An id by its parts.
+    /// Creates an id.
     public init(lamport: LamportStamp, member: MemberID) {
         self.lamport = lamport
         self.member = member
@@ -83,56 +83,56 @@ public struct StampID: Hashable, Comparable, Sendable, Codable, CustomStringConv
     public var description: String { "\(lamport.value)-\(member)" }
 }
 
-/// Counts the tenures of one article, from 1; saturates at 2^53 - 1.
+/// The sequence number of an article's tenures, from 1. It saturates at 2^53 - 1.
 public struct Term: Hashable, Comparable, Sendable, Codable {
     /// The number, at most 2^53 - 1.
     public let number: UInt64
 
-    /// Before the first claim.
+    /// The term before the first claim.
     public static let zero = Term(clamping: 0)
 
-    /// The term nearest to `number`: a peer may send any.
+    /// Creates a term, clamping `number` because a peer may send any value.
     public init(clamping number: UInt64) { self.number = min(number, LamportStamp.max.value) }
 
-    /// The following term, or the last one.
+    /// The following term, saturating at the maximum.
     public var next: Term { Term(clamping: number &+ 1) }
 
     /// Earlier terms first.
     public static func < (left: Term, right: Term) -> Bool { left.number < right.number }
 
-    /// Reads a number, clamping it.
+    /// Decodes a number and clamps it.
     public init(from decoder: any Decoder) throws {
         self.init(clamping: try decoder.singleValueContainer().decode(UInt64.self))
     }
 
-    /// Writes the number.
+    /// Encodes the number.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(number)
     }
 }
 
-/// The very bytes that a member signed, and its Ed25519 signature over them. They are kept and
-/// relayed as they came, so fields that this version does not know survive.
+/// The exact bytes that a member signed, and its Ed25519 signature over them. They are stored and
+/// relayed unchanged, so fields that this version does not know are preserved.
 public struct SignedStatement: Hashable, Sendable, Codable {
-    /// What was signed.
+    /// The signed bytes.
     public let content: [UInt8]
-    /// 64 bytes.
+    /// The signature, 64 bytes.
     public let signature: [UInt8]
 
-    /// Whether a datagram has room for it, besides what it takes to seal and name it.
+    /// Whether the statement fits into a datagram, allowing for headers and encryption.
     var fitsDatagram: Bool {
         content.count + signature.count <= NewsroomLimits.datagramBytes - 128
     }
 
-    /// Content and signature.
+    /// Creates a statement.
     public init(content: [UInt8], signature: [UInt8]) {
         self.content = content
         self.signature = signature
     }
 
-    /// A word of each half of the signature: the first half is the signer's to choose, the second
-    /// follows from that and from the content (RFC 8032).
+    /// The XOR of 8 bytes from each half of the signature. The signer chooses the first half, and
+    /// the second follows from the first and from the content (RFC 8032).
     public var mark: UInt64 {
         signature.withUnsafeBytes { bytes in
             guard bytes.count == 64 else { return 0 }
@@ -141,14 +141,15 @@ public struct SignedStatement: Hashable, Sendable, Codable {
         }
     }
 
-    /// Feeds the mark only: it is another for every content. Of what is not verified that can be
-    /// forged, so a table of such statements would be slow to search.
+    /// Hashes only the mark, which differs for every content. The mark of an unverified statement
+    /// can be forged, so a hash table of such statements could be made slow.
     public func hash(into hasher: inout Hasher) { hasher.combine(mark) }
 
-    /// That of the mark.
+    /// Returns the mark's hash.
     public func _rawHashValue(seed: Int) -> Int { mark.quickHash(seed: seed) }
 
-    /// Compares a word at a time: arrays compare each byte, and every statement is looked up.
+    /// Compares many bytes at a time, because arrays compare byte by byte and every statement is
+    /// looked up.
     public static func == (left: SignedStatement, right: SignedStatement) -> Bool {
         areEqual(left.signature, right.signature) && areEqual(left.content, right.content)
     }
@@ -161,14 +162,14 @@ public struct SignedStatement: Hashable, Sendable, Codable {
         return difference == 0
     }
 
-    /// Reads two strings of hexadecimal digits.
+    /// Decodes two strings of hexadecimal digits.
     public init(from decoder: any Decoder) throws {
         var container = try decoder.unkeyedContainer()
         content = try SignedStatement.bytes(in: &container)
         signature = try SignedStatement.bytes(in: &container)
     }
 
-    /// Writes two strings of hexadecimal digits: a recorded log stays readable.
+    /// Encodes two strings of hexadecimal digits, which keeps a recorded log readable.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.unkeyedContainer()
         try container.encode(content.hex)

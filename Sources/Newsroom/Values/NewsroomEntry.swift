@@ -1,44 +1,45 @@
 public import Replication
 
-/// What an entry is about.
+/// The key of an entry in a member's namespace.
 public enum EntryKey: Hashable, Sendable, Codable {
     /// The member's presence.
     case presence
-    /// The member's claim of an article.
+    /// The member's claim on an article.
     case claim(ArticleID)
-    /// A place in the member's window of application actions.
+    /// A slot in the member's window of application actions.
     case action(ActionSlot)
-    /// The member's word on which other members its editor is, too.
+    /// The member's list of its editor's other devices.
     case devices
     /// The member's away note and yield requests.
     case status
-    /// The member's place in the line for an article.
+    /// The member's wait request for an article.
     case wish(ArticleID)
     /// The member's answer to a member who asks for an article.
     case answer(ArticleID, MemberID)
-    /// A kind that this version does not know: kept and relayed, not judged.
+    /// A kind that this version does not know. It is stored and relayed, but not interpreted.
     case other([UInt8])
 }
 
-/// What an entry says.
+/// The value of an entry.
 ///
-/// Indirect: entries are passed on and sorted a lot, and a claim has a dozen parts to copy.
+/// The enum is indirect because entries are often passed around and sorted, and a claim has a dozen
+/// fields to copy.
 public indirect enum EntryBody: Hashable, Sendable, Codable {
-    /// The member's instance and how far it goes.
+    /// The member's instance, with its base and floor versions.
     case presence(Presence)
     /// A claim.
     case claim(Claim)
     /// An application action.
     case action(ApplicationAction)
-    /// An application action that is too old to be told of; its author dropped it.
+    /// An application action that its author dropped because it is too old to deliver.
     case expiredAction
-    /// The members that its editor is, too, in order.
+    /// The editor's other devices, sorted.
     case devices([MemberID])
     /// The member's away note and yield requests.
     case status(MemberStatus)
-    /// A wish for an article.
+    /// A wait request for an article.
     case wish(Wish)
-    /// A wish that was fulfilled or given up.
+    /// A wait request that was fulfilled or withdrawn.
     case withdrawnWish
     /// An answer to a member who asks for an article.
     case answer(Answer)
@@ -50,19 +51,20 @@ public indirect enum EntryBody: Hashable, Sendable, Codable {
     }
 }
 
-/// What a member's running daemon says about itself; written last of an instance's first batch,
-/// and again when tombstones were collected.
+/// The entry in which a running daemon describes itself. It is written last in an instance's first
+/// batch, and again when tombstones are collected.
 public struct Presence: Hashable, Sendable, Codable {
     /// The version that completes the instance's first batch.
     public let base: Version
-    /// Entries at or below it are dead: their tombstones were collected after the horizon.
+    /// Entries at or below this version are dead: their tombstones were collected after the
+    /// horizon.
     public let floor: Version
-    /// The highest stamp, or term, of a claim that the member has forgotten.
+    /// The highest stamp or term of any claim that the member has deleted.
     public let forgotten: LamportStamp
     /// The daemon's version; nil from 0.1.0.
     public let software: Text?
 
-    /// A presence by its parts.
+    /// Creates a presence.
     public init(
         base: Version, floor: Version = .zero, forgotten: LamportStamp = .zero,
         software: Text? = nil
@@ -78,25 +80,25 @@ public struct Presence: Hashable, Sendable, Codable {
 public struct NewsroomPayload: EntryPayload {
     /// The value.
     public let body: EntryBody
-    /// The signed bytes, which are what travels.
+    /// The signed bytes, which are sent to peers.
     public let statement: SignedStatement
 
-    /// A value and the statement that it was read from.
+    /// Creates a payload from a value and the statement that it was decoded from.
     public init(body: EntryBody, statement: SignedStatement) {
         self.body = body
         self.statement = statement
     }
 
-    /// The version that completes the instance's first batch, on a presence.
+    /// The version that completes the instance's first batch; nil unless this is a presence.
     public var instanceBase: Version? { presence?.base }
 
-    /// The floor below which entries are dead, on a presence.
+    /// The floor below which entries are dead; nil unless this is a presence.
     public var floor: Version? { presence?.floor }
 
-    /// Bytes of what was signed.
+    /// The size of the signed content in bytes.
     public var size: Int { statement.content.count }
 
-    /// Its statement's.
+    /// The statement's mark.
     public var mark: UInt64 { statement.mark }
 
     var presence: Presence? { body.presence }
@@ -104,7 +106,7 @@ public struct NewsroomPayload: EntryPayload {
 
 /// One signed write of one member.
 public typealias NewsroomEntry = Entry<EntryKey, NewsroomPayload>
-/// What a digest lacks of one member.
+/// The entries of one member that a digest lacks.
 public typealias NewsroomDelta = Delta<EntryKey, NewsroomPayload>
 /// All members' namespaces.
 public typealias NewsroomReplica = Replica<EntryKey, NewsroomPayload>

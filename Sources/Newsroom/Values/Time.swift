@@ -1,5 +1,5 @@
-/// A reading of the machine's monotonic clock, counted from an arbitrary start. It does not
-/// travel and means nothing on another machine or after a restart.
+/// A reading of the machine's monotonic clock, counted from an arbitrary start. It is never sent,
+/// because it is meaningless on another machine or after a restart.
 public struct Moment: Hashable, Comparable, Sendable, Codable {
     /// Milliseconds since the clock's start.
     public let milliseconds: Int64
@@ -57,21 +57,21 @@ public struct Span: Hashable, Comparable, Sendable, Codable {
         Span(milliseconds: span.milliseconds &* count)
     }
 
-    /// A part of it; `count` is not 0.
+    /// The span divided by `count`, which must not be 0.
     public static func / (span: Span, count: Int64) -> Span {
         Span(milliseconds: span.milliseconds / count)
     }
 
-    /// No time.
+    /// The zero-length span.
     public static let zero = Span(milliseconds: 0)
 }
 
-/// A wall clock's reading, for people to read and for local deadlines that outlast a restart.
+/// A wall clock reading, for display and for local deadlines that outlast a restart.
 public struct WallTime: Hashable, Comparable, Sendable, Codable {
-    /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of whoever read it.
+    /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of the machine that read it.
     public let millisecondsSinceEpoch: Int64
 
-    /// Nobody read a clock yet.
+    /// The placeholder for a missing reading.
     public static let unknown = WallTime(millisecondsSinceEpoch: 0)
 
     /// A reading in milliseconds since 1970.
@@ -84,20 +84,20 @@ public struct WallTime: Hashable, Comparable, Sendable, Codable {
         left.millisecondsSinceEpoch < right.millisecondsSinceEpoch
     }
 
-    /// Whether no more than `span` has passed since `earlier`.
+    /// Returns whether no more than `span` has passed since `earlier`.
     func isWithin(_ span: Span, after earlier: WallTime) -> Bool {
         millisecondsSinceEpoch &- earlier.millisecondsSinceEpoch <= span.milliseconds
     }
 }
 
-/// Both clocks, read when an action was made.
+/// The readings of both clocks when an action was created.
 public struct Time: Hashable, Sendable, Codable {
-    /// What is decided by.
+    /// The monotonic reading, on which decisions are based.
     public let monotonic: Moment
-    /// What people read.
+    /// The wall clock reading, for display.
     public let wall: WallTime
 
-    /// Both readings.
+    /// Creates a pair of readings.
     public init(monotonic: Moment, wall: WallTime) {
         self.monotonic = monotonic
         self.wall = wall

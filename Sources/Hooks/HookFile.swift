@@ -2,16 +2,17 @@ internal import BylineClient
 internal import Foundation
 internal import PrivateFiles
 
-/// An executable in the directory of hooks, which this user alone may change: whoever else may can
-/// run any program as this user.
+/// An executable in the hooks directory. Only this user may be able to modify it, because anyone
+/// else who can could run any program as this user.
 enum HookFile {
-    /// The hook's path; nil where there is none.
+    /// Returns the hook's path, or nil if the hook does not exist.
     ///
-    /// - Throws: ``Obstacle`` when it may not be run.
+    /// - Throws: ``Obstacle`` if the hook is unsafe or not executable.
     static func path(of name: String, in directory: String) throws(Obstacle) -> String? {
         let path = "\(directory)/\(name)"
         do {
-            // In this order: then the file that is run is the one that was checked.
+            // Check the directory first, so that the checked file cannot be replaced before it
+            // runs.
             try PrivateFile.checkDirectory(directory)
             guard try PrivateFile.check(path, isSecret: false) else { return nil }
         } catch {
@@ -19,7 +20,7 @@ enum HookFile {
         }
         guard access(path, X_OK) == 0 else {
             throw Obstacle(
-                "\(path) is not executable: run `chmod +x \(path.quotedForShell)`, or take it away")
+                "\(path) is not executable: run `chmod +x \(path.quotedForShell)`, or remove it")
         }
         return path
     }

@@ -1,23 +1,25 @@
-/// The caps of what a daemon runs for its editor. Tests give shorter times.
+/// The limits on running hooks. Tests use shorter times.
 public struct HookLimits: Sendable {
-    /// Hooks that run at once: an editor's machine is for writing, not for scripts.
+    /// The maximum number of concurrent hooks, kept low so that scripts do not slow the editor's
+    /// machine.
     public static let atOnce = 4
-    /// Events that wait for their turn; more are dropped and counted. A daemon that starts learns
-    /// of all locks at once, and a newsroom has hundreds.
+    /// The maximum number of queued events. Further events are dropped and counted. A starting
+    /// daemon learns of all locks at once, and a newsroom has hundreds.
     public static let waiting = 1_024
-    /// Bytes of one event in JSON: a pipe takes as many before anybody reads, so the daemon never
-    /// waits for a hook that does not. A lock has some hundreds.
+    /// The maximum size of an event in JSON. A pipe buffers this much, so the daemon never blocks
+    /// on a hook that does not read. A lock takes a few hundred bytes.
     static let eventBytes = 65_536
-    /// Bytes of a hook's output that go into the log: some lines; the rest is read and let go.
+    /// The number of bytes of a hook's output that are logged. The rest is read and discarded.
     static let outputBytes = 4_096
-    /// How often a hook that closed its output is looked after.
+    /// The interval at which a hook that has closed its output is polled for exit.
     static let lookMilliseconds: Int32 = 50
 
     /// How long a hook may run before it is sent SIGTERM.
     public var patience = Duration.seconds(10)
-    /// How long it has from then until SIGKILL; as long has one that runs while the daemon stops.
+    /// The time from SIGTERM to SIGKILL. It is also the time that a running hook gets to finish
+    /// when the daemon stops.
     public var grace = Duration.seconds(2)
 
-    /// The caps of a daemon.
+    /// Creates the default limits.
     public init() {}
 }

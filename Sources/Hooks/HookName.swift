@@ -1,17 +1,17 @@
 internal import BylineClient
 
-/// The hooks there are: each is an executable of this name in the home's directory `hooks`.
+/// The names of the hooks. Each is an executable in the home's `hooks` directory.
 enum HookName {
-    /// Each has the hook `on-NAME`, and ``EventName/taken`` that of a claim.
+    /// The events that run the hook `on-NAME`. ``EventName/taken`` runs `on-claimed`.
     private static let events: Set<EventName> = [
         .lost, .asked, .given, .claimed, .released, .yield,
     ]
 
-    /// The hooks that an event runs, in their order.
+    /// Returns the hooks that an event runs, in order.
     static func names(for event: Event) -> [String] {
         let name = event.name == .taken ? .claimed : event.name
-        // Whoever has it now had not known of the claim, or this machine was away: both may have
-        // written.
+        // The new holder did not know of the claim, or this machine was away, so both editors may
+        // have changed the text.
         let isConflict = name == .lost && [.tie, .away].contains(event.reason)
         return (events.contains(name) ? ["on-\(name.rawValue)"] : [])
             + (isConflict ? ["on-conflict"] : [])

@@ -2,17 +2,17 @@ internal import BylineClient
 internal import CSpawn
 internal import Foundation
 
-/// A hook that runs, in a process group of its own, with one event as its input.
+/// A running hook, in its own process group, with one event as its input.
 final class HookProcess {
     private let pid: pid_t
     private let output: Int32
-    /// What it wrote, to both its streams, up to `HookLimits.outputBytes`.
+    /// The hook's standard output and standard error, up to `HookLimits.outputBytes`.
     private(set) var said: [UInt8] = []
     private var isOutputOpen = true
 
-    /// Starts `path` in `directory` with these variables.
+    /// Starts `path` in `directory` with the given environment.
     ///
-    /// - Throws: ``Obstacle`` when the system cannot start it.
+    /// - Throws: ``Obstacle`` if the process cannot be started.
     init(
         path: String, in directory: String, environment: [String: String], input: Data
     ) throws(Obstacle) {
@@ -34,26 +34,26 @@ final class HookProcess {
 
     deinit { close(output) }
 
-    /// Waits for its end, and sees to it: SIGTERM to its group at the deadline, which may come
-    /// nearer, SIGKILL after the grace.
+    /// Waits for the hook to exit. Sends SIGTERM to its group at the deadline, which may move
+    /// earlier, and SIGKILL after the grace period.
     ///
-    /// - Returns: how it ended; nil when all went well.
+    /// - Returns: A description of the failure, or nil if the hook succeeded.
     func end(within limits: HookLimits, deadline: () -> ContinuousClock.Instant) -> String? {
         var asked: ContinuousClock.Instant?
         var isKilled = false
         while true {
-            // Its output ends with it, as a rule: then this does not wait for the next look.
+            // The output usually closes when the hook exits, which ends this wait early.
             read(within: HookLimits.lookMilliseconds)
             var status: Int32 = 0
             if waitpid(pid, &status, WNOHANG) == pid {
                 read(within: 0)
                 guard asked == nil else {
-                    return "did not end within \(limits.patience) and was ended: let it leave long "
-                        + "work to another program"
+                    return "did not finish within \(limits.patience) and was terminated: move "
+                        + "long-running work to a separate program"
                 }
                 let (signal, code) = (status & 0x7f, (status >> 8) & 0xff)
-                if signal != 0 { return "was ended by signal \(signal)" }
-                return code == 0 ? nil : "ended with \(code)"
+                if signal != 0 { return "was terminated by signal \(signal)" }
+                return code == 0 ? nil : "exited with status \(code)"
             }
             let now = ContinuousClock.now
             if let asked, !isKilled, now - asked >= limits.grace {
@@ -66,7 +66,7 @@ final class HookProcess {
         }
     }
 
-    /// Reads what it wrote, or waits a moment for it.
+    /// Reads the available output, waiting up to `milliseconds` for it.
     private func read(within milliseconds: Int32) {
         var wanted = pollfd(fd: isOutputOpen ? output : -1, events: Int16(POLLIN), revents: 0)
         guard poll(&wanted, 1, milliseconds) > 0 else { return }
@@ -88,8 +88,8 @@ final class HookProcess {
         return (ends[0], ends[1])
     }
 
-    /// Puts the event into the pipe, whole, before anybody reads: so no write waits for the hook,
-    /// or finds the pipe closed. Closes the end that is written to.
+    /// Writes the whole event to the pipe before the hook starts, so the write cannot block or find
+    /// the pipe closed. Closes the write end.
     private static func fill(
         _ end: Int32, with input: Data, for path: String
     ) throws(Obstacle) {
@@ -98,8 +98,8 @@ final class HookProcess {
         let written = input.withUnsafeBytes { write(end, $0.baseAddress, $0.count) }
         guard written == input.count else {
             throw Obstacle(
-                "\(path) is not run: its event has \(input.count) bytes, more than the "
-                    + "\(HookLimits.eventBytes) that fit")
+                "\(path) was not run: its event has \(input.count) bytes, and the limit is "
+                    + "\(HookLimits.eventBytes)")
         }
     }
 
@@ -113,7 +113,7 @@ final class HookProcess {
         posix_spawn_file_actions_adddup2(&actions, streams[0], 0)
         posix_spawn_file_actions_adddup2(&actions, streams[1], 1)
         posix_spawn_file_actions_adddup2(&actions, streams[1], 2)
-        // With the daemon's lock or port open, what a hook leaves behind would keep a daemon out.
+        // A leftover process that inherited the daemon's lock or port would block the next daemon.
         posix_spawn_file_actions_addclosefrom_np(&actions, 3)
 
         var attributes = posix_spawnattr_t()
@@ -139,8 +139,8 @@ final class HookProcess {
         let problem = posix_spawn(&pid, path, &actions, &attributes, &arguments, &variables)
         guard problem == 0 else {
             throw Obstacle(
-                "\(path) cannot be run: \(String(cString: strerror(problem))); a script begins "
-                    + "with a line such as #!/bin/sh")
+                "\(path) cannot be run: \(String(cString: strerror(problem))); a script "
+                    + "must begin with a line such as #!/bin/sh")
         }
         return pid
     }

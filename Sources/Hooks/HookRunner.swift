@@ -4,11 +4,11 @@ internal import Foundation
 public import Logging
 internal import Synchronization
 
-/// Runs the executables in the home's directory `hooks` when something happens, each with the
-/// event as JSON on its standard input, the same as `byline watch --json` prints.
+/// Runs the executables in the home's `hooks` directory when events occur. Each receives the event
+/// on standard input, as the JSON that `byline watch --json` prints.
 ///
-/// The caller's thread waits for no hook. Hooks run in a few lanes, a thread each;
-/// an article keeps to one lane, so that what happens to it is told in order.
+/// The caller never waits for a hook. Hooks run on a few serial queues, or lanes. An article always
+/// uses the same lane, so its events are delivered in order.
 public final class HookRunner: Sendable {
     private let directory: String
     private let home: String
@@ -21,32 +21,33 @@ public final class HookRunner: Sendable {
     private struct State {
         var waiting = 0
         var isClosed = false
-        /// When those that run while the daemon stops must be done.
+        /// The deadline for hooks that are still running when the daemon stops.
         var closing: ContinuousClock.Instant?
         var counts = Counts()
-        /// What went wrong with each hook that has not run well since.
+        /// The last error of each hook that has not succeeded since.
         var problems: [String: String] = [:]
     }
 
-    /// What happened since the daemon started.
+    /// Counters since the daemon started.
     public struct Counts: Hashable, Sendable {
-        /// Hooks that ran and ended with 0.
+        /// The number of hooks that exited with status 0.
         public var done: UInt64 = 0
-        /// Hooks that could not run, ended otherwise, or were ended.
+        /// The number of hooks that could not start, exited with an error or were terminated.
         public var failed: UInt64 = 0
-        /// Events that found too many waiting before them.
+        /// The number of events dropped because the queue was full.
         public var dropped: UInt64 = 0
     }
 
-    /// Looks for hooks in the directory `hooks` of the home at `state`.
+    /// Creates a runner for the hooks in a home's `hooks` directory.
     ///
     /// - Parameters:
-    ///   - location: the daemon's home; hooks run in it.
-    ///   - limits: their times.
+    ///   - location: The daemon's home, which is also the hooks' working directory.
+    ///   - limits: The hooks' timeouts.
     public init(of location: HomeLocation, limits: HookLimits = HookLimits(), logger: Logger) {
         home = location.state
         directory = home + "/hooks"
-        // A home that was not named is found by the same variables as the daemon found it.
+        // Unless the home was given explicitly, a hook finds it by the same variables as the
+        // daemon.
         environment = ProcessInfo.processInfo.environment
             .merging(location.named.map { ["BYLINE_HOME": $0] } ?? [:]) { $1 }
         self.limits = limits
@@ -54,15 +55,15 @@ public final class HookRunner: Sendable {
         lanes = (0..<HookLimits.atOnce).map { DispatchQueue(label: "byline.hooks.\($0)") }
     }
 
-    /// What happened since the daemon started.
+    /// The counters since the daemon started.
     public var counts: Counts { state.withLock { $0.counts } }
 
-    /// What is wrong with hooks, a sentence each.
+    /// One message for each failing hook.
     public var problems: [String] {
         state.withLock { $0.problems.sorted { $0.key < $1.key }.map(\.value) }
     }
 
-    /// Has the hooks of an event run, in their turn, if there is a directory of hooks.
+    /// Queues an event's hooks, if the hooks directory exists.
     public func take(_ event: Event) {
         let names = HookName.names(for: event)
         guard !names.isEmpty, let article = event.article, access(directory, F_OK) == 0 else {
@@ -84,7 +85,8 @@ public final class HookRunner: Sendable {
         }
     }
 
-    /// Runs nothing more: what waits is dropped, and what runs has the grace to end. Waits for it.
+    /// Stops the runner. Drops the queued events, and waits for running hooks, which get the grace
+    /// period to finish.
     public func close() {
         state.withLock {
             $0.isClosed = true
@@ -97,7 +99,7 @@ public final class HookRunner: Sendable {
         Int(article.utf8.reduce(0 as UInt32) { $0 &* 31 &+ UInt32($1) }) % HookLimits.atOnce
     }
 
-    // MARK: In a lane
+    // MARK: Running on a lane
 
     private func run(_ names: [String], _ event: Event, _ article: String) {
         guard !state.withLock({ $0.isClosed }) else { return }
@@ -118,7 +120,7 @@ public final class HookRunner: Sendable {
         _ path: String, as name: String, _ event: Event, _ article: String
     ) throws(Obstacle) {
         guard let input = try? APICoding.encode(event) else {
-            throw Obstacle("its event cannot be written as JSON; tell whoever made Byline")
+            throw Obstacle("its event cannot be encoded as JSON; please report this bug")
         }
         let variables = ["BYLINE_EVENT": event.name.rawValue, "BYLINE_ARTICLE": article]
         let process = try HookProcess(
@@ -136,7 +138,7 @@ public final class HookRunner: Sendable {
             clear(name)
             return state.withLock { $0.counts.done += 1 }
         }
-        fail(name, "hook \(name) \(how); what it said is in bylined's log", said: said)
+        fail(name, "hook \(name) \(how); its output is in bylined's log", said: said)
     }
 
     private func clear(_ name: String) {

@@ -75,7 +75,7 @@ final class LogindConnection {
         return SleepInhibitor(descriptor: descriptor)
     }
 
-    /// The next signal that has arrived. Does not wait.
+    /// Returns the next queued signal. Does not block.
     func nextSignal() -> Signal? {
         dbus_connection_read_write(connection, 0)
         while let message = dbus_connection_pop_message(connection) {
@@ -95,7 +95,7 @@ final class LogindConnection {
         return nil
     }
 
-    /// A first argument of 32 bits, if it has this D-Bus type.
+    /// Returns the message's first argument, a 32-bit value, if it has this D-Bus type.
     private static func firstArgument(of message: OpaquePointer, type code: Unicode.Scalar) -> CInt?
     {
         var (arguments, value) = (DBusMessageIter(), CInt(0))

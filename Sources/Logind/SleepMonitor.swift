@@ -15,7 +15,7 @@ public final class SleepMonitor: Sendable {
         case woke
     }
 
-    /// The events in their order. The stream ends with `stop`.
+    /// The events, in order. The stream ends when `stop` is called.
     public let events: AsyncStream<Event>
     private let continuation: AsyncStream<Event>.Continuation
     /// The thread ends when the writing end is closed.
@@ -38,7 +38,8 @@ public final class SleepMonitor: Sendable {
         thread.start()
     }
 
-    /// Ends the events, and releases the inhibitor soon after. Does not wait, since a bus can hang.
+    /// Ends the event stream, and releases the inhibitor soon after. Does not wait, since a bus can
+    /// hang.
     public func stop() {
         continuation.finish()
         try? stopSignal.fileHandleForWriting.close()
@@ -55,7 +56,7 @@ private struct Watcher {
     var inhibitor: SleepInhibitor?
     var isSleeping = false
     var nextAttempt = ContinuousClock.now
-    /// Only a change of this is logged.
+    /// The last error, kept so that it is not logged repeatedly.
     var lastFailure: String?
 
     mutating func run(until stopSignal: FileHandle) {
@@ -102,7 +103,7 @@ private struct Watcher {
         (isSleeping, inhibitor, nextAttempt) = (false, nil, .now)
     }
 
-    /// Waits for a message or for the next attempt; false once the monitor is stopped.
+    /// Waits for a message or for the next attempt. Returns false once the monitor is stopped.
     private func wait(unless stopSignal: FileHandle) -> Bool {
         var requests = [stopSignal.fileDescriptor, connection?.descriptor ?? -1].map {
             pollfd(fd: $0, events: Int16(POLLIN), revents: 0)

@@ -9,7 +9,7 @@ final class BusConnection: @unchecked Sendable {
     init?(address: String, _ error: inout DBusError) {
         guard let pointer = dbus_connection_open_private(address, &error) else { return nil }
         self.pointer = pointer
-        // Otherwise the end of the bus would end the daemon.
+        // Otherwise libdbus exits the process when the bus disconnects.
         dbus_connection_set_exit_on_disconnect(pointer, 0)
         guard dbus_bus_register(pointer, &error) != 0 else { return nil }
     }

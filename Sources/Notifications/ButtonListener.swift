@@ -1,9 +1,9 @@
 internal import BylineClient
 internal import CDBus
 
-/// Waits for a button of one notification.
+/// Waits for a button press on one notification.
 struct ButtonListener: Sendable {
-    /// The connection that showed it. Some desktops answer only there.
+    /// The connection that showed the notification. Some desktops send the signal only there.
     let connection: BusConnection
     /// The notification's id.
     let id: UInt32
@@ -11,7 +11,7 @@ struct ButtonListener: Sendable {
     let service: String
     let buttons: [NotificationButton]
 
-    /// Blocks until a button is pressed; nil if the notification is closed or the time is over.
+    /// Blocks until a button is pressed. Returns nil if the notification is closed or times out.
     func awaitPress(within limit: Duration) -> NotificationButton? {
         let end = ContinuousClock.now + limit
         repeat {
@@ -40,7 +40,7 @@ struct ButtonListener: Sendable {
         return buttons.first { $0.verb.rawValue == key.map { String(cString: $0) } }
     }
 
-    /// Whether a message is this signal of the service, about this notification.
+    /// Returns whether a message is the named signal from the service, about this notification.
     private func isSignal(_ message: OpaquePointer, _ name: String, signature: String) -> Bool {
         dbus_message_is_signal(message, SessionBus.service, name) != 0
             && dbus_message_has_signature(message, signature) != 0

@@ -1,11 +1,11 @@
 internal import BylineClient
 internal import Foundation
 
-/// What an editor is shown of an event.
+/// The content of a desktop notification.
 struct DesktopNotification: Hashable, Sendable {
-    /// One line, plain text.
+    /// The title: one line of plain text.
     let summary: String
-    /// The rest, plain text.
+    /// The message, in plain text.
     let body: String
     var buttons: [NotificationButton] = []
 
@@ -14,15 +14,15 @@ struct DesktopNotification: Hashable, Sendable {
         body = Self.cut(text.asSentence)
     }
 
-    /// What is shown of an event; nil for one that needs nobody's attention.
+    /// Creates the notification for an event, or returns nil if the event needs no attention.
     init?(_ event: Event) {
-        // Where an article goes on is of its editor's own doing.
+        // The editor caused a move between sessions, and needs no notification of it.
         guard event.isPersonal, event.name != .moved else { return nil }
         self.init(event.text, about: event.article)
         buttons = NotificationButton.all(for: event)
     }
 
-    /// A text that is not too long, without its last characters where it is.
+    /// Truncates a text to `NotificationLimits.textBytes`, adding an ellipsis.
     static func cut(_ text: String) -> String {
         guard text.utf8.count > NotificationLimits.textBytes else { return text }
         var bytes = 0
@@ -35,7 +35,7 @@ struct DesktopNotification: Hashable, Sendable {
 
     /// The body for a server that interprets markup (Desktop Notifications Specification 1.2).
     var escapedBody: String {
-        // Code point by code point: an accent may follow.
+        // Compare code points, because a combining accent may follow the character.
         [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")].reduce(body) {
             $0.replacingOccurrences(of: $1.0, with: $1.1, options: .literal)
         }

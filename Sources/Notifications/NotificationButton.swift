@@ -3,14 +3,14 @@ public import BylineClient
 /// A button on a notification, and the request that it makes.
 public struct NotificationButton: Hashable, Sendable {
     let label: String
-    /// What is requested. It is also the button's key on the bus.
+    /// The request's verb, which is also the button's action key on the bus.
     public let verb: LockRequest.Verb
     /// The article.
     public let article: String
     /// The request's fields.
     public let request: LockRequest
 
-    /// The buttons of an event's notification.
+    /// Returns the buttons for an event's notification.
     static func all(for event: Event) -> [Self] {
         guard let article = event.article else { return [] }
         if event.name == .lost, event.undoUntil != nil {

@@ -1,23 +1,26 @@
-/// The caps of what is shown on the editor's desktop. Tests give shorter times.
+/// The limits on desktop notifications. Tests use shorter times.
 public struct NotificationLimits: Sendable {
-    /// Notifications that wait for a desktop; the oldest go first: the newest say how things are.
+    /// The maximum number of queued notifications. The oldest are dropped first, because the newest
+    /// describe the current state.
     static let waiting = 16
-    /// Bytes of a text that is shown: about what fits into one notification.
+    /// The maximum size of a text: about as much as fits in one notification.
     static let textBytes = 512
-    /// Notifications whose buttons work at one time; each takes a thread. Others show none.
+    /// The maximum number of notifications with active buttons, each of which uses a thread.
+    /// Further notifications have no buttons.
     static let withButtons = 8
 
     /// How long buttons work. The notification is then withdrawn.
     public var buttons = Duration.seconds(600)
     /// How long the notification service may take to start: D-Bus's default for a call.
     public var startup = Duration.seconds(25)
-    /// How long a running service has to take one.
+    /// How long a running service may take to accept a notification.
     public var answer = Duration.seconds(2)
-    /// Before one that nobody took is tried again: an editor logs in, a desktop restarts.
+    /// The delay before a retry, for example while an editor logs in or a desktop restarts.
     public var pause = Duration.seconds(5)
-    /// Tries for each, at least a minute in all. After that, `byline notices` still lists a loss.
+    /// The number of attempts per notification, about a minute in total. After that, `byline
+    /// notices` still lists a lost lock.
     public var tries = 12
 
-    /// The caps of a daemon.
+    /// Creates the default limits.
     public init() {}
 }

@@ -5,10 +5,10 @@ internal import Foundation
 public import Logging
 internal import Synchronization
 
-/// Shows on the editor's desktop what needs attention, where there is a desktop: one that is not
-/// there, or comes later, is no error.
+/// Shows the events that need attention on the editor's desktop. It is not an error if there is no
+/// desktop, or if it starts later.
 ///
-/// Nothing here waits for anything on the caller's thread.
+/// No method blocks the caller's thread.
 public final class Notifier: Sendable {
     private let environment: [String: String]
     private let limits: NotificationLimits
@@ -16,15 +16,15 @@ public final class Notifier: Sendable {
     private let queue = DispatchQueue(label: "byline.notifications")
     private let state = Mutex(State())
 
-    /// The buttons that the editor presses. Read it once.
+    /// The buttons that the editor presses. The stream supports only one consumer.
     public let presses: AsyncStream<NotificationButton>
     private let pressed: AsyncStream<NotificationButton>.Continuation
 
     private struct State {
-        /// Notifications whose buttons may still be pressed.
+        /// The number of notifications whose buttons may still be pressed.
         var listeners = 0
         var waiting: [Waiting] = []
-        /// Whether somebody looks after those that wait.
+        /// Whether the queue is being processed, or a retry is scheduled.
         var isBusy = false
         var isClosed = false
         var counts = Counts()
@@ -35,15 +35,17 @@ public final class Notifier: Sendable {
         var tries = 0
     }
 
-    /// What happened since the daemon started.
+    /// Counters since the daemon started.
     public struct Counts: Hashable, Sendable {
-        /// Notifications that a desktop took.
+        /// The number of notifications that a desktop accepted.
         public var shown: UInt64 = 0
-        /// Those that found none in time, or too many before them.
+        /// The number of notifications dropped because no desktop accepted them in time, or the
+        /// queue was full.
         public var dropped: UInt64 = 0
     }
 
-    /// Speaks to the session bus that these variables tell of, or this process's.
+    /// Creates a notifier for the session bus named in `environment`, by default the process's
+    /// environment.
     public init(
         environment: [String: String]? = nil, limits: NotificationLimits = NotificationLimits(),
         logger: Logger
@@ -55,15 +57,15 @@ public final class Notifier: Sendable {
         dbus_threads_init_default()
     }
 
-    /// What happened since the daemon started.
+    /// The counters since the daemon started.
     public var counts: Counts { state.withLock { $0.counts } }
 
-    /// Shows an event, if it is of those that need attention; never waits.
+    /// Shows an event if it needs attention. Never blocks.
     public func take(_ event: Event) {
         DesktopNotification(event).map(enqueue)
     }
 
-    /// Shows a sentence about an article; never waits.
+    /// Shows a message about an article. Never blocks.
     public func show(_ text: String, about article: String) {
         enqueue(DesktopNotification(text, about: article))
     }
@@ -82,7 +84,7 @@ public final class Notifier: Sendable {
         if isFirst { queue.async { self.work() } }
     }
 
-    /// Shows nothing more. Waits for nobody: a desktop that hangs would hold the daemon up.
+    /// Stops showing notifications. Does not wait, because a hung desktop would delay the shutdown.
     public func close() {
         state.withLock { state in
             state.isClosed = true
@@ -90,7 +92,7 @@ public final class Notifier: Sendable {
         }
     }
 
-    /// Shows what waits, until nothing does or no desktop is there; then tries again later.
+    /// Shows the queued notifications. If no desktop is available, schedules a retry.
     private func work() {
         while let next = state.withLock({ $0.waiting.first }) {
             var notification = next.notification
@@ -110,7 +112,7 @@ public final class Notifier: Sendable {
                 return
             }
         }
-        // One may have come since the last look.
+        // A notification may have been queued since the last check.
         if goesOn() { queue.async { self.work() } }
     }
 
@@ -134,12 +136,13 @@ public final class Notifier: Sendable {
     ) {
         state.withLock { state in
             count(&state.counts)
-            // Another may have pushed it out meanwhile.
+            // A newer notification may have evicted this one in the meantime.
             if state.waiting.first?.notification == notification { state.waiting.removeFirst() }
         }
     }
 
-    /// Counts a failed try of all that wait, and drops those that had enough.
+    /// Counts a failed attempt for every queued notification, and drops those with no attempts
+    /// left.
     private func giveUpLate(because problem: String) {
         let dropped = state.withLock { state in
             for index in state.waiting.indices { state.waiting[index].tries += 1 }
@@ -150,9 +153,10 @@ public final class Notifier: Sendable {
             return dropped
         }
         guard dropped > 0 else { return }
-        // Many a machine has no desktop: no error.
+        // Many machines have no desktop, so this is not an error.
         logger.debug(
-            "no desktop took \(dropped) notifications; --no-notify tries none",
+            "dropped \(dropped) notifications that no desktop accepted; use --no-notify to "
+                + "disable them",
             metadata: ["why": "\(problem)"])
     }
 }

@@ -2,23 +2,23 @@ internal import BylineClient
 internal import CDBus
 internal import Foundation
 
-/// Speaks to whatever shows notifications on the session's D-Bus (Desktop Notifications
-/// Specification 1.2). Each notification has a connection of its own: they are rare, and so a bus
-/// that comes, goes or restarts is nothing to look after.
+/// A client of the notification service on the session D-Bus (Desktop Notifications Specification
+/// 1.2). Notifications are rare, so each opens its own connection, and a bus that starts, stops or
+/// restarts needs no special handling.
 struct SessionBus {
     /// The name of the service, and of its interface.
     static let service = "org.freedesktop.Notifications"
 
-    /// Its address, such as `unix:path=/run/user/1000/bus`.
+    /// The bus address, such as `unix:path=/run/user/1000/bus`.
     let address: String
 
-    /// The bus of this user's session; nil where there is none now.
+    /// Finds this user's session bus. Returns nil if there is currently none.
     init?(in environment: [String: String] = ProcessInfo.processInfo.environment) {
         if let named = environment["DBUS_SESSION_BUS_ADDRESS"], !named.isEmpty {
             address = named
             return
         }
-        // Where a login has its bus, though a daemon that it did not start was not told.
+        // Try the standard location: a daemon started outside the login session lacks the variable.
         let runtime = environment["XDG_RUNTIME_DIR"] ?? "/run/user/\(geteuid())"
         guard runtime.hasPrefix("/"), access("\(runtime)/bus", F_OK) == 0 else { return nil }
         // D-Bus Specification, Server Addresses.
@@ -28,7 +28,8 @@ struct SessionBus {
         address = "unix:path=\(path ?? "")"
     }
 
-    /// Has a notification shown. Waits for the answer, on no thread that serves anybody.
+    /// Shows a notification. Blocks until the service replies, so never call it on a thread that
+    /// serves requests.
     func show(_ notification: DesktopNotification, within limits: NotificationLimits)
         -> NotificationOutcome
     {
@@ -73,7 +74,7 @@ struct SessionBus {
         dbus_connection_flush(connection.pointer)
     }
 
-    /// A message's first argument, if that is an unsigned number.
+    /// Returns a message's first argument if it is an unsigned 32-bit integer.
     static func number(in message: OpaquePointer) -> UInt32? {
         var (arguments, number) = (DBusMessageIter(), UInt32(0))
         guard dbus_message_iter_init(message, &arguments) != 0,
@@ -83,7 +84,7 @@ struct SessionBus {
         return number
     }
 
-    /// The optional features that the service announces; nil if no service answers.
+    /// Returns the service's optional capabilities, or nil if no service answers.
     private static func capabilities(
         on connection: OpaquePointer, within limit: Duration, _ error: inout DBusError
     ) -> [String]? {
@@ -139,7 +140,7 @@ struct SessionBus {
         isWhole =
             isWhole && appendArray(of: "s", actions, to: &arguments)
             && appendArray(of: "{sv}", [], to: &arguments)
-        // For as long as the desktop thinks fit.
+        // Use the desktop's default expiry time.
         isWhole = isWhole && append(-1 as Int32, "i", to: &arguments)
         guard isWhole else {
             dbus_message_unref(call)
@@ -156,7 +157,7 @@ struct SessionBus {
         }
     }
 
-    /// - Parameter type: D-Bus's code of it.
+    /// - Parameter type: The value's D-Bus type code.
     private static func append<Value: BitwiseCopyable>(
         _ value: Value, _ type: Unicode.Scalar, to arguments: inout DBusMessageIter
     ) -> Bool {
@@ -177,11 +178,11 @@ struct SessionBus {
     }
 }
 
-/// What became of a notification, as far as is known.
+/// The result of trying to show a notification.
 enum NotificationOutcome {
-    /// With a listener if it has buttons.
+    /// The notification was shown. It has a listener if it has buttons.
     case shown(ButtonListener?)
-    /// Nobody said whether it was; a second time would be one too many.
+    /// The service did not reply. A retry could show the notification twice.
     case unknown
     case absent(String)
 

@@ -6,19 +6,19 @@ internal import Redux
 internal import Synchronization
 internal import Wire
 
-/// The file of a recorded run: a line of JSON for each action, and for each use of the member's
-/// private key. It holds articles, names and signed bytes, but no secret: neither the member's key
-/// nor the newsroom's is in any line.
+/// The file of a recorded run: one line of JSON for each action and each use of the member's
+/// private key. It contains articles, names and signed bytes, but no secrets: neither the member's
+/// key nor the newsroom key is written.
 final class ActionLog: Sendable {
-    /// Nil once a write has failed: a run with a hole cannot be replayed.
+    /// Nil after a write has failed, because a run with a gap cannot be replayed.
     private let file: Mutex<FileHandle?>
     private let path: String
     private let logger: Logger
 
-    /// The version rises whenever an action or an event is written in another way.
+    /// Increment the version whenever the encoding of an action or an event changes.
     private static let format = RecordFormat(name: "byline run", version: 1)
 
-    /// Begins the record of a member's run in a new file.
+    /// Starts recording a member's run in a new file.
     static func recorder(
         creating path: String, of boot: Boot, logger: Logger
     ) throws(Obstacle) -> Recorder<Action, KeyUse> {
@@ -28,20 +28,20 @@ final class ActionLog: Sendable {
         }
     }
 
-    /// Creates the log; refuses to overwrite one.
+    /// Creates the log. Fails if the file exists.
     private init(creating path: String, logger: Logger) throws(Obstacle) {
         self.path = path
         self.logger = logger
         let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND, 0o600)
         guard descriptor >= 0 else {
             throw Obstacle(
-                "cannot record to \(path): \(String(cString: strerror(errno))); "
-                    + "name a file that does not exist, in a directory that does")
+                "cannot record to \(path): \(String(cString: strerror(errno))); specify a "
+                    + "new file in an existing directory")
         }
         file = Mutex(FileHandle(fileDescriptor: descriptor, closeOnDealloc: true))
     }
 
-    /// Writes one line, or ends the log if that fails.
+    /// Writes one line. Stops recording if the write fails.
     private func write(_ record: RecordLine<Action, KeyUse>) {
         file.withLock { file in
             guard let open = file else { return }
@@ -53,17 +53,17 @@ final class ActionLog: Sendable {
                 file = nil
                 logger.error(
                     """
-                    recording to \(path) ends here: \(error); to record a whole run, make room and \
-                    restart with another file
+                    stopped recording to \(path): \(error); to record a complete run, free some \
+                    disk space and restart with a new file
                     """)
             }
         }
     }
 
-    /// Reads a log.
+    /// Reads a recorded run from a file.
     static func run(at path: String) throws(Obstacle) -> RecordedRun<Action, KeyUse> {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw Obstacle("cannot read \(path); name a file that --record wrote")
+            throw Obstacle("cannot read \(path); specify a file written by --record")
         }
         let decoder = JSONDecoder()
         do {

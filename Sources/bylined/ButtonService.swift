@@ -2,10 +2,11 @@ internal import BylineClient
 internal import Notifications
 internal import ServiceLifecycle
 
-/// Carries out the buttons that the editor presses on desktop notifications, and shows the result.
+/// Performs the requests of the desktop notification buttons that the editor presses, and shows the
+/// results.
 struct ButtonService: Service {
     let notifier: Notifier
-    /// This daemon's own socket: a button is an ordinary request.
+    /// This daemon's own socket. A button press is sent as an ordinary API request.
     let socket: String
 
     func run() async throws {

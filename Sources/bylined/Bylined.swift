@@ -11,17 +11,17 @@ internal import StandardStreams
 struct Bylined: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bylined",
-        abstract: "Tells the editors on one LAN who is working on which article.",
+        abstract: "Show the editors on a LAN who is working on which article.",
         discussion: """
-            Every editor's machine runs one bylined; they find each other by mDNS and need no \
-            server. Make a home first, with `byline init` or `byline join`; then start bylined, \
-            and ask it with `byline who`, `byline locks` and `byline watch`.
+            Every editor's machine runs one bylined. The daemons find each other by mDNS and \
+            need no server. First create a home directory with `byline init` or `byline join`. \
+            Then start bylined, and query it with `byline who`, `byline locks` and `byline watch`.
 
             EXIT STATUS
-              0  stopped by SIGTERM or SIGINT, in order
-              1  it could not start or go on; the last line of its log says why
-              64 wrong usage
-              74 standard output did not take what was asked for, such as this help
+              0  stopped cleanly by SIGTERM or SIGINT
+              1  could not start or continue; the last line of the log gives the cause
+              64 invalid usage
+              74 could not write to standard output, for example this help
             """,
         version: "bylined \(Version.current)",
         subcommands: [
@@ -30,13 +30,14 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The directory of its state and socket. Default: $BYLINE_HOME, else the user's own.",
+            "The directory for the daemon's state and socket. Default: $BYLINE_HOME, or "
+                + "else the per-user state directory.",
             valueName: "dir"))
     var home: String?
 
     @OptionGroup var network: NetworkOptions
 
-    @Option(help: "trace, debug, info, notice, warning, error or critical.")
+    @Option(help: "The log level: trace, debug, info, notice, warning, error or critical.")
     var logLevel = Logger.Level.info
 
     @Option(
@@ -46,7 +47,8 @@ struct Bylined: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long `byline history` looks back: 1 to 3650 days.", valueName: "days"))
+            "How long to keep the history for `byline history`: 1 to 3650 days.", valueName: "days")
+    )
     var historyDays = 90
 
     @Option(
@@ -56,24 +58,25 @@ struct Bylined: AsyncParsableCommand {
             valueName: "true|false"))
     var alone = true
 
-    @Flag(help: "Show nothing on the desktop.")
+    @Flag(help: "Disable desktop notifications.")
     var noNotify = false
 
     @Option(
         help: """
             The port of the page that `byline board` opens, on 127.0.0.1 and ::1 only; 0 lets the \
-            system choose. Default: 7948, or any where that is taken.
+            system choose. Default: 7948, or any free port if that is in use.
             """)
     var boardPort: UInt16?
 
-    @Flag(help: "Serve no page to browsers.")
+    @Flag(help: "Disable the board (the web page).")
     var noBoard = false
 
     @Option(
         name: .customLong("allow-origin"), parsing: .singleValue,
         help: ArgumentHelp(
-            "Let pages of this origin use the API with a token; repeat it for more.",
-            discussion: "Such as https://cms.example: they can claim and release in your name.",
+            "Allow pages from this origin to use the API with a token. Can be repeated.",
+            discussion: "For example, https://cms.example. Its pages can claim and release "
+                + "articles in your name.",
             valueName: "origin"),
         transform: { try WebOrigin($0) })
     var allowedOrigins: [WebOrigin] = []
@@ -92,8 +95,8 @@ struct Bylined: AsyncParsableCommand {
         }
     }
 
-    /// Ends with what went wrong, or with what the parser has to say. Help, too, is an error to it,
-    /// but it would not see that nobody got it.
+    /// Prints an error or the parser's output, and exits. The parser treats help as an error too,
+    /// but would not notice a failure to write it.
     private static func end(_ error: any Error) -> Never {
         let (code, text) = (exitCode(for: error), fullMessage(for: error))
         var problem = error
@@ -108,21 +111,21 @@ struct Bylined: AsyncParsableCommand {
         guard problem is StreamFailure || code == .failure && !text.isEmpty else {
             exit(withError: error)
         }
-        // There may be nobody to tell; the exit status does.
+        // Standard error may be closed. The exit status still reports the failure.
         try? StandardStream.error.write("bylined: \(problem)\n")
-        // `EX_IOERR` (sysexits.h), as of `byline`.
+        // `EX_IOERR` (sysexits.h), the same as in `byline`.
         exit(withError: problem is StreamFailure ? ExitCode(74) : .failure)
     }
 
     func validate() throws {
         guard !noBoard || boardPort == nil && allowedOrigins.isEmpty else {
             throw ValidationError(
-                "--board-port and --allow-origin say how to serve the board, and --no-board that "
-                    + "there is none; leave one out")
+                "--no-board cannot be combined with --board-port or --allow-origin, which "
+                    + "configure the board; remove one of them")
         }
         guard !(1...3_650).contains(historyDays) else { return }
         throw ValidationError(
-            "--history-days is 1 to 3650 days, unlike \(historyDays); give another number")
+            "--history-days must be 1 to 3650, not \(historyDays)")
     }
 
     func run() async throws {
@@ -132,7 +135,7 @@ struct Bylined: AsyncParsableCommand {
             location = try HomeLocation(home: home)
             settings = try Settings.effective(at: location)
         } catch let obstacle as Obstacle {
-            // So that a service manager does not try again.
+            // Exit with a usage error, so that a service manager does not restart the daemon.
             throw ValidationError(obstacle.description)
         }
         try await Self.parse(settings.arguments + settings.typed).run(at: location, with: settings)
@@ -142,7 +145,7 @@ struct Bylined: AsyncParsableCommand {
         LoggingSystem.bootstrap { StreamLogHandler(label: $0, stream: LogStream()) }
         var logger = Logger(label: "bylined")
         logger.logLevel = logLevel
-        // The keys are in its memory: no core dump takes them along, and no other program looks in.
+        // The keys are in memory, so disable core dumps and inspection by other processes.
         _ = set_dumpable(0)
         CrashReport.install()
         defer { LogStream.flush() }

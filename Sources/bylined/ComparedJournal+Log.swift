@@ -2,7 +2,7 @@ internal import Logging
 internal import Newsroom
 
 extension Logger {
-    /// Notes what the comparison of the history with a member's came to.
+    /// Logs the result of comparing the history with a peer's.
     func note(_ outcome: ComparedJournal) {
         log(
             level: outcome.refused > 0 ? .warning : outcome.taken > 0 ? .info : .debug,

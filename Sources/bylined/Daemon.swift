@@ -13,14 +13,14 @@ internal import Transport
 internal import UnixSignals
 internal import Wire
 
-/// One daemon: its home, its node, and all that connects the node to the world.
+/// The running daemon: its home, its node, and the services that connect the node to the outside.
 struct Daemon {
     /// The command line, with the settings applied.
     let options: Bylined
     let settings: Settings
     let location: HomeLocation
     let logger: Logger
-    /// The loop of the links, whose handshakes anybody can ask for.
+    /// A separate event loop for links, because any host can start a TLS handshake.
     private let linkLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
     /// Runs until SIGTERM or SIGINT.
@@ -36,7 +36,7 @@ struct Daemon {
         let recorder = try options.record.map {
             try ActionLog.recorder(creating: $0, of: boot, logger: logger)
         }
-        // Without its journal the daemon still keeps locks.
+        // Locks still work if the journal cannot be opened.
         let history = Result { () throws(StorageError) in
             try home.journal(keeping: options.historyDays) { [logger] in logger.error("\($0)") }
         }
@@ -111,8 +111,8 @@ struct Daemon {
                 "home": "\(home.path)", "port": "\(boot.port)",
                 "socket": "\(location.socket)",
             ])
-        // Stopped from the last to the first: no more requests, then the goodbye, and at the end
-        // what may wait for avahi-daemon.
+        // Services stop in reverse order: first the API, then the node, which sends its goodbye,
+        // and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom, budget: budget)
         let buttons = notifier.map { ButtonService(notifier: $0, socket: location.socket) }
         var services = ServiceGroupConfiguration(
@@ -125,8 +125,8 @@ struct Daemon {
         try await ServiceGroup(configuration: services).run()
     }
 
-    /// Starts to listen: where the command line says, else at the usual port, so that firewalls can
-    /// know it; a second daemon on the machine takes any.
+    /// Starts listening on the configured port, or else on the default port, which firewalls can
+    /// allow. If the default port is in use, for example by a second daemon, uses any free port.
     private func startTransport(
         _ node: NodeActor, as identity: Wire.Identity
     ) async throws -> (NetworkTransport, UInt16) {
@@ -147,7 +147,7 @@ struct Daemon {
     }
 }
 
-/// Keeps the node running until shutdown, and then lets its goodbye out.
+/// Keeps the node running until shutdown, and then sends its goodbye.
 private struct NodeService: Service {
     let node: NodeActor
     let hub: EventHub

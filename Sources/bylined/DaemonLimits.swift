@@ -1,56 +1,59 @@
 internal import Newsroom
 
-/// The times of the daemon, and the caps of what it answers.
+/// The daemon's timeouts, and the size limits of its responses.
 enum DaemonLimits {
-    /// How long stopping may take: less than service managers wait before they kill; a goodbye
-    /// takes a second at most.
+    /// The shutdown deadline, shorter than a service manager's kill timeout. A goodbye takes at
+    /// most a second.
     static let stopping = Duration.seconds(15)
     /// How long a sleep is delayed: time for the announcement to pass a disk write and Wi-Fi.
     static let sleepDelay = Duration.milliseconds(500)
-    /// Between two reports to a service manager that does not say how often it wants them.
+    /// The interval between status reports to a service manager that sets no watchdog timeout.
     static let report = Duration.seconds(10)
-    /// How long something may take before people want to know what it is.
+    /// How long an operation may take before it prints a progress message.
     static let unexplained = Duration.seconds(3)
-    /// Tenures in one answer: several screens of any program, about half a megabyte of JSON.
+    /// The maximum number of tenures in one response: several screens, or about 0.5 MB of JSON.
     static let tenures = 1_000
-    /// Services of which the node hears in one tick: a large newsroom's within some seconds, and of
-    /// a flood no more than a dial or two a service.
+    /// The maximum number of discovered services passed to the node per tick. A large newsroom is
+    /// found within seconds, and a flood costs at most one or two dials per service.
     static let servicesAtOnce = 64
-    /// Before the node hears again of services for which it had no room: dials make some.
+    /// The delay before retrying services that did not fit in the node's address book. Dials free
+    /// up space.
     static let crowdedPause = Span.seconds(1)
-    /// Between two looks at what changes without news: soon enough for people.
+    /// The polling interval for state that changes without an event, short enough for people.
     static let refresh = Duration.seconds(3)
-    /// Alerts about files that `byline folder list` and the board show.
+    /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
-    /// An alert's text: a sentence with three article ids.
+    /// The maximum size of an alert's text, enough for a sentence with three article ids.
     static let fileAlertBytes = 2_048
-    /// Claims and releases of one member that watchers are told one by one in each `newsPeriod`: a
-    /// whole edition that a colleague's program takes at once.
+    /// The maximum number of one member's claim and release events that subscribers receive in each
+    /// `eventPeriod`. It is enough for a program that claims a whole edition at once.
     static let newsOfMember = 256
-    /// See `newsOfMember`.
+    /// The window of the `eventsPerMember` rate limit.
     static let newsPeriod = Span.seconds(10)
-    /// Watchers begin anew once a member has left out no news for so long.
+    /// Subscribers get a new snapshot once no event has been dropped for this long.
     static let newsPause = Span.seconds(2)
-    /// They do so at the latest after this time, however it goes on.
+    /// If events keep being dropped, subscribers get a new snapshot after this long.
     static let newsGap = Span.seconds(30)
-    /// Lines of the log that wait for whoever reads them; more are dropped.
+    /// The maximum number of queued log lines. Further lines are dropped.
     static let logLines = 10_000
-    /// For how long events gather for the log, hooks and the desktop: nobody sees the delay.
+    /// How long events are batched for the log, hooks and the desktop. The delay is not noticeable.
     static let sinkPause = Duration.milliseconds(100)
-    /// Events that wait for these, as when the home's file system hangs; more are dropped.
+    /// The maximum number of events queued for these sinks, for example while the home's file
+    /// system hangs. Further events are dropped.
     static let sinkEvents = 10_000
     /// Frames in the backtrace of a crash: more than any stack without runaway recursion has.
     static let backtraceFrames = 64
-    /// Members that a sentence names.
+    /// The maximum number of members listed in a message.
     static let namedMembers = 5
-    /// Interfaces that a sentence names.
+    /// The maximum number of interfaces listed in a message.
     static let namedInterfaces = 10
-    /// Seconds that a holder has to answer who asks: enough to read it, few enough to wait for.
+    /// The default time for a holder to answer an ask: enough to read it, and short enough to wait
+    /// for.
     static let askSeconds = 120.0
-    /// The most seconds that a wait may take: a year and a day is longer than anybody waits.
+    /// The maximum timeout of a wait: a year and a day, longer than anyone waits.
     static let waitSeconds = 366 * 86_400
-    /// Seconds for which an invite is good: it waits for a colleague's next day at the office.
+    /// The default lifetime of an invite, long enough for a colleague's next day at the office.
     static let inviteSeconds: UInt64 = 7 * 86_400
-    /// The most seconds for which an invite may be good.
+    /// The maximum lifetime of an invite.
     static let inviteSecondsMax: Int64 = 365 * 86_400
 }

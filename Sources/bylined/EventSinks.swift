@@ -6,13 +6,13 @@ internal import NIOCore
 internal import Notifications
 internal import Synchronization
 
-/// What tells of events beside the local API: the log, hooks and the desktop.
+/// Forwards events to the consumers other than the local API: the log, hooks and the desktop.
 ///
-/// They hear a moment after watchers, on a queue of their own, and of many events at once. To wake
-/// a thread costs more than to take a claim in.
+/// They receive events in batches on a separate queue, shortly after the API's subscribers, because
+/// waking a thread costs more than processing a claim.
 final class EventSinks: Sendable {
     let hooks: HookRunner
-    /// The desktop; nil when the command line wants none.
+    /// Shows desktop notifications; nil with `--no-notify`.
     private let notifier: Notifier?
     private let logger: Logger
     private let queue = DispatchQueue(label: "byline.sinks")
@@ -25,7 +25,7 @@ final class EventSinks: Sendable {
         self.logger = logger
     }
 
-    /// Never waits.
+    /// Queues an event for the sinks. Never blocks.
     func tell(_ event: Event, on eventLoop: any EventLoop) {
         let before = waiting.withLock { waiting in
             defer { if waiting.count < DaemonLimits.sinkEvents { waiting.append(event) } }
@@ -40,14 +40,15 @@ final class EventSinks: Sendable {
 
     private func flush() {
         for event in waiting.withLock({ exchange(&$0, with: []) }) {
-            // What applications say is theirs, and may be a lot.
+            // Application actions may be numerous and are not Byline's own, so log them at debug
+            // level.
             logger.log(level: event.action == nil ? .info : .debug, "\(event.text)")
             notifier?.take(event)
             hooks.take(event)
         }
     }
 
-    /// Counts since the daemon started, under the names of `byline status`.
+    /// The counters since the daemon started, keyed by their names in `byline status`.
     var counters: [String: UInt64] {
         let hooks = hooks.counts
         let notifications = notifier?.counts
@@ -59,7 +60,7 @@ final class EventSinks: Sendable {
         ].filter { $0.value > 0 }
     }
 
-    /// Ends what is under way, after a moment's grace.
+    /// Flushes the queued events and stops the sinks. Running hooks get a short grace period.
     func close() {
         queue.sync { flush() }
         notifier?.close()

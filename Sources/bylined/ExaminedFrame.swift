@@ -1,14 +1,14 @@
 internal import Newsroom
 internal import Wire
 
-/// A frame that came over a link before its other side has greeted as a member: anybody may have
-/// sent it, and its signatures are work that is not the store's.
+/// A frame received on a link before the peer has authenticated as a member. Anyone may have sent
+/// it, so its signatures are verified off the store's thread.
 struct ExaminedFrame: Sendable {
     let message: Result<Message, WireError>
-    /// The signatures that were verified, at most.
+    /// An upper bound on the number of signatures that were verified.
     let verifications: Int
 
-    /// Reads a frame and verifies its facts but for those that are known.
+    /// Decodes a frame and verifies the facts in it that are not already known.
     init(_ frame: [UInt8], of newsroom: NewsroomID, _ isKnown: (FactID) -> Bool) {
         var codec = MessageCodec(newsroom: newsroom)
         var (unknown, proofs) = (0, 0)

@@ -8,14 +8,14 @@ internal import ServiceLifecycle
 internal import Synchronization
 internal import Wire
 
-/// Lets mDNS speak to the node: of daemons of its newsroom, once a tick and of so many, for anybody
-/// on the network can announce thousands.
+/// Passes the newsroom's daemons that mDNS finds to the node. It sends one limited batch per tick,
+/// because anyone on the network can announce thousands of services.
 final class Finder: Service, Sendable {
     private struct Findings {
         var state = DiscoveryState.off
-        /// What the node has yet to take in, by name.
+        /// The services that the node has not accepted yet, by name.
         var news: [String: DiscoveredService] = [:]
-        /// It is about to hear of them.
+        /// Whether a delivery to the node is scheduled.
         var isDue = false
     }
 
@@ -27,7 +27,7 @@ final class Finder: Service, Sendable {
     private let logger: Logger
     private let findings = Mutex(Findings())
 
-    /// Announces a daemon that listens on `port`, and looks for others.
+    /// Creates a service that advertises a daemon listening on `port` and browses for others.
     init(
         node: NodeActor, newsroom: NewsroomID, member: MemberID, port: UInt16,
         options: NetworkOptions, logger: Logger
@@ -40,7 +40,7 @@ final class Finder: Service, Sendable {
         self.member = MemberTag(member, in: newsroom)
     }
 
-    /// The backend in use, as a word.
+    /// The name of the discovery backend in use.
     var backend: String {
         switch findings.withLock({ $0.state }) {
         case .off: "off"
@@ -58,7 +58,7 @@ final class Finder: Service, Sendable {
         ) { self.take($0) }
         discovery.start()
         try? await gracefulShutdown()
-        // It may wait for avahi-daemon, which is not to hold a thread that tasks run on.
+        // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
         try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
             discovery.stop()
         }.get()
@@ -71,7 +71,7 @@ final class Finder: Service, Sendable {
             case .found(let service)
             where service.newsroomTag == "\(newsroom)" && service.memberTag != "\(member)":
                 findings.news[service.name] = service
-            // An address that does not answer is forgotten by the address book.
+            // The address book drops unresponsive addresses by itself.
             case .found(let service): findings.news[service.name] = nil
             case .lost(let name): findings.news[name] = nil
             }
@@ -86,8 +86,8 @@ final class Finder: Service, Sendable {
         node.eventLoop.scheduleTask(in: .milliseconds(pause.milliseconds)) { self.tell() }
     }
 
-    /// Tells the node of as many as one tick has room for, whichever they are. The others have
-    /// another turn: among thousands that are made up is the colleague whom a newcomer needs.
+    /// Passes one tick's batch of randomly chosen services to the node. The rest stay queued,
+    /// because the colleague that a joining machine needs may be among thousands of fake services.
     private func tell() {
         let news = findings.withLock { $0.news.values.shuffled() }
             .prefix(DaemonLimits.servicesAtOnce)

@@ -4,10 +4,10 @@ public import Newsroom
 internal import Storage
 internal import Wire
 
-/// `bylined init`: the part of `byline init` that writes the home.
+/// `bylined init`: the part of `byline init` that creates the home.
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "init", abstract: "Found a newsroom, as `byline init` does.",
+        commandName: "init", abstract: "Create a newsroom, as `byline init` does.",
         shouldDisplay: false)
 
     @ParentCommand var daemon: Bylined

@@ -6,13 +6,13 @@ internal import Newsroom
 internal import Wire
 
 /// `bylined join`: the part of `byline join` that needs the network. It reads the code from
-/// standard input, and says on standard error how it goes.
+/// standard input and reports progress on standard error.
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "join", abstract: "Join a newsroom, as `byline join` does.",
         shouldDisplay: false)
 
-    /// What the two have in common: the home, and how to reach others.
+    /// The options shared with the daemon: the home and the network options.
     @ParentCommand var daemon: Bylined
     @Option var name: String
     @Option var device: String
@@ -20,7 +20,7 @@ struct JoinCommand: AsyncParsableCommand {
     @Option var seconds: Int
 
     func run() async throws {
-        // As of the daemon: the keys are in its memory.
+        // As in the daemon, the keys are in memory.
         _ = set_dumpable(0)
         try await Membership.answer {
             let names = Names(

@@ -3,11 +3,10 @@ internal import Dispatch
 internal import StandardStreams
 internal import Synchronization
 
-/// Standard error as the log's end: a record is one line and commands no terminal, whatever a hook,
-/// a member or a stranger on the network put into it.
+/// Writes the log to standard error. Each record is one line with control characters escaped,
+/// whatever a hook, a member or another host put into it.
 ///
-/// Lines are written on a queue of their own: whoever reads them slowly, or a full disk, keeps
-/// nobody from a lock.
+/// Lines are written on a separate queue, so a slow reader or a full disk never delays a lock.
 struct LogStream: TextOutputStream {
     private static let queue = DispatchQueue(label: "byline.log", qos: .utility)
     private static let waiting = Mutex(0)
@@ -22,11 +21,11 @@ struct LogStream: TextOutputStream {
             guard !isHopeless else { return }
             var line = record.dropLast().description.escapingControls
             if line.utf8.contains(UInt8(ascii: "\n")) { line = line.replacing("\n", with: "\\n") }
-            // There is nobody to tell that the log takes nothing.
+            // There is nowhere to report a failure to write the log.
             try? StandardStream.error.write(line + "\n")
         }
     }
 
-    /// Waits until all is written.
+    /// Waits until all queued lines are written.
     static func flush() { queue.sync {} }
 }

@@ -11,11 +11,11 @@ struct LoopService: Service {
     }
 }
 
-/// Runs what takes long on another thread than the store's.
+/// Runs slow work on the global executor instead of the store's thread.
 func aside<Value: Sendable, Failure: Error>(
     _ body: @Sendable () async throws(Failure) -> Value
 ) async throws(Failure) -> Value {
-    // Typed throws do not pass through it.
+    // `withTaskExecutorPreference` does not propagate typed throws.
     let result = await withTaskExecutorPreference(globalConcurrentExecutor) {
         () async -> Result<Value, Failure> in
         do throws(Failure) {

@@ -9,7 +9,8 @@ internal import Wire
 /// A member that joins again keeps its key but starts without claims, so colleagues see its
 /// articles as free. The journal is a separate file, and still knows what the machine held.
 enum LostLocks {
-    /// Keeps the journal whole: the daemon applies the configured retention later.
+    /// The maximum retention, so that nothing is pruned. The daemon applies the configured one
+    /// later.
     private static let journalDays = 3_650
 
     /// Stores a notice for each such lock in a home that was just joined.

@@ -6,7 +6,7 @@ internal import Storage
 internal import Wire
 
 extension Membership {
-    /// The newsroom that a home has just come to belong to.
+    /// Reads the membership of a home that has just created or joined a newsroom.
     init(of path: String, recovery: String? = nil) throws {
         let home = try Home.open(at: path)
         let repository = try home.repository()
@@ -15,7 +15,7 @@ extension Membership {
         let known = Dictionary(facts.map { ($0.id, $0) }) { first, _ in first }
         let roster = Roster(newsroom: home.newsroom, facts: known)
         guard let genesis = roster.genesis, let member = roster.members[home.identity.member] else {
-            throw Obstacle("\(path) names no member; look at `byline status`")
+            throw Obstacle("\(path) has no membership record for this machine; run `byline status`")
         }
         self.init(
             newsroom: "\(home.newsroom)", name: "\(genesis.name)", member: "\(member.id)",
@@ -23,7 +23,8 @@ extension Membership {
             recovery: recovery)
     }
 
-    /// Does what `byline` asks for, whose name the errors bear, and answers it: it reads a pipe.
+    /// Runs `make` on behalf of `byline`, which reads the result as JSON from a pipe. Errors are
+    /// printed with the prefix `byline:`.
     static func answer(_ make: () async throws -> Membership) async throws {
         do {
             let answer = try APICoding.encode(try await make())

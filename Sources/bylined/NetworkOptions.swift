@@ -3,38 +3,42 @@ public import Discovery
 public import Newsroom
 internal import Transport
 
-/// How a daemon reaches others.
+/// The options for reaching other daemons.
 struct NetworkOptions: ParsableArguments {
     @Option(
         name: .customLong("interface"), parsing: .singleValue,
         help: ArgumentHelp(
-            "A network interface to use; repeat it for more. Default: every one that is up; of "
-                + "more than \(TransportLimits.interfaces), those that likely lead to colleagues.",
+            """
+            A network interface to use. Can be repeated. Default: all that are up, or the \
+            \(TransportLimits.interfaces) most likely to reach colleagues if there are more.
+            """,
             valueName: "name"))
     var interfaces: [String] = []
 
     @Option(
         help: """
-            The TCP port to listen on; 0 lets the system choose. Default: 7947, or any where that \
-            is taken.
+            The TCP port to listen on; 0 lets the system choose. Default: 7947, or any free port \
+            if that is in use.
             """)
     var port: UInt16?
 
     @Option(
         name: .customLong("peer"), parsing: .singleValue,
         help: ArgumentHelp(
-            "Another daemon to dial where multicast does not pass; repeat it for more.",
+            "Another daemon to connect to if multicast is blocked. Can be repeated.",
             valueName: "host:port"))
     var peers: [Endpoint] = []
 
-    @Option(help: "How to find others: auto, avahi (the system's), embedded, or off.")
+    @Option(
+        help: "How to discover other daemons: auto, avahi (the system's mDNS service), embedded, "
+            + "or off.")
     var discovery = DiscoveryMode.auto
 }
 
 extension DiscoveryMode: ExpressibleByArgument {}
 
 extension Endpoint: ExpressibleByArgument {
-    /// Reads `HOST:PORT` or `[IPV6]:PORT`.
+    /// Parses `HOST:PORT` or `[IPV6]:PORT`.
     public init?(argument: String) {
         self.init(argument)
     }

@@ -9,8 +9,8 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// A machine that joins: a first run of the daemon's own node, which ends once a member has let it
-/// in. Until then its key is all that is on the disk, so that a try that was cut short goes on.
+/// Joins a newsroom by running the daemon's node until a member admits it. Until then only the key
+/// is on disk, so an interrupted join can be resumed.
 struct Newcomer {
     let code: JoinCode
     let names: Names
@@ -18,9 +18,9 @@ struct Newcomer {
     let options: NetworkOptions
     let logger: Logger
 
-    /// Joins, and makes the home of it.
+    /// Joins the newsroom and creates the home.
     ///
-    /// - Throws: why nobody let this machine in, or why it can have no home.
+    /// - Throws: An error if no member admitted this machine, or the home cannot be created.
     func join(within limit: Duration) async throws {
         let identity = try Home.begin(at: home)
         let records = RecordList()
@@ -35,7 +35,7 @@ struct Newcomer {
         }
     }
 
-    /// Runs the node until it is a member, is refused, or its time is over; gives how far it came.
+    /// Runs the node until it is admitted, is refused or times out. Returns its progress.
     private func meet(
         as identity: Wire.Identity, keeping records: RecordList, within limit: Duration
     ) async throws -> JoinProgress {
@@ -93,7 +93,7 @@ struct Newcomer {
         return progress
     }
 
-    /// Says what is waited for, once that takes longer than people expect.
+    /// Prints progress messages once the join takes longer than people expect.
     private func tellProgress(of node: NodeActor, within limit: Duration) async {
         guard (try? await Task.sleep(for: DaemonLimits.unexplained)) != nil else { return }
         var told: Set<String> = []
@@ -110,10 +110,10 @@ struct Newcomer {
     }
 }
 
-/// The records of a newcomer, whose home is made once it is a member.
+/// Buffers the records of a joining machine, whose home is created only after admission.
 ///
-/// From the newsroom's key on it takes none for written: what rests on them, as an ack does, would
-/// bind a member that a crash could still undo.
+/// From the newsroom key onwards it reports every write as failed. Otherwise the node would send
+/// messages that depend on durability, such as acks, for a membership that a crash could undo.
 private final class RecordList: RecordKeeper {
     private struct Records {
         var written: [Newsroom.Record] = []
@@ -137,7 +137,7 @@ private final class RecordList: RecordKeeper {
                 records.written += new
                 return true
             }
-            // What was refused comes again with all that follows.
+            // A failed write is retried together with all later records.
             if !new.isEmpty { records.refused = new }
             return false
         }

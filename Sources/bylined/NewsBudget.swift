@@ -2,19 +2,21 @@ internal import Newsroom
 internal import Replication
 internal import Synchronization
 
-/// Keeps a member that claims and releases without end from keeping busy all who watch: its news
-/// beyond a budget are not told one by one. Once that is over, whoever watches begins anew.
+/// Limits the rate of each member's lock events, so that a member that claims and releases
+/// endlessly cannot overload subscribers. Events over the limit are dropped, and subscribers get a
+/// new snapshot afterwards.
 final class NewsBudget: Sendable {
     private struct State {
-        /// How much of each member was told since when.
+        /// Each member's event count and the start of its current window.
         var told: [MemberID: (count: Int, since: Moment)] = [:]
-        /// When news were left out first, and last; nil once watchers know of it.
+        /// The times of the first and last dropped event; nil once subscribers have been reset.
         var gap: (first: Moment, last: Moment)?
     }
 
     private let state = Mutex(State())
 
-    /// Whether this is told. All that concerns this member's own articles is.
+    /// Returns whether to publish the announcement. Changes to this member's own claims always
+    /// pass.
     func admits(_ announcement: Announcement, in newsroom: NewsroomState) -> Bool {
         guard let claimant = announcement.claimant, claimant != newsroom.member else { return true }
         let now = newsroom.now.monotonic
@@ -29,8 +31,8 @@ final class NewsBudget: Sendable {
         }
     }
 
-    /// Whether watchers are to begin anew now: news were left out, and no more come, or they have
-    /// come for long.
+    /// Returns whether subscribers need a new snapshot now: events were dropped, and the flood has
+    /// either stopped or lasted too long.
     func endsGap(at now: Moment) -> Bool {
         state.withLock { state in
             guard let gap = state.gap,
@@ -43,7 +45,7 @@ final class NewsBudget: Sendable {
 }
 
 extension Announcement {
-    /// Whose claim came, went or changed; nil for other news.
+    /// The member whose claim started, ended or changed; nil for other announcements.
     fileprivate var claimant: MemberID? {
         switch self {
         case .claimed(let claim), .released(let claim), .pending(let claim), .withdrawn(let claim),

@@ -3,8 +3,8 @@ internal import Logging
 internal import Newsroom
 
 extension NodeActor {
-    /// Gives up the claims and waits of articles whose ids an earlier version accepted and the API
-    /// refuses now, such as ids with a no-break space. Nobody could ever release these locks.
+    /// Releases the claims and waits of articles whose ids an earlier version accepted but the API
+    /// now rejects, such as ids with a no-break space. Otherwise nobody could release these locks.
     func giveUpRefusedIDs(in boot: Boot) {
         let articles =
             boot.ownClaims.filter(\.isHeld).map(\.article) + boot.waits.map(\.wish.article)
@@ -12,7 +12,7 @@ extension NodeActor {
             do {
                 _ = try ArticleName.normalized(article.description)
             } catch {
-                logger.warning("giving up \(article), whose id is not valid any more: \(error)")
+                logger.warning("releasing \(article), whose id is no longer valid: \(error)")
                 begin(.unwait(article)) { _, _ in }
                 begin(.release(article)) { _, _ in }
             }

@@ -3,8 +3,8 @@ internal import Newsroom
 internal import Replication
 internal import Transport
 
-/// Carries out the effects that look at the local network. A machine that only joins has no
-/// surveyor, and sends no probes.
+/// Performs the effects that probe the local network. A node that is only joining has no surveyor
+/// and sends no probes.
 extension NodeActor {
     func surveyNetwork(_ state: NewsroomState) {
         guard let surveyor else {

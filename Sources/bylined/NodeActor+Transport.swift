@@ -4,7 +4,7 @@ internal import Transport
 internal import Wire
 
 extension NodeActor {
-    /// A transport that is not started, whose events this node takes.
+    /// Returns a transport that delivers its events to this node. The caller starts it.
     nonisolated func makeTransport(
         port: UInt16, identity: Wire.Identity, interfaces: [String], linksOn linkLoop: any EventLoop
     ) throws -> NetworkTransport {

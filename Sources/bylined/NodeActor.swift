@@ -10,12 +10,12 @@ internal import Storage
 internal import Transport
 internal import Wire
 
-/// The one owner of the store: takes in what happens, and carries out effects in their order.
+/// The sole owner of the store. It dispatches incoming events and performs effects in order.
 ///
-/// It runs on the event loop of the transport, so a datagram is reduced and answered without a
-/// change of threads.
+/// It runs on the transport's event loop, so a datagram is reduced and answered without switching
+/// threads.
 actor NodeActor {
-    /// Takes what became of a command, with the state at that moment.
+    /// Receives a command's result and the state at that moment.
     typealias Asker = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
     nonisolated let eventLoop: any EventLoop
@@ -31,22 +31,22 @@ actor NodeActor {
     private var packets: PacketCodec
     let surveyor: NetworkSurveyor?
     private(set) var transport: NetworkTransport?
-    /// Of the roster that the transport has.
+    /// The digest of the roster last passed to the transport.
     private var rosterDigest: Bytes32?
     private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
     private var writes = WriteQueue()
     private var waiting: [RequestID: Asker] = [:]
     private var requests: UInt64 = 0
-    /// What the transport tells before the run begins; nil from then on.
+    /// Transport events received before the node starts; nil after the start.
     private var early: [TransportEvent]? = []
     private var ticker: Ticker?
-    /// The run has ended: the disk may still report, but nothing is taken in any more.
+    /// Whether the node has stopped. Writes may still complete, but nothing is dispatched.
     private var isClosed = false
     /// Datagrams and frames that were dropped before they reached the store, by reason.
     private(set) var drops: [WireError: UInt64] = [:]
-    /// The interfaces that the transport has no room for.
+    /// The interfaces that are unused because they exceed the transport's limit.
     private(set) var interfacesLeftOut: [String] = []
-    /// The interfaces that the transport was to use, and that are not up.
+    /// The configured interfaces that are not up.
     private(set) var interfacesMissing: [String] = []
 
     init(
@@ -68,16 +68,16 @@ actor NodeActor {
             middleware: recorder.map { [$0.middleware()] } ?? [])
     }
 
-    /// What `body` makes of all that the node knows now. A copy that outlived this call would make
-    /// the next action copy whatever it changes.
+    /// Returns the result of calling `body` with the current state. A copy of the state that
+    /// outlives this call forces the next action to copy everything it changes.
     func read<Value: Sendable, Failure: Error>(
         _ body: @Sendable (NewsroomState) throws(Failure) -> Value
     ) throws(Failure) -> Value {
         try body(store.state)
     }
 
-    /// What may be said of a save of `article`, once the state knows what time it is: a machine
-    /// that just woke up may be asked before its next tick.
+    /// Checks a save of `article` and calls `body`. It updates the state's clock first, because a
+    /// request may arrive between a wake from sleep and the next tick.
     func check<Value: Sendable>(
         _ article: ArticleID, revision: Text?, _ body: @Sendable (NewsroomState) -> Value
     ) -> Value {
@@ -91,14 +91,14 @@ actor NodeActor {
 
     // MARK: Running
 
-    /// Begins the run over a started transport.
+    /// Starts the node on a transport that is already running.
     func start(
         _ boot: Boot, over transport: NetworkTransport,
         announcing listener: @escaping @Sendable (Announcement, NewsroomState) -> Void
     ) {
         self.transport = transport
         self.listener = listener
-        // A replay knows no other time to begin at than that of the first action.
+        // A replay takes its initial time from the first action.
         dispatch(.started(boot), at: store.state.now)
         let missed = early ?? []
         early = nil
@@ -108,22 +108,22 @@ actor NodeActor {
         }
     }
 
-    /// Says goodbye, lets it out, and ends the run.
+    /// Sends the goodbye message and stops the node.
     func stop() async {
         ticker?.stop()
         dispatch(.stopping)
         await written()
         await transport?.stop()
-        // What other threads still work on comes too late, and its loops end now.
+        // Discard late results from other threads, because the transport's loops now stop.
         transport = nil
         isClosed = true
-        // order-free: each waits on its own
+        // order-free: the requests are independent
         for asker in waiting.values { asker(.failure(.stopped), store.state) }
         waiting = [:]
     }
 
-    /// Waits for the writes under way, and for what follows from them: the goodbye may be held back
-    /// until the clock's ceiling is on the disk.
+    /// Waits for pending writes and their effects. The goodbye may be held back until the clock's
+    /// ceiling is durable.
     private func written() async {
         while writes.isBusy {
             await withCheckedContinuation { continuation in
@@ -134,8 +134,8 @@ actor NodeActor {
         }
     }
 
-    /// Asks the store for something; gives what `answer` makes of the reply and of the state that
-    /// goes with it, before anything else can happen.
+    /// Dispatches a command and returns the result of `answer`, which receives the reply and the
+    /// matching state before any other action runs.
     func perform<Value: Sendable>(
         _ command: Command, answer: @escaping @Sendable (Reply, NewsroomState) -> Value
     ) async -> Result<Value, Obstacle> {
@@ -146,7 +146,7 @@ actor NodeActor {
         }
     }
 
-    /// The same without a task: `asker` is called among the effects, in their order.
+    /// Dispatches a command without a task. `asker` is called in order with the other effects.
     func begin(_ command: Command, for asker: @escaping Asker) {
         guard !isClosed else { return asker(.failure(.stopped), store.state) }
         requests += 1
@@ -154,8 +154,8 @@ actor NodeActor {
         dispatch(.command(RequestID(requests), command))
     }
 
-    /// The first that `selection` gives, now or after one of the next actions; nil when the task is
-    /// cancelled.
+    /// Returns the first non-nil value of `selection`, now or after a later action. Returns nil if
+    /// the task is cancelled.
     func first<Value: Equatable & Sendable>(
         _ selection: @escaping @Sendable (NewsroomState) -> Value?
     ) async -> Value? {
@@ -172,8 +172,8 @@ actor NodeActor {
         dispatch(.sessionClosed(id))
     }
 
-    /// mDNS speaks of these daemons of this newsroom. Gives those that are worth a dial; for the
-    /// others there is no room now.
+    /// Dispatches the newsroom's daemons that mDNS found. Returns the services that the address
+    /// book accepted; it has no room for the others yet.
     func discovered(_ services: [DiscoveredService]) -> [DiscoveredService] {
         func endpoints(_ service: DiscoveredService) -> [Endpoint] {
             service.addresses.map { Endpoint(host: $0, port: service.port) }
@@ -187,12 +187,12 @@ actor NodeActor {
         return services.filter { endpoints($0).contains { known[$0] != nil } }
     }
 
-    // MARK: In
+    // MARK: Input
 
     func handle(_ event: TransportEvent) {
         if early != nil {
-            // The transport listens first, because a run begins with its port. A datagram may be
-            // lost, and cannot be opened yet.
+            // The transport starts first, because the node needs its port. Datagrams cannot be
+            // decrypted yet, and losing one is harmless.
             if case .datagram = event { return }
             early?.append(event)
             return
@@ -221,7 +221,7 @@ actor NodeActor {
             logger.info("this machine may be on another network")
             dispatch(.networkChanged)
         case .interfacesLeftOut(let names):
-            // Containers come and go; that there are too many is told once.
+            // Container interfaces come and go, so warn only once.
             if interfacesLeftOut.isEmpty, let warning = Warnings.leftOut(names) {
                 logger.warning("\(warning)")
             }
@@ -256,10 +256,10 @@ actor NodeActor {
         }
     }
 
-    /// Has read on another thread what anybody can send; the link waits until that is done.
+    /// Decodes an unauthenticated frame on another thread. The link is paused until then.
     private func examine(_ frame: [UInt8], on link: LinkID) {
         transport?.hold(link)
-        // These copies cost nothing unless facts come in meanwhile.
+        // These copies are free unless new facts arrive in the meantime.
         let (newsroom, known) = (store.state.newsroom, store.state.facts.facts)
         NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
             ExaminedFrame(frame, of: newsroom) { known[$0] != nil }
@@ -272,11 +272,11 @@ actor NodeActor {
             dispatch(.message(link, message))
         case .failure(let error):
             count(error)
-            // One whose credential is still in question may take itself for a member, and is to
-            // hear why it is none: what it says too early is left unread, as cheaply as can be.
-            // So is a message of a later version.
+            // An unverified peer may believe that it is a member, and must learn why it is not. So
+            // skip its early messages cheaply and keep the link, as for a later version's.
             if error != .notForStrangers && error != .unknownVersion {
-                transport?.close(link, reason: "a stranger's message: \(error)")
+                transport?.close(
+                    link, reason: "invalid message from an unauthenticated peer: \(error)")
             }
         }
         transport?.release(link, after: examined.verifications)
@@ -305,7 +305,7 @@ actor NodeActor {
         }
     }
 
-    /// Tells the transport who is no stranger.
+    /// Passes the current members to the transport when the roster changes.
     private func followRoster() {
         let digest = store.state.facts.rosterDigest
         guard digest != rosterDigest, let transport else { return }
@@ -313,7 +313,7 @@ actor NodeActor {
         transport.follow(members: Set(store.state.roster.orderedIDs))
     }
 
-    // MARK: Out
+    // MARK: Output
 
     private func carryOut(_ effects: [Effect]) {
         for effect in effects {
@@ -359,7 +359,7 @@ actor NodeActor {
         }
     }
 
-    /// What fits into no datagram goes over the links alone.
+    /// Multicasts a message. Parts too large for a datagram travel only over links.
     private func multicast(_ message: Message) {
         do throws(WireError) {
             for envelope in MessageCodec.datagrams(for: message) {
@@ -371,7 +371,7 @@ actor NodeActor {
         }
     }
 
-    /// Hands the disk all that waits, unless it is busy.
+    /// Writes all queued records, unless a write is in progress.
     private func beginWrite() {
         guard let batch = writes.begin() else { return }
         records.write(batch) { [eventLoop] result in
@@ -388,7 +388,7 @@ actor NodeActor {
             dispatch(writes.end(isWritten: true))
             beginWrite()
         case .failure(let error):
-            // Once, not several times a second: the log may be on the same disk.
+            // Log the error once, not several times a second: the log may be on the same disk.
             logger.log(level: store.state.isDiskRefusing ? .debug : .error, "\(error)")
             dispatch(writes.end(isWritten: false))
         }

@@ -1,17 +1,18 @@
 internal import BylineClient
 
-/// Why a command got no reply.
+/// The errors of commands that got no reply.
 extension Obstacle {
-    static let stopped = Obstacle("bylined is stopping; ask again when it runs")
+    static let stopped = Obstacle("bylined is stopping; try again once it is running")
 
-    /// The disk took nothing; what was asked for is done all the same, or was not begun.
+    /// Returns the error for a failed disk write. `isDone` is true if the command took effect
+    /// anyway.
     static func disk(isDone: Bool) -> Obstacle {
         isDone
             ? Obstacle(
-                "this is done, but this machine's disk takes no writes, and a restart would forget "
-                    + "it; make room on the disk")
+                "the change was made, but this machine cannot write to its disk, so a "
+                    + "restart would lose it; free some disk space")
             : Obstacle(
-                "nothing was changed, because this machine's disk takes no writes: it may be "
-                    + "full, or your disk quota used up; make room on it and try again")
+                "nothing was changed, because this machine cannot write to its disk: the "
+                    + "disk may be full, or your quota used up; free some space and try again")
     }
 }

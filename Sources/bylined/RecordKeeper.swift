@@ -1,9 +1,9 @@
 internal import Newsroom
 internal import Storage
 
-/// Where a node's records go.
+/// The storage for a node's records.
 protocol RecordKeeper: Sendable {
-    /// Keeps all records or none, in the order of the calls, and tells how that went.
+    /// Writes the records atomically, in call order, and reports the result.
     func write(
         _ records: [Newsroom.Record],
         completion: @escaping @Sendable (Result<Void, StorageError>) -> Void)

@@ -7,16 +7,16 @@ internal import Replication
 internal import StandardStreams
 internal import Wire
 
-/// `bylined replay`: takes a recorded run through the store again.
+/// `bylined replay`: runs a recording through the reducer again.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Replay a run that --record wrote, and print the state digest it ends with.",
+        abstract: "Replay a run recorded with --record, and print its final state digest.",
         discussion: """
-            The digest is that of `byline status` at the log's end. The run can be replayed on any \
-            machine: no key is needed, and nothing is sent or written.
+            The digest matches the one that `byline status` showed at the end of the recording. \
+            You can replay a run on any machine: no key is needed, and nothing is sent or written.
 
-            What --devtools prints is a file for the import of Redux DevTools.
+            The output of --devtools can be imported into Redux DevTools.
             """)
 
     @Argument(help: "The recorded run.")
@@ -37,17 +37,18 @@ struct ReplayCommand: ParsableCommand {
 
     func validate() throws {
         if let until, until < 1 {
-            throw ValidationError("--until counts actions, from 1; give another number")
+            throw ValidationError("--until must be at least 1")
         }
         if diff && devtools {
-            throw ValidationError("--diff and --devtools print the same run; choose one")
+            throw ValidationError("--diff and --devtools cannot be combined; choose one")
         }
     }
 
     func run() throws {
         let steps = try ActionLog.run(at: file).steps.prefix(until ?? .max)
         guard let first = steps.first?.action, case .started(let boot) = first.event else {
-            throw Obstacle("\(file) does not begin with a start; it is not a whole run")
+            throw Obstacle(
+                "\(file) is not a complete recording: it does not begin with the daemon's start")
         }
         let key = RecordedKey()
         let signer = Signer(replaying: key, member: boot.member, newsroom: boot.newsroom)
@@ -58,8 +59,8 @@ struct ReplayCommand: ParsableCommand {
             let before = diff ? state : nil
             if case .written(let write, _) = step.action.event, !state.isAwaiting(write: write) {
                 throw Obstacle(
-                    "\(file), action \(index + 1): the replay and the recorded run write "
-                        + "different things; replay it with the bylined that recorded it")
+                    "\(file), action \(index + 1): the replay's disk writes differ from "
+                        + "the recording; replay it with the version of bylined that recorded it")
             }
             do {
                 try key.giving(step.given) { _ = reducer.reduce(&state, step.action) }
@@ -81,7 +82,7 @@ struct ReplayCommand: ParsableCommand {
         try StandardStream.output.write("\(steps.count) actions; state digest \(digest)\n")
     }
 
-    /// An action in a line, and a line for each part of the state that it changed.
+    /// Prints one line for the action, and one for each part of the state that it changed.
     private func show(
         _ action: Action, _ number: Int, from old: NewsroomState, to new: NewsroomState
     ) throws {
@@ -91,6 +92,6 @@ struct ReplayCommand: ParsableCommand {
             "\(number) \(event.prefix(ReplayCommand.longestEvent))\n\(changes)")
     }
 
-    /// More of a message says little.
+    /// The number of characters printed of an action. More is rarely useful.
     private static let longestEvent = 160
 }

@@ -1,26 +1,27 @@
 internal import BylineClient
 internal import Foundation
 
-/// The service manager that started this daemon: a datagram to `$NOTIFY_SOCKET` tells it how the
-/// daemon is doing (sd_notify(3)).
+/// The service manager that started this daemon. It receives status datagrams at `$NOTIFY_SOCKET`
+/// (sd_notify(3)).
 struct ServiceManager: Sendable {
     private let address: UnixAddress
-    /// After how long without a word from the daemon it is taken for hung; nil for never.
+    /// How long the manager waits for a report before it considers the daemon hung; nil if it has
+    /// no watchdog.
     let patience: Duration?
 
-    /// The one that this process's environment names, if any.
+    /// Returns nil unless the environment names a service manager.
     init?(environment: [String: String] = ProcessInfo.processInfo.environment) {
         guard let address = environment["NOTIFY_SOCKET"].flatMap({ UnixAddress($0) }) else {
             return nil
         }
         self.address = address
-        // Another process may have been meant (sd_watchdog_enabled(3)).
+        // The watchdog may be intended for another process (sd_watchdog_enabled(3)).
         let isMeant = environment["WATCHDOG_PID"].map { $0 == "\(getpid())" } ?? true
         let limit = environment["WATCHDOG_USEC"].flatMap { Int64($0) }
         patience = isMeant ? limit.map { .microseconds($0) } : nil
     }
 
-    /// Tells it assignments such as `READY=1`. One that has gone needs to know nothing.
+    /// Sends assignments such as `READY=1`. Errors are ignored, since the manager may have exited.
     func tell(_ assignments: String...) {
         let type = Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue)
         let descriptor = socket(AF_UNIX, type, 0)

@@ -3,7 +3,7 @@ internal import Logind
 internal import Newsroom
 internal import ServiceLifecycle
 
-/// Notifies the node of sleep and wake, and delays the sleep until its announcement has left.
+/// Notifies the node of sleep and wake, and delays the sleep until the announcement is sent.
 struct SleepService: Service {
     let node: NodeActor
     let logger: Logger

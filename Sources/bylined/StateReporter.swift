@@ -2,30 +2,31 @@ internal import BylineClient
 internal import Newsroom
 internal import ServiceLifecycle
 
-/// Tells the service manager when the daemon is ready, that it is alive, and what it is doing.
+/// Reports readiness, liveness and a status line to the service manager.
 struct StateReporter: Service {
     let manager: ServiceManager
     let node: NodeActor
-    /// Ends once programs of this machine are answered.
+    /// Finishes when the local API starts listening.
     let listening: AsyncStream<Void>
 
     func run() async throws {
-        // A daemon that is told to stop has nothing more to wait for.
+        // Stop waiting as soon as shutdown begins.
         try? await cancelWhenGracefulShutdown {
             for await _ in listening {}
-            // Who is no member any more sends none, and still answers its editor.
+            // A removed member sends no beacons, but still serves its editor.
             _ = await node.first { $0.detector.hasSentBeacon || $0.isOutsider ? true : nil }
             manager.tell("READY=1", await status)
             while true {
                 try await Task.sleep(for: manager.patience.map { $0 / 3 } ?? DaemonLimits.report)
-                // The answer comes from the loop that everything hangs on.
+                // The status is read on the node's event loop, so this proves that the loop is
+                // alive.
                 manager.tell("WATCHDOG=1", await status)
             }
         }
-        manager.tell("STOPPING=1", "STATUS=Saying goodbye")
+        manager.tell("STOPPING=1", "STATUS=Notifying colleagues and stopping")
     }
 
-    /// "STATUS=The Daily Example: 3 of 5 members are here; you hold 2".
+    /// The status line, such as "STATUS=The Daily Example: 3 of 5 members are here; you hold 2".
     private var status: String {
         get async {
             await node.read { state in

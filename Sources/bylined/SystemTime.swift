@@ -1,12 +1,12 @@
 internal import Foundation
 internal import Newsroom
 
-/// The machine's clocks, as actions carry them.
+/// The machine's clocks, in the form that actions carry.
 enum SystemTime {
     private static let start = ContinuousClock.now
 
-    /// Both clocks' readings. The monotonic one goes on while the machine sleeps: beacons missed
-    /// in a suspend were missed.
+    /// The current monotonic and wall time. The monotonic clock keeps running while the machine
+    /// sleeps, so that beacons missed during a suspend count as missed.
     static var now: Time {
         let elapsed = start.duration(to: .now).components
         let milliseconds = elapsed.seconds * 1_000 + elapsed.attoseconds / 1_000_000_000_000_000

@@ -3,8 +3,8 @@ internal import Newsroom
 
 /// Ticks at least every `NewsroomLimits.tick`, on its event loop.
 ///
-/// A machine that idles is woken up by colleagues' beacons anyway, and to sleep and wake up again
-/// costs several times what a tick does: so one that is due soon comes along.
+/// Colleagues' beacons wake an idle machine anyway, and a separate wake-up costs several times as
+/// much as a tick. A tick that is due soon therefore runs early, with the beacon.
 final class Ticker {
     private static let period = TimeAmount.milliseconds(NewsroomLimits.tick.milliseconds)
     private static let leastPeriod = TimeAmount.milliseconds(NewsroomLimits.tick.milliseconds / 4)
@@ -13,14 +13,14 @@ final class Ticker {
     private var next: Scheduled<Void>?
     private var last = NIODeadline.now()
 
-    /// Ticks from now on. Made and called on `eventLoop`.
+    /// Starts ticking. Create and use the ticker only on `eventLoop`.
     init(on eventLoop: any EventLoop, _ tick: @escaping () -> Void) {
         self.eventLoop = eventLoop
         self.tick = tick
         schedule()
     }
 
-    /// Something else has woken the machine up, and is done.
+    /// Ticks early if a tick is due soon. Call it after handling an event that woke the machine.
     func comeAlong() {
         if next != nil, .now() - last > Ticker.leastPeriod { fire() }
     }

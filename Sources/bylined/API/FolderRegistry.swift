@@ -3,7 +3,7 @@ internal import Glibc
 internal import Newsroom
 internal import Synchronization
 
-/// What the folder watcher has reported. The daemon itself never opens an editor's files.
+/// The folder watcher's reports. The daemon itself never opens an editor's files.
 final class FolderRegistry: Sendable {
     private struct Contents {
         var session: SessionID?
@@ -47,7 +47,7 @@ final class FolderRegistry: Sendable {
         ]
     }
 
-    /// Nil if no watcher runs.
+    /// Returns nil if no watcher is running.
     private func folders(in state: NewsroomState) -> [FolderReport]? {
         contents.withLock { contents in
             contents.session.flatMap { state.workplace.sessions[$0] }.map { _ in contents.folders }

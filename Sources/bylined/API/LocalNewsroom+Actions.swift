@@ -5,7 +5,7 @@ internal import Newsroom
 internal import Replication
 
 extension LocalNewsroom {
-    /// What applications tell each other.
+    /// The routes for actions that applications broadcast to each other.
     var actionRoutes: [Route] {
         [
             Route(.get, "/v1/actions") { call in
@@ -21,15 +21,15 @@ extension LocalNewsroom {
     private func emit(_ request: ActionRequest) async throws(APIError) -> EmittedID {
         guard let type = try text("type", request.type, NewsroomLimits.actionTypeBytes) else {
             throw .badRequest(
-                "the action's type is empty; name one, such as chat/said", field: "type")
+                "the action's type is empty; specify a type, such as chat/said", field: "type")
         }
         guard !request.type.hasPrefix(EmittedAction.reservedPrefix) else {
             throw .badRequest(
-                "types that begin with \(EmittedAction.reservedPrefix) are the newsroom's own; "
-                    + "begin with your application's name", field: "type")
+                "types that begin with \(EmittedAction.reservedPrefix) are reserved for "
+                    + "Byline; begin the type with your application's name", field: "type")
         }
         guard let json = try? APICoding.encode(request.content) else {
-            throw .badRequest("the action has a number that JSON cannot write; correct it")
+            throw .badRequest("the action has a number that JSON cannot represent; correct it")
         }
         guard json.count <= NewsroomLimits.actionPayloadBytes else {
             throw .actionTooLarge(bytes: json.count, limit: NewsroomLimits.actionPayloadBytes)
@@ -39,7 +39,7 @@ extension LocalNewsroom {
             Result { () throws(APIError) in
                 guard case .emitted(let id) = reply else {
                     _ = try Views(state: state).answer(to: command, reply)
-                    throw .internal("the action was not emitted; look at the log")
+                    throw .internal("the action was not emitted; check the log")
                 }
                 return EmittedID(id: "\(id)")
             }
@@ -48,17 +48,17 @@ extension LocalNewsroom {
 }
 
 extension Views {
-    /// What applications emitted that subscribers were told, by stamp.
+    /// Returns the application actions already delivered to subscribers, ordered by stamp.
     func emitted(_ filter: EventFilter) -> [EmittedAction] {
         state.toldActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
             emitted($0, isPast: true)
         }
     }
 
-    /// An action as it is told; nil where somebody speaks in the newsroom's name.
+    /// Converts an action for the API. Returns nil if its type uses the reserved prefix.
     ///
-    /// - Parameter isPast: whether it was told before; until the daemon knows the newsroom as it
-    ///   is, what comes may be older.
+    /// - Parameter isPast: Whether the action was delivered before. Actions that arrive before the
+    ///   daemon has synced are also marked as past, because they may be old.
     func emitted(_ action: ApplicationAction, isPast: Bool = false) -> EmittedAction? {
         let type = "\(action.type)"
         guard !type.hasPrefix(EmittedAction.reservedPrefix) else { return nil }

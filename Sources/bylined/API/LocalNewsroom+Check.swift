@@ -46,8 +46,8 @@ extension LocalNewsroom {
         guard let claim = try claimID(request.claim, field: "claim") else { return nil }
         if let token = request.token, token != claim.lamport.value {
             throw .badRequest(
-                "token \(token) is not of this claim, whose token is \(claim.lamport.value); "
-                    + "show the two that came together")
+                "token \(token) does not belong to this claim, whose token is "
+                    + "\(claim.lamport.value); use the token and claim id from the same answer")
         }
         return claim
     }
@@ -74,8 +74,10 @@ extension LocalNewsroom {
         case .stale(let view): return answer(.stale, view) { stale(shown, $0) }
         case .otherClaim(let view):
             return answer(.stale, view) {
-                "token \($0.token) is of another claim here, of \($0.holder); keep your text "
-                    + "apart, and ask them before you save it"
+                """
+                token \($0.token) belongs to a different claim on this machine, by \($0.holder); \
+                keep a separate copy of your text, and ask them before you save it
+                """
             }
         case .orphaned(let view):
             return answer(.orphaned, view) {
@@ -88,7 +90,7 @@ extension LocalNewsroom {
             let lock = views.lock(view)
             return CheckAnswer(
                 .pending,
-                "the claim waits for \(Warnings.acks(lock.missing)); save once it is held",
+                "the claim is waiting for \(Warnings.acks(lock.missing)); save once it is held",
                 lock: lock)
         case .unverified(let view, let doubt):
             return CheckAnswer(
@@ -107,13 +109,13 @@ extension LocalNewsroom {
         let advice =
             lock.holder.isSelf
             ? "the article may have changed since; keep a copy of your text, and reload the article"
-            : "keep your text apart, and ask them before you save it"
+            : "keep a separate copy of your text, and ask them before you save it"
         return "\(shown)\(holding(lock)); \(advice)"
     }
 }
 
 extension Views {
-    /// The verdict on a token that came without its claim.
+    /// Checks a token that was given without its claim id.
     func verdict(
         on article: ArticleID, token: LamportStamp, revision: Text?
     ) -> Result<Verdict, APIError> {

@@ -3,7 +3,7 @@ internal import LocalAPI
 internal import Newsroom
 
 extension LocalNewsroom {
-    /// What the folder watcher reports and asks.
+    /// The routes that the folder watcher uses.
     var folderRoutes: [Route] {
         [
             Route(.get, "/v1/folders") { _ in await node.read { folders.list(in: $0) } },
@@ -23,7 +23,7 @@ extension LocalNewsroom {
     private func report(_ request: FoldersRequest) async throws(APIError) -> FolderList {
         guard request.folders.count <= NewsroomLimits.folders else {
             throw .badRequest(
-                "\(request.folders.count) folders are named; name at most "
+                "\(request.folders.count) folders were given; the limit is "
                     + "\(NewsroomLimits.folders)", field: "folders")
         }
         let names = try request.folders.map { folder throws(APIError) in

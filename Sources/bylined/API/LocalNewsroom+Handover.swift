@@ -3,7 +3,7 @@ internal import LocalAPI
 internal import Newsroom
 
 extension LocalNewsroom {
-    /// Reports about unsaved changes, requests about several articles, away notes and explanations.
+    /// The routes for unsaved changes, batch requests, away notes and explanations.
     var handoverRoutes: [Route] {
         [
             Route(.post, "/v1/locks/{article}/saved") {
@@ -44,14 +44,15 @@ extension LocalNewsroom {
         return try await perform(.saved(try id(article), report))
     }
 
-    /// - Parameter states: what the route accepts; the first is the default.
+    /// - Parameter states: The states that the route accepts. The first is the default.
     private func changeReport(
         _ request: LockRequest, allowing states: [Changes.State]
     ) throws(APIError) -> ChangeReport {
         let name = request.changes?.rawValue
         guard let state = states.first(where: { name == nil || $0.rawValue == name }) else {
             throw .badRequest(
-                "\"\((name ?? "").prefix(64))\" is not a state of changes here; use one of "
+                "\"\((name ?? "").prefix(64))\" is not a valid value of `changes` for this "
+                    + "request; use one of "
                     + states.map(\.rawValue).joined(separator: ", "), field: "changes")
         }
         return ChangeReport(
@@ -69,13 +70,13 @@ extension LocalNewsroom {
                 try articles(of: request), try details(common), offline: request.offline == true))
     }
 
-    /// The articles in their order, each once.
+    /// Returns the request's articles in order, without duplicates.
     private func articles(of request: BatchRequest) throws(APIError) -> [ArticleID] {
         var seen: Set<ArticleID> = []
         let articles = try request.articles.map(id).filter { seen.insert($0).inserted }
         guard (1...NewsroomLimits.batch).contains(articles.count) else {
             throw .badRequest(
-                "\(articles.count) articles are named; name 1 to \(NewsroomLimits.batch)",
+                "\(articles.count) articles were given; specify 1 to \(NewsroomLimits.batch)",
                 field: "articles")
         }
         return articles
@@ -95,7 +96,7 @@ extension LocalNewsroom {
                 let views = Views(state: state)
                 guard reply == .noted, let own = state.presence(of: state.member) else {
                     _ = try views.answer(to: command, reply)
-                    throw .internal("the away note was not set; look at the log")
+                    throw .internal("the away note was not set; check the log")
                 }
                 return views.presence(own)
             }
@@ -129,13 +130,15 @@ extension Views {
             let answers = try answers(items)
             guard !answers.contains(where: { $0.outcome == .pending }) else {
                 return BatchAnswer(
-                    .pending, "you claimed \(names(items)), and acks are missing", answers: answers)
+                    .pending, "you claimed \(names(items)), but acknowledgements are still missing",
+                    answers: answers)
             }
             let text = "you \(isClaim ? "hold" : "released") \(names(items))"
             return BatchAnswer(isClaim ? .held : .released, text, answers: answers)
         default:
             _ = try answer(to: command, reply)
-            throw .internal("the answer is of another command; look at the log")
+            throw .internal(
+                "the daemon produced a reply that does not match the request; check the log")
         }
     }
 }

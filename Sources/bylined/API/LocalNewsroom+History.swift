@@ -12,8 +12,8 @@ extension LocalNewsroom {
         let article = try query.article.map(id)
         guard let journal else {
             throw .unavailable(
-                "this daemon keeps no history: its journal could not be opened; "
-                    + "its status says why")
+                "this daemon keeps no history: its journal could not be opened; run "
+                    + "`byline status` for the cause")
         }
         let page: JournalPage
         do {
@@ -21,13 +21,13 @@ extension LocalNewsroom {
         } catch {
             throw .internal("\(error)")
         }
-        // A copy: what follows would keep the node's loop busy.
+        // Work on a copy, so that the query does not block the node's loop.
         let state = await node.read { $0 }
         return try HistoryAnswer(state: state, page: page).answer(query)
     }
 }
 
-/// Answers one question about the history.
+/// Answers one history query.
 struct HistoryAnswer {
     let state: NewsroomState
     let page: JournalPage
@@ -59,7 +59,8 @@ struct HistoryAnswer {
             begins: page.begins.map(views.timestamp))
     }
 
-    /// What ended without a word of it, because its claimant was removed or dropped it.
+    /// Marks a tenure as ended if its claim disappeared without a release, because the claimant was
+    /// removed or dropped it.
     private func ended(_ tenure: Newsroom.PastTenure) -> Newsroom.PastTenure {
         guard tenure.end == nil, !state.mayStand(tenure.claim) else { return tenure }
         var tenure = tenure
@@ -74,7 +75,7 @@ struct HistoryAnswer {
         guard !known.contains(desk) else { return }
         let remedy =
             known.isEmpty
-            ? "no claim names any yet" : "ask for one of \(known.joined(separator: ", "))"
+            ? "no claim has a desk yet" : "use one of \(known.joined(separator: ", "))"
         throw APIError(.noDesk, "no article of the desk \"\(desk)\" is known here; \(remedy)")
     }
 

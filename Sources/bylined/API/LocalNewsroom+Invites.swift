@@ -5,7 +5,7 @@ internal import Replication
 internal import Wire
 
 extension LocalNewsroom {
-    /// How others are let in.
+    /// The routes that list, create and withdraw invites.
     var inviteRoutes: [Route] {
         [
             Route(.get, "/v1/invites") { _ in await node.read { Views(state: $0).openInvites } },
@@ -21,11 +21,11 @@ extension LocalNewsroom {
         let uses = request.uses ?? 1
         guard (1...NewsroomLimits.members).contains(uses) else {
             throw .badRequest(
-                "1 to \(NewsroomLimits.members) may join with one invite; \(uses) were asked for")
+                "an invite allows 1 to \(NewsroomLimits.members) uses, not \(uses)")
         }
         let name = request.role ?? Role.editor.rawValue
         guard let role = Role(rawValue: name) else {
-            throw .badRequest("\"\(name.prefix(64))\" is no role; ask for editor or admin")
+            throw .badRequest("\"\(name.prefix(64))\" is not a role; use editor or admin")
         }
         let (newsroom, member) = await node.read { ($0.newsroom, $0.member) }
         let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
@@ -39,12 +39,13 @@ extension LocalNewsroom {
         return Invitation(code, until: expires)
     }
 
-    /// When an invite expires that is good for so many seconds; nil is the default.
+    /// Returns the expiry time of an invite that is valid for `seconds`, or for the default
+    /// lifetime if nil.
     func expiry(in seconds: UInt64?) throws(APIError) -> WallTime {
         let seconds = Int64(clamping: seconds ?? DaemonLimits.inviteSeconds)
         guard (1...DaemonLimits.inviteSecondsMax).contains(seconds) else {
             throw .badRequest(
-                "an invite is good for 1 second to 365 days; \(seconds) seconds were asked for")
+                "an invite can be valid for 1 second to 365 days, not \(seconds) seconds")
         }
         return WallTime(
             millisecondsSinceEpoch: SystemTime.now.wall.millisecondsSinceEpoch + seconds * 1_000)
@@ -60,7 +61,7 @@ extension LocalNewsroom {
             let found = named.count > 1 ? "several open invites begin" : "no open invite begins"
             throw APIError(
                 .noInvite,
-                "\(found) with \"\(word.prefix(64))\"; see them all with `byline invites`")
+                "\(found) with \"\(word.prefix(64))\"; list them with `byline invites`")
         }
         return try await ask(.withdraw(FactID(digest))) { reply, state in
             guard case .adopted = reply else {
@@ -73,8 +74,8 @@ extension LocalNewsroom {
     private static func failure(_ reply: Reply, _ state: NewsroomState) -> APIError {
         if case .full(let limit) = reply {
             return .limit(
-                "the newsroom keeps \(limit) facts of an admin, and has as many of this one; let "
-                    + "another admin do it")
+                "you have reached the limit of \(limit) membership records per admin; ask "
+                    + "another admin to do this")
         }
         return .forbidden("only an admin can do that; \(Views(state: state).whomToAsk)")
     }
@@ -88,7 +89,7 @@ extension Invitation {
 }
 
 extension Views {
-    /// The invites that still let somebody in, the first to expire first.
+    /// The invites that can still be used, ordered by expiry time.
     var openInvites: [OpenInvite] {
         let open = state.roster.usesLeft.compactMap { id, usesLeft -> (Invite, Fact, Int)? in
             guard let fact = state.facts.facts[id], case .invite(let invite) = fact.body,

@@ -4,9 +4,9 @@ internal import LocalAPI
 internal import Newsroom
 internal import Replication
 
-/// What is asked about an article: its request in the core's terms.
+/// Converts requests about an article into the core's commands.
 extension LocalNewsroom {
-    /// Holding, waiting, asking, and whether a save is permitted.
+    /// The routes for claiming, waiting, asking and checking a save.
     var lockRoutes: [Route] {
         [
             Route(immediate: .claim) { article, request, respond in
@@ -27,7 +27,7 @@ extension LocalNewsroom {
             Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
             Route(.give) { article, request in
                 guard let heir = request.to else {
-                    throw APIError.badRequest("`to` is missing; say who is to have the article")
+                    throw APIError.badRequest("`to` is missing; specify the recipient")
                 }
                 return try await perform(
                     .give(
@@ -74,13 +74,13 @@ extension LocalNewsroom {
         case .decline?: word = .declined
         case .later?:
             guard let seconds = request.seconds else {
-                throw .badRequest("the answer \"later\" says when; add seconds")
+                throw .badRequest("the answer \"later\" needs a delay; add `seconds`")
             }
             word = .later(try span(seconds))
         default:
             throw .badRequest(
-                "an answer is give, decline or later, unlike "
-                    + "\"\((request.answer?.rawValue ?? "").prefix(64))\"; say one of these")
+                "the answer must be give, decline or later, not "
+                    + "\"\((request.answer?.rawValue ?? "").prefix(64))\"")
         }
         let message = try text("message", request.message, NewsroomLimits.messageBytes)
         var asker: MemberID?
@@ -92,13 +92,13 @@ extension LocalNewsroom {
         let most = NewsroomLimits.askWithin.milliseconds / 1_000
         guard let count = Int64(exactly: seconds), (1...most).contains(count) else {
             throw .badRequest(
-                "the seconds are a whole number from 1 to \(most), unlike "
-                    + "\(String(format: "%g", seconds)); correct them")
+                "the number of seconds must be a whole number from 1 to \(most), not "
+                    + "\(String(format: "%g", seconds))")
         }
         return .seconds(count)
     }
 
-    /// The one member whom a word of a request means.
+    /// Returns the one member that a name in a request refers to.
     func member(called word: String) async throws(APIError) -> MemberID {
         let word = word.normalFormC
         return try await node.read { state throws(APIError) in
@@ -112,7 +112,7 @@ extension LocalNewsroom {
 }
 
 extension APIError {
-    /// A word of a request that means no member, or several.
+    /// Returns the error for a name that matches no member, or several.
     static func noMember(_ error: NameError) -> APIError {
         let (cause, known): (String, [String])
         switch error {
@@ -122,7 +122,7 @@ extension APIError {
             (cause, known) = ("\"\(word)\" was removed from this newsroom", others)
         case .ambiguous(let word, let choices):
             return .badRequest(
-                "\"\(word)\" is more than one member; say which by device or key, one of "
+                "\"\(word)\" matches more than one member; specify the device or key, one of "
                     + choices.joined(separator: ", "))
         }
         let names = known.joined(separator: ", ")

@@ -4,8 +4,8 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Who belongs to the newsroom, and as what. What is final is done once the asker has been told
-/// what it means.
+/// The routes for members and their roles. An irreversible change is made only after the caller
+/// confirms it.
 extension LocalNewsroom {
     var memberRoutes: [Route] {
         [
@@ -33,12 +33,13 @@ extension LocalNewsroom {
 
     private func named(_ request: MemberRequest) async throws(APIError) -> MemberID {
         guard let name = request.member, !name.isEmpty else {
-            throw .badRequest("`member` is missing; say who is meant")
+            throw .badRequest("`member` is missing; specify a member")
         }
         return try await member(called: name)
     }
 
-    /// The code that it gives is the proof of who goes on: the old key is in other hands, too.
+    /// Replaces a member's key. The returned code identifies the rightful successor, because
+    /// someone else may have the old key.
     private func rekey(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
         let member = try await named(request)
         let reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
@@ -76,7 +77,7 @@ extension LocalNewsroom {
         let device = try text("device", request.device, VocabularyLimits.nameBytes)
         let (member, names) = await node.read { ($0.member, $0.roster.members[$0.member]?.names) }
         guard editor != nil || device != nil else {
-            throw .badRequest("`editor` and `device` are missing; say what is to be another")
+            throw .badRequest("`editor` and `device` are missing; specify at least one new name")
         }
         guard let names else { throw await error(.notAMember, .renaming, of: member) }
         let new = Names(
@@ -84,7 +85,8 @@ extension LocalNewsroom {
         return try await perform(.rename(new), for: .renaming, of: member)
     }
 
-    /// - Parameter command: what is to be done, or why it cannot be, in the state at that moment.
+    /// - Parameter command: Builds the command from the current state, or throws if it is not
+    ///   possible.
     private func change(
         _ change: RosterChange, of member: MemberID, _ request: MemberRequest,
         command: @Sendable (NewsroomState) throws(APIError) -> Command
@@ -122,7 +124,7 @@ extension LocalNewsroom {
 }
 
 extension NewsroomState {
-    /// What a recovery code says.
+    /// Returns a fact signed with the recovery code.
     fileprivate func recovery(by code: String, _ body: FactBody) throws(APIError) -> Fact {
         let fact: Fact
         do throws(CodeError) {
@@ -133,7 +135,7 @@ extension NewsroomState {
         }
         guard fact.author.key == roster.genesis?.recoveryKey else {
             throw .forbidden(
-                "this recovery code is of another newsroom; look for the one of "
+                "this recovery code belongs to another newsroom; use the code for "
                     + "\(roster.genesis?.name.description ?? "this one")")
         }
         return fact
@@ -141,7 +143,7 @@ extension NewsroomState {
 }
 
 extension Views {
-    /// What became of it.
+    /// Converts the reply to a membership change into a response.
     fileprivate func answer(
         to change: RosterChange, of id: MemberID, _ reply: Reply
     ) throws(APIError) -> MemberAnswer {
@@ -149,9 +151,11 @@ extension Views {
         case .adopted: return MemberAnswer(.done, outcome(of: change, of: id), member: holder(id))
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
         case .full(let limit):
-            throw .limit("the newsroom keeps \(limit) facts, as many as it may; found a new one")
+            throw .limit(
+                "the newsroom has reached its limit of \(limit) membership records; create "
+                    + "a new newsroom")
         default:
-            // It was possible a moment ago.
+            // The change was allowed when it was checked, but the state has changed since.
             throw error(state.refusal(of: change, of: id) ?? .notAMember, change, of: id)
         }
     }

@@ -2,20 +2,21 @@ internal import LocalAPI
 internal import Newsroom
 
 extension LocalNewsroom {
-    /// The daemon's figures for a monitoring system.
+    /// The route that serves the daemon's metrics to a monitoring system.
     var metricsRoute: Route {
         Route(text: "/metrics") { _ in
             let state = await node.read { $0 }
             let here = state.membersHere.count
             var figures = Figures()
             figures.add("members", .gauge, "Members of the newsroom.", state.roster.members.count)
-            figures.add("members_here", .gauge, "Members that are heard, this one included.", here)
-            figures.add("locks", .gauge, "Articles that somebody holds.", state.locks.count)
             figures.add(
-                "cut_off", .gauge, "1 while this machine hears nobody.",
+                "members_here", .gauge, "Members that are reachable, including this one.", here)
+            figures.add("locks", .gauge, "Articles that are locked.", state.locks.count)
+            figures.add(
+                "cut_off", .gauge, "1 while this machine is cut off.",
                 state.isCutOff ? 1 : 0)
             figures.add(
-                "event_streams", .gauge, "Programs and pages that follow events.", hub.count)
+                "event_streams", .gauge, "Programs and pages subscribed to events.", hub.count)
             figures.add(
                 "count", .counter, "Counters of `byline status --json`, by name.",
                 await counters(state))
@@ -24,7 +25,7 @@ extension LocalNewsroom {
     }
 }
 
-/// Figures in the text format of Prometheus (0.0.4).
+/// Metrics in the Prometheus text format (0.0.4).
 private struct Figures {
     enum Kind: String { case counter, gauge }
 
@@ -35,7 +36,7 @@ private struct Figures {
         text += "byline_\(name) \(value)\n"
     }
 
-    /// - Parameter values: by a name that needs no escapes.
+    /// - Parameter values: The values by label. Labels must not need escaping.
     mutating func add(_ name: String, _ kind: Kind, _ help: String, _ values: [String: UInt64]) {
         begin(name, kind, help)
         for (label, value) in values.sorted(by: { $0.key < $1.key }) {

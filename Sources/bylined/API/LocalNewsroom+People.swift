@@ -6,7 +6,7 @@ internal import Replication
 internal import Wire
 
 extension LocalNewsroom {
-    /// The editor's other machines, and what the editor has not seen.
+    /// The routes for the editor's other devices and unseen notices.
     var peopleRoutes: [Route] {
         [
             Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
@@ -23,11 +23,11 @@ extension LocalNewsroom {
         }
         switch answer.0 {
         case .full(let limit):
-            throw .limit("an editor has at most \(limit) other machines; take one back first")
+            throw .limit("an editor can link at most \(limit) other devices; unlink one first")
         case .forbidden:
             throw .forbidden(
-                "that is this machine itself, or no member of the newsroom; GET /v1/members lists "
-                    + "the others")
+                "that device is this machine, or is not a member of the newsroom; GET "
+                    + "/v1/members lists the members")
         default: return answer.1
         }
     }
@@ -46,14 +46,14 @@ extension LocalNewsroom {
     func noticeID(_ text: String) throws(APIError) -> StampID {
         guard let id = StampID(text) else {
             throw .badRequest(
-                "\"\(text.prefix(64))\" is no notice's id; use those that GET /v1/notices gives")
+                "\"\(text.prefix(64))\" is not a notice id; use an id from GET /v1/notices")
         }
         return id
     }
 }
 
 extension Views {
-    /// The other machines of this editor, by the word of this member, of the other, or of both.
+    /// The editor's other devices, whether linked by this member, by the other device, or by both.
     var devices: [Device] {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
@@ -66,7 +66,7 @@ extension Views {
         }
     }
 
-    /// Whether this editor and a member are one person, by the word of both.
+    /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
         state.workplace.ownDevices.contains(other)
             && state.vouched(by: other).contains(state.member)
@@ -74,7 +74,7 @@ extension Views {
 }
 
 extension StampID {
-    /// Reads `stamp-member`, as it is described; nil if it is not of this form.
+    /// Parses the `stamp-member` form of `description`. Returns nil for any other text.
     init?(_ description: String) {
         let parts = description.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count == 2, parts[0].count <= 16, parts[0].allSatisfy(\.isNumber),

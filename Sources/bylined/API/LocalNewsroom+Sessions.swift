@@ -5,7 +5,7 @@ internal import NIOCore
 internal import Newsroom
 
 extension LocalNewsroom {
-    /// Programs that may vanish, and what they claimed with them.
+    /// The routes for sessions, which tie claims to programs that may exit without warning.
     var sessionRoutes: [Route] {
         [
             Route(streaming: .post, "/v1/sessions") { call in
@@ -23,8 +23,8 @@ extension LocalNewsroom {
         ]
     }
 
-    /// One more connection of a session; `body` is called with what that holds, before anything
-    /// else can happen: nothing is told twice or missed.
+    /// Adds a connection to a session. `body` receives the session's articles before any other
+    /// action runs, so no event is duplicated or missed.
     func open<Value: Sendable>(
         _ id: SessionID, agent: String?,
         _ body: @escaping @Sendable ([ArticleID], NewsroomState) -> Value
@@ -37,7 +37,7 @@ extension LocalNewsroom {
                 return body(articles, state)
             }
         } catch {
-            // The disk took nothing of what came with the answer; the connection had counted.
+            // The write that the reply depended on failed, but the connection was already counted.
             close(id)
             throw error
         }
@@ -49,7 +49,7 @@ extension LocalNewsroom {
         return opened
     }
 
-    /// One more connection of each of these sessions; gives what closes them all.
+    /// Adds a connection to each of these sessions. Returns a function that closes them all.
     func open(_ names: [String]) async throws(APIError) -> @Sendable () -> Void {
         let sessions = try names.map(sessionID).compactMap(\.self)
         for (place, id) in sessions.enumerated() {
@@ -63,7 +63,7 @@ extension LocalNewsroom {
         return { sessions.forEach(close) }
     }
 
-    /// A connection of a session is no more.
+    /// Removes one connection from a session.
     func close(_ id: SessionID) {
         node.eventLoop.execute { [node] in node.assumeIsolated { $0.sessionClosed(id) } }
     }
@@ -74,13 +74,13 @@ extension LocalNewsroom {
         guard let id = try sessionID(session) else { throw .noSession(session) }
         guard request.state == .active || request.state == .idle else {
             throw .badRequest(
-                "the state is active or idle, unlike \"\(request.state.rawValue.prefix(64))\"")
+                "the state must be active or idle, not \"\(request.state.rawValue.prefix(64))\"")
         }
         let viewed = request.viewing ?? []
         guard viewed.count <= NewsroomLimits.viewed else {
             throw .badRequest(
-                "a session views at most \(NewsroomLimits.viewed) articles, and "
-                    + "\(viewed.count) were named; name those on the screen")
+                "a session can view at most \(NewsroomLimits.viewed) articles, but "
+                    + "\(viewed.count) were given; list only the articles on the screen")
         }
         let viewing = try viewed.map(self.id)
         let report = ActivityReport(isActive: request.state == .active, viewing: viewing)
@@ -125,20 +125,20 @@ extension LocalNewsroom {
         }
     }
 
-    /// The session that a request names, if it names one.
+    /// Parses a request's session id, if it has one.
     func sessionID(_ text: String?) throws(APIError) -> SessionID? {
         guard let text else { return nil }
         guard let id = SessionID(text) else {
             throw .badRequest(
-                "a session's id has 32 lower-case hexadecimal digits, unlike "
-                    + "\"\(text.prefix(64))\"; use the one that POST /v1/sessions gave")
+                "a session id must be 32 lower-case hexadecimal digits, not "
+                    + "\"\(text.prefix(64))\"; use the id from POST /v1/sessions")
         }
         return id
     }
 }
 
 extension SessionID {
-    /// One that nobody can guess.
+    /// A new, unguessable session id.
     static var random: SessionID {
         SessionID(high: .random(in: .min ... .max), low: .random(in: .min ... .max))
     }

@@ -3,7 +3,7 @@ internal import LocalAPI
 internal import Newsroom
 
 extension LocalNewsroom {
-    /// Claims an article or gets in line, and answers at once.
+    /// Claims an article or joins its line, and responds immediately.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
         let deadline = try request.seconds.map(patience).map(SystemTime.now.wall.deadline)
         return try await perform(
@@ -11,8 +11,9 @@ extension LocalNewsroom {
             having: try revision(request.revision))
     }
 
-    /// The same for as long as it takes. What is wrong with the request is said before the stream
-    /// begins; the stream is a connection of the session that the waiting ends with.
+    /// Claims an article or joins its line, and streams the progress. An invalid request fails
+    /// before the stream starts. The stream counts as a connection of the session, and the wait
+    /// ends with that session.
     func keepWaiting(
         for article: String, _ request: LockRequest
     ) async throws(APIError) -> Feed {
@@ -32,7 +33,7 @@ extension LocalNewsroom {
         let progress = Progress(newsroom: self, entry: entry, copy: copy, request: acquisition)
         do throws(APIError) {
             try await progress.begin()
-            // Whoever asks again is told what went wrong later.
+            // A later error only ends the stream. The client gets the error when it retries.
             return Feed(AsyncStream { try? await progress.next() }, onClose: close)
         } catch {
             close()
@@ -53,14 +54,14 @@ extension LocalNewsroom {
     private func patience(_ seconds: Double) throws(APIError) -> Span {
         guard (0...Double(DaemonLimits.waitSeconds)).contains(seconds) else {
             throw .badRequest(
-                "a wait takes 0 to \(DaemonLimits.waitSeconds) seconds, unlike \(seconds); leave "
-                    + "them out to wait for as long as it takes", field: "seconds")
+                "the timeout must be 0 to \(DaemonLimits.waitSeconds) seconds, not "
+                    + "\(seconds); omit it to wait indefinitely", field: "seconds")
         }
         return .milliseconds(Int64(seconds * 1_000))
     }
 }
 
-/// How one request goes on, as its reader is told.
+/// Produces the successive responses to one streaming wait request.
 private actor Progress {
     private struct Look: Equatable, Sendable {
         let request: Acquisition
@@ -69,7 +70,7 @@ private actor Progress {
     }
 
     let newsroom: LocalNewsroom
-    /// What the answers are answers to.
+    /// The command that the responses refer to.
     let entry: Command
     let copy: Text?
     private var request: Acquisition
@@ -83,10 +84,10 @@ private actor Progress {
         self.request = request
     }
 
-    /// Asks for the article, and has the first answer ready.
+    /// Requests the article and prepares the first response.
     func begin() async throws(APIError) { first = try await next() }
 
-    /// The next answer; nil after the last, and when the daemon stops.
+    /// Returns the next response, or nil after the last one or when the daemon stops.
     func next() async throws(APIError) -> LockAnswer? {
         if let answer = first.take() { return answer }
         var reply: Reply?

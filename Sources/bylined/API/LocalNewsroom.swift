@@ -9,8 +9,8 @@ internal import Storage
 internal import Transport
 internal import Wire
 
-/// Answers the local API from the node's state, and hands its commands to the store. Each file has
-/// the routes of its subject.
+/// Implements the local API: answers queries from the node's state and passes commands to the
+/// store. Each extension file has the routes for one subject.
 struct LocalNewsroom: Sendable {
     let node: NodeActor
     let identity: Wire.Identity
@@ -19,13 +19,13 @@ struct LocalNewsroom: Sendable {
     let board: Board
     /// The journal, or why it could not be opened.
     let history: Result<Journal, StorageError>
-    /// What tells of events beside this API.
+    /// The event consumers other than this API.
     let sinks: EventSinks
     let folders: FolderRegistry
-    /// The discovery's backend, as a word.
+    /// Returns the name of the discovery backend.
     let discovery: @Sendable () -> String
 
-    /// All that it answers, beside the board's own routes.
+    /// All routes except the board's own.
     var routes: [Route] {
         readingRoutes + lockRoutes + sessionRoutes + actionRoutes + memberRoutes + peopleRoutes
             + inviteRoutes + handoverRoutes + folderRoutes + [metricsRoute]
@@ -63,8 +63,8 @@ struct LocalNewsroom: Sendable {
         ]
     }
 
-    /// What whoever watches is told: how things are, and then what happens; or, for a reader who
-    /// comes back, what happened after its last event.
+    /// Subscribes to a snapshot followed by live events. A reconnecting client instead resumes
+    /// after its last event, if possible.
     private func subscribe(
         _ query: Call.EventQuery, of daemon: DaemonSummary, in state: NewsroomState
     ) -> EventHub.Cursor {
@@ -75,7 +75,8 @@ struct LocalNewsroom: Sendable {
     }
 
     private func status() async throws(APIError) -> Status {
-        // A copy: warnings look at all members and facts, which would keep the node's loop busy.
+        // Work on a copy: the warnings scan all members and facts, which would block the node's
+        // loop.
         let state = await node.read { $0 }
         let views = Views(state: state)
         let me = views.holder(state.member)
@@ -103,7 +104,7 @@ struct LocalNewsroom: Sendable {
         return status
     }
 
-    /// What whoever watches is told of this daemon.
+    /// Returns the daemon's status for subscribers.
     func summary(of state: NewsroomState) async -> DaemonSummary {
         let interfaces = [
             Warnings.leftOut(await node.interfacesLeftOut),
@@ -128,14 +129,14 @@ struct LocalNewsroom: Sendable {
         if case .failure(let error) = history { return ["\(error)"] }
         guard let refused = journal?.refused else { return [] }
         return [
-            "the disk refuses the history, of which \(refused) changes wait; make room on it, and "
-                + "look at the log"
+            "the history cannot be written to disk, and \(refused) changes are queued; "
+                + "free some space and check the log"
         ]
     }
 
     // MARK: Commands
 
-    /// - Parameter revision: what the asker's copy was made from.
+    /// - Parameter revision: The revision that the caller's copy is based on.
     func perform(
         _ command: Command, having revision: Text? = nil
     ) async throws(APIError) -> LockAnswer {
@@ -146,7 +147,7 @@ struct LocalNewsroom: Sendable {
         }.get()
     }
 
-    /// The same on the node's loop. The answer leaves before the packet does.
+    /// Performs a command on the node's loop. The response is sent before the network packet.
     func perform(
         _ command: Command, having revision: Text? = nil, _ respond: @escaping Route.Respond
     ) {
@@ -170,7 +171,7 @@ struct LocalNewsroom: Sendable {
         }
     }
 
-    // MARK: Reading requests
+    // MARK: Parsing requests
 
     func id(_ article: String) throws(APIError) -> ArticleID {
         do {
@@ -180,7 +181,7 @@ struct LocalNewsroom: Sendable {
         }
     }
 
-    /// What a claim is to say, now or later.
+    /// Parses the details of an immediate or queued claim.
     func details(_ request: LockRequest) throws(APIError) -> ClaimDetails {
         var details = ClaimDetails(
             desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
@@ -205,7 +206,7 @@ struct LocalNewsroom: Sendable {
         guard let value else { return nil }
         guard let json = try? APICoding.encode(value) else {
             throw .badRequest(
-                "the context has a number that JSON cannot write; correct it", field: "context")
+                "the context has a number that JSON cannot represent; correct it", field: "context")
         }
         guard json.count <= NewsroomLimits.contextBytes else {
             throw APIError(
@@ -220,7 +221,8 @@ struct LocalNewsroom: Sendable {
         guard let name else { return nil }
         guard let claim = StampID(name) else {
             throw .badRequest(
-                "\"\(name.prefix(80))\" is no claim; show the one that was answered with the token",
+                "\"\(name.prefix(80))\" is not a claim id; use the id that was returned "
+                    + "with the token",
                 field: field)
         }
         return claim

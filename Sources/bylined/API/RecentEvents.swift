@@ -3,12 +3,12 @@ internal import Newsroom
 internal import Redux
 internal import Synchronization
 
-/// The last events that this daemon told of, and how things were before them: what Redux DevTools
-/// shows of a running daemon.
+/// The daemon's most recent events and the state before them, for inspecting a running daemon in
+/// Redux DevTools.
 final class RecentEvents: Sendable {
-    /// It is written as DevTools imports it.
+    /// Encodes to the DevTools import format.
     struct Steps: Encodable, Sendable {
-        /// Who was here and had what, before the first of the events.
+        /// The presence and locks before the first event.
         var picture = Picture()
         var events: [(event: Event, milliseconds: Int64)] = []
 
@@ -27,16 +27,17 @@ final class RecentEvents: Sendable {
 
     private let kept = Mutex(Steps())
 
-    /// They, as of now.
+    /// The events recorded so far.
     var steps: Steps { kept.withLock { $0 } }
 
-    /// Keeps one more. What a start brings is not told one by one: that is known with its end.
+    /// Records an event. The initial sync produces no individual events, so `caughtUp` restarts the
+    /// list from a snapshot.
     func note(_ event: Event, in state: NewsroomState) {
         let picture = event.name == .caughtUp ? Views(state: state).picture : nil
         let milliseconds = state.now.wall.millisecondsSinceEpoch
         kept.withLock { kept in
             if let picture { kept = Steps(picture: picture) }
-            // The state before all of them is one more step.
+            // The initial state counts as one step.
             if kept.events.count == DevToolsExport.mostSteps - 1 {
                 kept.picture.apply(kept.events.removeFirst().event)
             }

@@ -4,8 +4,8 @@ internal import Newsroom
 internal import Replication
 internal import ServiceLifecycle
 
-/// Tells watchers what changes without news: who has seen a claim, who is at work, and what the
-/// daemon warns of. So a page that follows the events need not ask for anything again.
+/// Publishes changes that have no event of their own: who has seen a claim, who is active, and the
+/// daemon's warnings. A page that follows the events therefore never needs to poll.
 struct Refresher: Service {
     let newsroom: LocalNewsroom
     let budget: NewsBudget
@@ -13,12 +13,13 @@ struct Refresher: Service {
     private var node: NodeActor { newsroom.node }
     private var hub: EventHub { newsroom.hub }
 
-    /// How things look to people.
+    /// The state that is visible to people.
     private struct Look {
         var locks: [ArticleID: LockLook] = [:]
         var members: [String: BylineClient.Presence] = [:]
         var daemon: DaemonSummary?
-        /// How many have begun to watch. One may have been told how the daemon was a moment ago.
+        /// The number of subscriptions so far. A new subscriber may have received a slightly
+        /// outdated daemon summary.
         var beginnings: UInt64 = 0
 
         func news(since last: Look) -> News {
@@ -33,8 +34,8 @@ struct Refresher: Service {
         }
     }
 
-    /// What may change of an article's claims without news. An idle daemon makes one of every
-    /// article, again and again, so it has no text in it.
+    /// The parts of an article's claims that can change without an event. An idle daemon repeatedly
+    /// builds one for every article, so it contains no strings.
     private struct LockLook: Equatable {
         private let claim: StampID?
         private let isEstablished: Bool?
@@ -64,20 +65,20 @@ struct Refresher: Service {
         }
     }
 
-    /// What looks different.
+    /// The differences between two visible states.
     private struct News {
         let articles: Set<ArticleID>
         let members: Set<String>
         let daemon: DaemonSummary?
     }
 
-    /// Runs best where the node does: an idle daemon then wakes up no other thread for it.
+    /// Run it on the node's event loop, so that an idle daemon wakes no other thread.
     func run() async throws {
         try? await cancelWhenGracefulShutdown { try await refresh() }
     }
 
     private func refresh() async throws {
-        // Whoever comes first is told all: what it began with may be as old as a pause.
+        // The first subscriber gets a full refresh, because its snapshot may be one interval old.
         var last = Look()
         while true {
             try await Task.sleep(for: DaemonLimits.refresh)
@@ -86,7 +87,7 @@ struct Refresher: Service {
                 last = Look()
                 continue
             }
-            // A copy: to look at a thousand locks would keep the node's loop busy.
+            // Work on a copy: scanning a thousand locks would block the node's loop.
             let state = await node.read { $0 }
             let (look, news) = await aside { [last] () async -> (Look, News) in
                 let look = await self.look(at: state)
@@ -112,13 +113,14 @@ struct Refresher: Service {
         return look
     }
 
-    /// Looks again where no news can come in between: what is told is never older than these.
+    /// Publishes the changes. It reads the state again on the node's loop, so the published values
+    /// are never older than earlier events.
     private func tell(_ news: News) async {
         let (articles, members, daemon) = (news.articles, news.members, news.daemon)
         guard !articles.isEmpty || !members.isEmpty || daemon != nil else { return }
         await node.read { [hub] state in
             let views = Views(state: state)
-            let text = "\(articles.count) locks and \(members.count) members look different"
+            let text = "\(articles.count) locks and \(members.count) members have changed"
             hub.publish(
                 Event(.refreshed, text) {
                     $0.locks = articles.sorted().flatMap { views.locks(of: $0) }
@@ -131,7 +133,7 @@ struct Refresher: Service {
 }
 
 extension BylineClient.Presence {
-    /// Whether people see no difference.
+    /// Returns whether the two look the same to people.
     fileprivate func looks(like last: BylineClient.Presence?) -> Bool {
         guard let last else { return false }
         return state == last.state && activity == last.activity && viewing == last.viewing
@@ -142,7 +144,7 @@ extension BylineClient.Presence {
 }
 
 extension Timestamp? {
-    /// Whether two times are the same to people: one is known to the minute.
+    /// Returns whether two times look the same to people. They are accurate only to the minute.
     fileprivate func isNear(_ other: Timestamp?) -> Bool {
         guard let self, let other else { return (self == nil) == (other == nil) }
         return abs(self.milliseconds - other.milliseconds) < 120_000

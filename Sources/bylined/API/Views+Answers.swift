@@ -3,9 +3,9 @@ internal import LocalAPI
 internal import Newsroom
 internal import Replication
 
-/// What became of a command, as the local API answers it: each answer has its sentence from here.
+/// Converts the core's replies to commands into API responses, each with a message for people.
 extension Views {
-    /// - Parameter revision: what the asker's copy was made from.
+    /// - Parameter revision: The revision that the caller's copy is based on.
     func answer(
         to command: Command, _ reply: Reply, having revision: Text? = nil
     ) throws(APIError) -> LockAnswer {
@@ -49,28 +49,31 @@ extension Views {
         case .noSession: throw .noSession(command.requirements.session?.description ?? "")
         case .forbidden:
             throw .forbidden(
-                "this machine was removed from the newsroom, or is no member of it; ask an admin "
-                    + "for a code, move the home aside, and join anew")
+                "this machine was removed from the newsroom, or is not a member; ask an "
+                    + "admin for an invite code, move the home directory aside, and join again")
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
         case .full(let limit):
             switch command {
             case .wait, .ask, .answer:
                 throw .limit(
-                    "this machine waits for \(limit) articles, or did within the last seven days; "
-                        + "leave some lines")
+                    "this machine has reached the limit of \(limit) articles waited for, "
+                        + "now or in the last seven days; stop waiting for some")
             default: throw .limit("this machine holds \(limit) articles; release some")
             }
         case .tokenTooHigh(let limit):
             throw .limit(
-                "the token to exceed is too far ahead of this machine's clock, which can move to "
-                    + "\(limit.value) at most and that far once a minute; check the number")
+                """
+                the token to exceed is too far ahead of this machine's clock, which can advance \
+                to at most \(limit.value), and by that much only once a minute; check the number
+                """)
         case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices, .batch, .blocked,
             .diskRefused:
-            throw .internal("the answer is of another command; look at the log")
+            throw .internal(
+                "the daemon produced a reply that does not match the request; check the log")
         }
     }
 
-    /// The article's lock, or the first claim that waits for it.
+    /// Returns the article's lock, or else its first pending claim.
     private func lock(for command: Command) -> Lock? {
         command.requirements.article.flatMap { lockOrPending(of: $0) }
     }
@@ -83,7 +86,7 @@ extension Views {
         let why = state.doubt(about: claim).map { explanation(of: $0, about: claim) } ?? aloneNote
         let last = lock.lastRevision.map {
             let at = $0.at.minute(now: timestamp(state.now.wall))
-            return "; revision \($0.revision) was saved last, by \($0.by) at \(at)"
+            return "; the last revision is \($0.revision), saved by \($0.by) at \(at)"
         }
         return LockAnswer(
             .held,
@@ -96,8 +99,10 @@ extension Views {
         let lock = ownPending(of: claim.article)
         return LockAnswer(
             .pending,
-            "your claim of \(claim.article) waits for \(Warnings.acks(lock?.missing)); it is kept "
-                + "until then, or until you release it",
+            """
+            your claim of \(claim.article) is waiting for \(Warnings.acks(lock?.missing)); it \
+            stays pending until then, or until you release it
+            """,
             lock: lock, warning: warning(claim, having: revision))
     }
 
@@ -120,7 +125,7 @@ extension Views {
                 .given, "you gave \(article)\(heir)\(unsaved)", lock: lock, next: next)
         default:
             let text =
-                lock.map { "you withdrew your claim of \(article), which \($0.holder) has" }
+                lock.map { "you withdrew your claim of \(article), which \($0.holder) holds" }
                 ?? "you released \(article); "
                 + (next.map { "\($0) is next in line" } ?? "it is free")
             return LockAnswer(.released, text + unsaved, lock: lock, next: next)
@@ -133,7 +138,7 @@ extension Views {
         case .saved: return "nobody holds \(article); claim it before you record a save"
         case .reportChanges: return "nobody holds \(article); claim it before you report changes"
         case .answer: return "nobody holds \(article), so there is nothing to answer"
-        case .give: return "nobody holds \(article); claim it, and then give it"
+        case .give: return "nobody holds \(article); claim it before you hand it over"
         default:
             let absent = command.requirements.article.flatMap { lock(of: $0)?.holder }
             return absent.map { "\($0), who holds \(article), is gone; claim it" }
@@ -153,7 +158,7 @@ extension Views {
                 state.isUnsavedOrphan($0)
                     ? "; " + blockage(by: $0)
                     : "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
-            } ?? lock.map { "; \($0.holder) claims it" }
+            } ?? lock.map { "; \($0.holder) has a pending claim on it" }
         return LockAnswer(
             .waiting, "you are number \(place) in line for \(article)\(ahead)\(holder ?? "")",
             lock: lock, place: place)
@@ -166,8 +171,8 @@ extension Views {
         let time = seconds.map(Self.length(seconds:)) ?? "some time"
         return LockAnswer(
             .asked,
-            "you asked \(lock.holder) for \(article), who has \(time) to answer; without an answer "
-                + "it is yours then, if they have done nothing for two minutes",
+            "you asked \(lock.holder) for \(article), who has \(time) to answer; if they "
+                + "don't answer and have been idle for two minutes, the lock passes to you",
             lock: lock, place: state.place(of: state.member, for: article),
             question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
             seconds: seconds)
@@ -186,15 +191,17 @@ extension Views {
         case (.cutOff, _): text = offlineRefusal(of: claim)
         case (.unsaved, _): text = blockage(by: claim)
         case (.pendingOther, _):
-            text = "\(holder) claimed \(article), and waits for acks; wait, or take it over"
+            text =
+                "\(holder) claimed \(article) and is waiting for acknowledgements; wait, "
+                + "or take it over"
         case (.needsConfirmation, _):
             text =
-                "\(holder) holds \(article) and may be at work on it; ask for it, or take it over "
-                + "all the same"
+                "\(holder) holds \(article) and may be working on it; ask for it, or take "
+                + "it over anyway"
         case (.agentMustForce, _):
             text =
-                "\(holder), and no program, holds \(article); wait in line for it, or force the "
-                + "take-over"
+                "\(holder) holds \(article), and people have priority over agents; wait in "
+                + "line for it, or force the take-over"
         case (.heldByOther, .release), (.heldByOther, .answer), (.heldByOther, .give),
             (.heldByOther, .saved), (.heldByOther, .reportChanges):
             word = .notHeld
@@ -215,7 +222,7 @@ extension Views {
             let isGift = if case .give = command { true } else { false }
             let remedy =
                 isGift
-                ? "name somebody else to give it to" : "there is nobody to ask, so work on it"
+                ? "name someone else as the recipient" : "there is no need to ask for it"
             return refusal(.heldBySelf, "you hold \(article) yourself; \(remedy)")
         case .superseded:
             return refusal(
@@ -229,32 +236,35 @@ extension Views {
         case .kept(let heir):
             let heir = holder(heir)
             let text =
-                "\(article) is kept for \(heir), whose turn it is; wait in line, or take it over"
+                "\(article) is reserved for \(heir), who is next in line; wait in line, or "
+                + "take it over"
             return refusal(.keptForOther, text, next: heir)
         case .absent(let heir):
             return refusal(
                 .absent,
                 "\(holder(heir)) is not here to take \(article); release it, or give it to "
-                    + "somebody else")
+                    + "someone else")
         case .enoughGifts(let heir):
             return refusal(
                 .absent,
-                "\(holder(heir)) still has \(NewsroomLimits.openGifts) articles that you gave; "
-                    + "release \(article), and have them claim it")
+                "\(holder(heir)) still has \(NewsroomLimits.openGifts) articles from you, "
+                    + "which is the limit; release \(article), and ask them to claim it")
         case .noMember:
             return refusal(
-                .absent, "whoever was to have \(article) is no member any more; name somebody else")
+                .absent, "the recipient of \(article) is no longer a member; name someone else")
         case .askedByMany(let askers):
             let names = askers.map { "\(holder($0))" }.joined(separator: ", ")
             return refusal(
-                .askedByMany, "several ask for \(article); say whom you answer: \(names)")
+                .askedByMany,
+                "several colleagues are asking for \(article); specify which one to "
+                    + "answer: \(names)")
         case .notAsked:
             let askers = command.requirements.article.map { state.openAsks(about: $0) } ?? []
             let names = askers.map { "\(holder($0.member))" }.joined(separator: ", ")
             let text =
                 names.isEmpty
-                ? "nobody asks you for \(article)"
-                : "it is not they who ask for \(article), but \(names); answer them"
+                ? "nobody is asking you for \(article)"
+                : "that member is not asking for \(article); answer \(names) instead"
             return refusal(.notAsked, text)
         default:
             let text = "you are not in line for \(article)"

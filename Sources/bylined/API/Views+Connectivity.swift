@@ -14,15 +14,15 @@ extension Views {
 
     var lastContact: Timestamp? { state.lastContact.map(timestamp) }
 
-    /// Says that the editor is alone, and how old the daemon's knowledge is. Nil unless she is, and
-    /// has colleagues.
+    /// A note that the editor is alone, with the time since the last contact. Nil if the editor is
+    /// not alone, or the newsroom has no other members.
     var aloneNote: String? {
         guard state.connectivity == .alone, state.roster.members.count > 1 else { return nil }
         let age = state.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
         return "you are alone in the office\(age ?? "")"
     }
 
-    /// The warning for `status`; nil in the seconds that connecting takes.
+    /// The warning for `status`; nil during the few seconds that connecting takes.
     var connectivityWarning: String? {
         switch state.connectivity.cutOffReason {
         case nil, .listening, .sleeping: return nil
@@ -31,60 +31,67 @@ extension Views {
         case let reason?:
             let recovery =
                 reason == .noMajority && state.votersToRecover != nil
-                ? ". If the missing machines are lost for good, run `byline recover` with the "
-                    + "newsroom's recovery code, so that the others are the majority" : ""
+                ? """
+                . If the missing machines are lost for good, run `byline recover` with the \
+                newsroom's recovery code, so that the remaining members can form a majority
+                """ : ""
             return "\(Self.cause(reason)); locks are shown as last known. "
                 + Self.remedy(reason) + recovery
         }
     }
 
-    /// Why a lock is unverified, and what to do.
+    /// Returns why a lock is unverified, and what to do.
     ///
-    /// - Parameter token: the one that was asked about.
+    /// - Parameter token: The token that the caller asked to check.
     func explanation(of doubt: Doubt, about lock: Claim?, token: LamportStamp? = nil) -> String {
         let article = lock.map { "\($0.article)" } ?? "the article"
         switch doubt {
         case .unheardClaim:
             let token = token.map { " \($0.value)" } ?? ""
-            return "this machine has not heard of token\(token) yet; ask again in a moment"
+            return "this machine has not seen token\(token) yet; try again in a moment"
         case .cloned(let holder): return Warnings.clone(of: holder, in: state)
         case .cutOff(let reason):
             let isBrief = [.listening, .syncing, .awaitingGateway].contains(reason)
             return "\(Self.cause(reason)), so it cannot tell who holds \(article) now; "
-                + (isBrief ? "ask again in a moment" : "save once the network is back")
+                + (isBrief ? "try again in a moment" : "save once the network is back")
         case .lastKnown:
             return lock.map(lastKnown) ?? "this machine is alone, and cannot reach the holder"
         case .unconfirmed:
-            return "you are alone in the office, and a colleague may have taken \(article) after "
-                + "you left; check that your text is the newest, then claim the article again"
+            return """
+                you are alone in the office, and a colleague may have taken \(article) after you \
+                left; check that your text is up to date, then claim the article again
+                """
         case .mute:
-            return "this machine's disk takes no writes, and the others may take it for gone; make "
-                + "room on it, and save then"
+            return "this machine cannot write to its disk, and colleagues may consider it "
+                + "gone; free some space before you save"
         case .farAhead:
-            return "the others ignore this machine, because its logical clock is far ahead of "
-                + "theirs; see `byline status`"
+            return "the other members ignore this machine, because its logical clock is far "
+                + "ahead of theirs; see `byline status`"
         case .unwritten:
-            return "this machine's disk takes no writes, and a restart would forget the claim; "
-                + "make room on it, and save then"
+            return "this machine cannot write to its disk, and a restart would lose the "
+                + "claim; free some space before you save"
         }
     }
 
-    /// Why a colleague's article cannot be claimed without `offline`.
+    /// Returns why a colleague's article cannot be claimed without `offline`.
     func offlineRefusal(of lock: Claim) -> String {
         guard let reason = state.connectivity.cutOffReason else {
             return "\(lastKnown(lock)); wait for a colleague, or take it over anyway"
         }
-        return "\(Self.cause(reason)), and \(holder(of: lock)) held \(lock.article) last; wait "
-            + "until it is connected, or take the article over anyway"
+        return """
+            \(Self.cause(reason)), and \(holder(of: lock)) was the last known holder of \
+            \(lock.article); wait until this machine is connected, or take the article over \
+            anyway
+            """
     }
 
     private func lastKnown(_ lock: Claim) -> String {
         let heard = state.detector.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
-        return "\(holder(of: lock)) held \(lock.article) when last heard\(heard ?? ""), and may "
-            + "still be working on it"
+        return "\(holder(of: lock)) held \(lock.article) at the last contact\(heard ?? ""), "
+            + "and may still be working on it"
     }
 
-    /// An age instead of a clock time, because the reader may be in another time zone.
+    /// Formats a time as an age, because the reader may be in another time zone.
     func ago(_ time: WallTime) -> String {
         let now = state.now.wall.millisecondsSinceEpoch
         let seconds = Int(max(0, now &- time.millisecondsSinceEpoch) / 1_000)
@@ -96,26 +103,31 @@ extension Views {
         switch reason {
         case .listening: "this machine has just started or woken and is listening for colleagues"
         case .sleeping: "this machine is going to sleep"
-        case .unheard: "this machine hears its colleagues, but nobody hears it"
+        case .unheard:
+            "this machine receives messages from colleagues, but none of them receives its "
+                + "messages"
         case .syncing: "this machine has not synced with a colleague yet"
-        case .noMajority: "this machine reaches no majority of the newsroom"
-        case .suspectedPartition: "this machine lost several colleagues together"
-        case .unreachable: "this machine finds a colleague's daemon but cannot reach it"
-        case .awaitingGateway: "this machine hears nobody and waits for the router to answer"
-        case .hearsNobody: "this machine hears no other member"
+        case .noMajority: "this machine cannot reach a majority of the newsroom"
+        case .suspectedPartition: "this machine lost contact with several colleagues at once"
+        case .unreachable: "this machine has found a colleague's daemon but cannot reach it"
+        case .awaitingGateway:
+            "this machine cannot reach any colleague and is waiting for the router to answer"
+        case .hearsNobody: "this machine cannot reach any other member"
         }
     }
 
     private static func remedy(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
-        case .unheard: "Check that this machine may send to UDP and TCP port 7947"
-        case .syncing: "Check that TCP port 7947 passes"
-        case .noMajority: "Claims wait until then. Check the network, and that enough daemons run"
+        case .unheard: "Check that this machine can send to UDP and TCP port 7947"
+        case .syncing: "Check that TCP port 7947 is open"
+        case .noMajority:
+            "Claims stay pending until a majority is reachable. Check the network, and "
+                + "that enough daemons are running"
         case .suspectedPartition:
             "Check the network. If they have all left, run `byline daemon restart`"
         case .unreachable: "Check the firewalls for port 7947, and the Wi-Fi for client isolation"
-        case .hearsNobody: "Check its network, and that UDP and TCP port 7947 pass"
+        case .hearsNobody: "Check the network, and that UDP and TCP port 7947 are open"
         }
     }
 }

@@ -2,19 +2,20 @@ internal import BylineClient
 internal import Newsroom
 internal import Replication
 
-/// Beside the core's ``Newsroom/Event``, which is whatever happens to the store.
+/// The API's event, as opposed to the core's ``Newsroom/Event``, which is an input to the store.
 typealias Event = BylineClient.Event
 
-/// What whoever watches is told: each announcement of the core as an event, with its sentence.
+/// Converts the core's announcements into API events, each with a message for people.
 extension Views {
-    /// The event that tells of an announcement; nil where there is nothing to tell any more.
+    /// Returns the event for an announcement, or nil if it is no longer relevant.
     func event(_ announcement: Announcement) -> Event? {
         switch announcement {
         case .claimed(let claim): return change(.claimed, claim)
         case .released(let claim): return change(.released, claim)
         case .uncertified(let claim):
-            let text = "the claim of \(claim.article) by \(holder(of: claim)) needs a majority anew"
-            return event(.released, text + "; nobody holds it meanwhile", of: claim)
+            let text =
+                "the claim of \(claim.article) by \(holder(of: claim)) needs a majority again"
+            return event(.released, text + "; nobody holds it until then", of: claim)
         case .orphaned(let claim): return change(.orphaned, claim)
         case .restored(let claim): return change(.restored, claim)
         case .amended(let claim):
@@ -45,7 +46,7 @@ extension Views {
         case .given(let claim, let giver):
             let giver = giver.map { holder($0) }
             let text =
-                giver.map { "\($0) left \(claim.article) to you" }
+                giver.map { "\($0) handed \(claim.article) over to you" }
                 ?? "you waited for \(claim.article), and it is your turn"
             return event(.given, text + handoverRemark(claim), of: claim) { $0.by = giver }
         case .asked(let wish): return question(wish)
@@ -62,7 +63,7 @@ extension Views {
         case .inviteOverused(let redeemers):
             return Event(.inviteOverused, overuse(by: redeemers))
         case .moved(let article, let session, let place): return move(article, session, to: place)
-        case .caughtUp: return Event(.caughtUp, "your daemon knows the newsroom as it is")
+        case .caughtUp: return Event(.caughtUp, "your daemon is in sync with the newsroom")
         case .membership(let id, let fact): return membership(of: id, by: fact)
         case .renamed(let id, let names): return renaming(of: id, from: names)
         case .memberHere(let id): return member(id, isHere: true)
@@ -71,14 +72,14 @@ extension Views {
         }
     }
 
-    // MARK: Beginnings
+    // MARK: Initial events
 
-    /// What whoever begins to watch is told: all there is, the notices that nobody has seen, the
-    /// questions that wait for an answer, and whether that is all.
+    /// Returns the first events for a new subscriber: a snapshot, the unseen notices, the
+    /// unanswered asks, and `caughtUp` if the daemon has synced.
     ///
     /// - Parameters:
-    ///   - daemon: how this daemon is.
-    ///   - isGap: whether it was to go on where it was.
+    ///   - daemon: The daemon's status.
+    ///   - isGap: Whether the subscriber asked to resume and has missed events.
     func beginning(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
         let snapshot = snapshot(filter, of: daemon, isGap: isGap)
         guard filter.hasNews else { return [snapshot] }
@@ -86,7 +87,7 @@ extension Views {
             + (state.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
 
-    /// The notices that nobody has seen, the oldest first.
+    /// The unseen notices, oldest first.
     var unseen: [Event] { state.unseen.compactMap(event) }
 
     private func snapshot(
@@ -119,7 +120,7 @@ extension Views {
         }
     }
 
-    /// Names that a sentence lists; of more it says how many.
+    /// The maximum number of names in a message. A longer list is replaced by its count.
     private static let listed = 20
 
     static func list(_ names: [String], _ what: String) -> String {
@@ -169,9 +170,10 @@ extension Views {
     ) -> Event {
         let text =
             switch place {
-            case .elsewhere: "\(article) goes on in another session of yours until that ends"
-            case .here: "\(article) is back in an earlier session of yours"
-            case .nowhere: "you gave \(article) up, though a session of yours has it open"
+            case .elsewhere:
+                "\(article) has moved to another of your sessions until that session ends"
+            case .here: "\(article) has moved back to one of your earlier sessions"
+            case .nowhere: "you gave up \(article), but one of your sessions still has it open"
             }
         return Event(.moved, text, of: "\(article)") {
             $0.session = session.description
@@ -183,15 +185,15 @@ extension Views {
         state.presence(of: id).map { .member(presence($0), isHere: isHere) }
     }
 
-    // MARK: Questions
+    // MARK: Asks
 
     private func question(_ wish: Wish) -> Event {
         let asker = holder(wish.member)
         let seconds = state.timeLeft(for: wish).map { Int(($0.milliseconds + 999) / 1_000) }
         let within = seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
         let text =
-            "\(asker) asks you for \(wish.article)\(quoted(wish.ask?.message)); without an answer"
-            + "\(within), and with nobody at work here, it goes to them"
+            "\(asker) asks you for \(wish.article)\(quoted(wish.ask?.message)); if you "
+            + "stay idle and don't answer\(within), the lock passes to them"
         return Event(.asked, text, of: "\(wish.article)") {
             $0.by = asker
             $0.message = wish.ask?.message?.description
@@ -207,19 +209,20 @@ extension Views {
         let (word, text): (AnswerWord, String)
         var seconds: Int?
         switch answer.word {
-        case .declined: (word, text) = (.decline, "\(holder) declines to give \(article)\(said)")
+        case .declined:
+            (word, text) = (.decline, "\(holder) declines to hand over \(article)\(said)")
         case .busy where state.lock(of: answer.article)?.claim.isUnsaved == true:
             (word, text) = (
-                .busy, "\(holder) has unsaved changes in \(article), and keeps it\(said)"
+                .busy, "\(holder) has unsaved changes in \(article) and is keeping it\(said)"
             )
         case .busy:
-            (word, text) = (.busy, "\(holder) is at work on \(article), and keeps it\(said)")
+            (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
         case .later(let span):
             let count = Int(span.milliseconds / 1_000)
             let time = Self.length(seconds: count)
             seconds = count
             let line = state.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
-            (word, text) = (.later, "\(holder) gives \(article) in \(time)\(said)\(line)")
+            (word, text) = (.later, "\(holder) will hand over \(article) in \(time)\(said)\(line)")
         }
         return Event(.answered, text, of: article) {
             $0.by = holder
@@ -256,7 +259,8 @@ extension Views {
         }
     }
 
-    /// "you lost budget-2025: Grace on host-2 took it over at 14:03".
+    /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over at
+    /// 14:03".
     private func text(of notice: Notice, to holder: Holder?, since: Timestamp?) -> String {
         let (article, who) = (notice.article, holder?.description ?? "someone")
         let lost = "you lost \(article): "
@@ -268,20 +272,20 @@ extension Views {
                 + "\(who) took it \(direction(of: notice.winner))\(at)"
                 + saying(notice.winner?.reason)
         case .away: return lost + "\(who) claimed it while you were away"
-        case .outvoted: return "your claim of \(article) gave way to that of \(who)"
-        case .unanswered: return lost + "nobody here answered \(who), who asked for it"
+        case .outvoted: return "your claim of \(article) lost to a claim by \(who)"
+        case .unanswered: return lost + "\(who) asked for it, and you did not answer"
         case .continued:
-            return "\(article) is continued on \(holder?.device ?? "another device of yours")"
+            return "\(article) has moved to \(holder?.device ?? "another of your devices")"
         case .expired: return lost + "this machine was away for more than seven days"
         case .unwritten:
             return lost + "your claim is missing from this machine's database, after a crash or "
                 + "because the database was replaced; claim it again"
-        case .removed: return lost + "this machine is no member of the newsroom any more"
-        case .undone: return "\(article) is released, as you said before the daemon ended"
+        case .removed: return lost + "this machine is no longer a member of the newsroom"
+        case .undone: return "\(article) is released, as you requested before the daemon stopped"
         }
     }
 
-    /// To whom this member's daemon gave what nobody answered about.
+    /// Returns the member to whom this daemon handed the article after an unanswered ask.
     private func heir(of notice: Notice) -> Holder? {
         let last = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
@@ -301,11 +305,11 @@ extension Views {
 
     func overuse(by redeemers: [MemberID]) -> String {
         let names = Self.list(redeemers.map { "\(holder($0))" }, "machines")
-        return "more machines than may used one invite: \(names); an admin removes whoever nobody "
-            + "knows"
+        return "an invite was used by more machines than it allows: \(names); an admin should "
+            + "remove any machine that nobody recognises"
     }
 
-    // MARK: Words
+    // MARK: Formatting
 
     private func direction(of takeover: Claim?) -> String {
         takeover?.takesBack == true ? "back" : "over"
@@ -315,7 +319,7 @@ extension Views {
 
     private func quoted(_ message: Text?) -> String { message.map { ", \"\($0)\"" } ?? "" }
 
-    /// "30 s", "20 min" or "2 h".
+    /// Formats a duration, such as "30 s", "20 min" or "2 h".
     static func length(seconds count: Int) -> String {
         switch count {
         case ..<120: "\(count) s"

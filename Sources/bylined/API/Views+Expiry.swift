@@ -32,7 +32,7 @@ extension Views {
 }
 
 extension LockAnswer {
-    /// The same answer as the last one of a wait that ran out of time.
+    /// This answer, reworded as the final answer of a wait that timed out.
     var afterTimeout: LockAnswer {
         guard !outcome.isSuccess, !outcome.isOpen, refusal != .expired else { return self }
         return LockAnswer(

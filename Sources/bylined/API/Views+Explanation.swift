@@ -14,7 +14,7 @@ extension Views {
             sentences += decision.losers.map { loss(of: $0, to: claim) }
         }
         sentences += state.pending(of: article).map {
-            "the claim by \(holder(of: $0.claim)) waits for a majority"
+            "the claim by \(holder(of: $0.claim)) is waiting for a majority"
         }
         let waiters = line(of: article).map { "\($0.who)" }
         if !waiters.isEmpty { sentences.append("in line: \(waiters.joined(separator: ", "))") }
@@ -45,16 +45,19 @@ extension Views {
         if state.lock(of: claim.article)?.condition == .orphaned {
             sentences.append(
                 claim.isUnsaved
-                    ? "the holder is gone, and because of those changes only a take-over gets it"
+                    ? "the holder is gone, and because of those changes the lock moves "
+                        + "only by a take-over"
                     : "the holder is gone, so anyone may claim it")
         }
         return sentences
     }
 
     private func vacancy(of article: ArticleID) -> [String] {
-        let heir = state.heir(of: article).map { "it is kept for \(holder($0)), whose turn it is" }
+        let heir = state.heir(of: article).map {
+            "it is reserved for \(holder($0)), who is next in line"
+        }
         let saved = state.lastRevision(of: article).map {
-            "\(holder($0.member)) saved revision \($0.name) last, "
+            "\(holder($0.member)) saved the last revision, \($0.name), "
                 + ago(state.localTime($0.at, of: $0.member))
         }
         let note = state.lockTable.contests[article]?.deciding.flatMap { last in
@@ -67,9 +70,9 @@ extension Views {
         let takeover =
             "the claim \(claim.takesBack == true ? "took the article back" : "was a take-over")"
             + saying(claim.reason)
-        let tie = "several claimed it at the same time, and this claim "
+        let tie = "several members claimed it at the same time, and this claim "
         return switch rule {
-        case .unopposed: "no other claim was in the way"
+        case .unopposed: "there was no competing claim"
         case .takeover: takeover + ", which replaces the earlier holder's claim"
         case .highestTerm:
             "this claim has the highest term: it was made after the earlier holder was gone"
@@ -87,7 +90,7 @@ extension Views {
             switch loser.loss?.reason {
             case .tie: "lost that tie"
             case .outvoted: "did not get a majority"
-            case .continued: "was continued on another device"
+            case .continued: "moved to another device"
             case .takenOver where winner.isTakeover: "was taken over"
             case nil where loser.isHeld: "is replaced, but that machine has not confirmed it yet"
             default: "was replaced"
@@ -104,7 +107,7 @@ extension Views {
                 "this machine may save, because you hold the article and "
                     + (aloneNote
                         ?? (state.connectivity == .alone
-                            ? "have no colleagues" : "colleagues hear you"))
+                            ? "have no colleagues" : "are connected to your colleagues"))
             )
         case .stale, .otherClaim, .orphaned: (.stale, no + ", because you do not hold the article")
         case .free: (.free, no + " until you claim the article")

@@ -23,19 +23,20 @@ extension Views {
         }
     }
 
-    // MARK: Sentences
+    // MARK: Messages
 
-    /// ` (away: "lunch")`, or nothing.
+    /// Returns a remark such as ` (away: "lunch")`, or an empty string.
     func awayRemark(_ member: MemberID) -> String {
         state.away(of: member).map { " (away: \"\($0.note)\")" } ?? ""
     }
 
-    /// "; Ada on host-1 saved it as revision 42", or nothing.
+    /// Returns a remark such as "; Ada on host-1 saved it as revision 42", or an empty string.
     func handoverRemark(_ claim: Claim) -> String {
         state.handover(before: claim).map { "; " + report($0).text } ?? ""
     }
 
-    /// "Ada has unsaved changes in budget on host-1 since 14:03 (3 min ago)".
+    /// Returns a message such as "Ada has unsaved changes in budget on host-1 since 14:03 (3 min
+    /// ago)".
     func unsavedChanges(in lock: Claim) -> String {
         let who = holder(lock.member)
         let verb =
@@ -49,13 +50,14 @@ extension Views {
             + "in \(lock.article) on \(who.device)\(since ?? "")"
     }
 
-    /// Why waiting does not get an article, and what does.
+    /// Explains that unsaved changes block a wait, and how to get the article.
     func blockage(by lock: Claim) -> String {
         unsavedChanges(in: lock)
             + "; wait until they are saved, or take the article over without them"
     }
 
-    /// What became of the text since a loss: whether changes remain here, and who has saved.
+    /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
+    /// who has saved it since.
     func aftermath(of notice: Notice) -> String {
         let contenders = state.lockTable.contests[notice.article]?.contenders
         guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld

@@ -3,10 +3,9 @@ internal import LocalAPI
 internal import Newsroom
 internal import Replication
 
-/// Who is a member, and as what: each change has its sentence from here, and so has the question
-/// that comes before it.
+/// The events, confirmation prompts, results and errors of membership changes.
 extension Views {
-    /// What a fact made of a member, which was something else before.
+    /// Returns the event for a fact that changed a member's role or membership.
     func membership(of id: MemberID, by fact: Fact) -> Event? {
         let (who, author) = (holder(id), self.author(of: fact))
         let change: (name: EventName, text: String, why: Text?)
@@ -17,7 +16,7 @@ extension Views {
         where removal.member == id && state.facts.isSucceeded(id, by: fact):
             change = (
                 .rekeyed,
-                "\(name(author)) gave \(who) a fresh key, and the old one is out"
+                "\(name(author)) gave \(who) a new key and revoked the old one"
                     + saying(removal.reason),
                 removal.reason
             )
@@ -31,14 +30,15 @@ extension Views {
             let inviter = holder(removal.member)
             change = (
                 .removed,
-                "\(who) \(who.isSelf ? "are" : "is") out of the newsroom with \(inviter), who had "
-                    + "sent the invite, and whom \(name(author)) removed",
+                "\(who) \(who.isSelf ? "are" : "is") no longer in the newsroom, because "
+                    + "\(name(author)) removed \(inviter), who had sent the invite",
                 removal.reason
             )
         case .grant where author == nil:
             change = (
                 .promoted,
-                "\(who) \(who.isSelf ? "are" : "is") an admin now, by the newsroom's recovery code",
+                "\(who) \(who.isSelf ? "are" : "is") an admin now, appointed with the "
+                    + "newsroom's recovery code",
                 nil
             )
         case .grant: change = (.promoted, "\(name(author)) made \(who) an admin", nil)
@@ -52,65 +52,70 @@ extension Views {
         }
     }
 
-    /// That a member has another name than before.
+    /// Returns the event for a member's change of name.
     func renaming(of id: MemberID, from names: Names) -> Event {
         let who = holder(id)
         let text =
             who.isSelf
-            ? "you are \(who.editor) on \(who.device) now"
-            : "\(names.editor) on \(names.device) is \(who) now"
+            ? "you are now \(who.editor) on \(who.device)"
+            : "\(names.editor) on \(names.device) is now \(who)"
         return Event(.renamed, text) { $0.member = who }
     }
 
-    /// Who signed a fact; nil for the recovery key.
+    /// Returns the member who signed a fact, or nil if the recovery key signed it.
     private func author(of fact: Fact) -> Holder? {
         fact.author.key == state.roster.genesis?.recoveryKey ? nil : holder(fact.author)
     }
 
     private func name(_ author: Holder?) -> String { author?.description ?? "the recovery code" }
 
-    // MARK: Asking for it
+    // MARK: Requests
 
-    /// What it would mean, for whoever is to confirm it.
+    /// Describes the consequences of a change, for the confirmation prompt.
     func meaning(of change: RosterChange, of id: MemberID) -> String {
         let who = holder(id)
         switch change {
         case .promotion:
-            return "\(who) would be an admin, who invites and removes members and names other "
-                + "admins; only a removal takes that back"
-        case .renaming: return "you would be called otherwise"
+            return "\(who) would become an admin, who can invite and remove members and "
+                + "appoint other admins; only removing the member undoes this"
+        case .renaming: return "your name would change"
         case .recovery:
-            return "\(who) would be an admin of longer standing than all others, and could remove "
-                + "any of them\(recoveredVoters)"
+            return "\(who) would become the most senior admin, and could remove any other "
+                + "admin\(recoveredVoters)"
         case .removal, .rekeying, .departure:
             let held = state.presence.first { $0.member.id == id }?.editing ?? []
             let locks =
                 held.isEmpty
-                ? "" : "; free at once: \(Self.list(held.map(\.description), "articles"))"
+                ? "" : "; released immediately: \(Self.list(held.map(\.description), "articles"))"
             if change == .rekeying {
-                return "the key of \(who) would be out for good, and you get a code with which "
-                    + "its editor goes on under a fresh one\(locks)\(majority(without: id))"
+                return """
+                    the key of \(who) would be revoked permanently, and you would get a code \
+                    with which its editor rejoins under a new key\(locks)\(majority(without: id))
+                    """
             }
-            return "\(who) would be out of the newsroom for good, and could join again only with a "
-                + "new code\(locks)\(majority(without: id))"
+            return "\(who) would be removed from the newsroom permanently, and could join "
+                + "again only with a new code\(locks)\(majority(without: id))"
         }
     }
 
-    /// "; a majority is then 3 of 4 members" where claims need one, or that none is left.
+    /// Describes the majority after a member is removed, such as "; a majority would then be 3 of 4
+    /// members", or warns that none would remain. Empty if claims need no majority.
     private func majority(without id: MemberID) -> String {
         guard let current = state.facts.voters.current?.configuration else { return "" }
         let left = Set(state.roster.orderedIDs).subtracting([id])
         guard current.hasMajority(in: left) else {
-            return "; no majority of the \(current.voters.count) members who vote is left then, so "
-                + "nobody gets an article until `byline recover` is run, with the newsroom's "
-                + "recovery code"
+            return """
+                ; the remaining members would not be a majority of the \(current.voters.count) \
+                voters, so nobody could claim an article until someone runs `byline recover` \
+                with the newsroom's recovery code
+                """
         }
         return blockedClaims(without: id)
-            ?? "; a majority is then \(left.count / 2 + 1) of \(left.count) members"
+            ?? "; a majority would then be \(left.count / 2 + 1) of \(left.count) members"
     }
 
-    /// Warns that claims block until absent voters return; nil if they do not. The present voters
-    /// must agree to the change, and the member that goes no longer counts among them.
+    /// Returns a warning that claims will block until absent voters return, or nil if they will
+    /// not. The current voters must agree to the change, and the departing member no longer counts.
     private func blockedClaims(without id: MemberID) -> String? {
         guard let current = state.facts.voters.current?.configuration else { return nil }
         let voters = current.voters.filter { $0 != id && state.roster.members[$0] != nil }
@@ -127,77 +132,84 @@ extension Views {
             + "current voters and only \(voters.count - absent.count) can agree now"
     }
 
-    /// That others vote once a majority is lost, where it is.
+    /// A warning that recovery will replace the voters; empty unless their majority is lost.
     private var recoveredVoters: String {
         guard let voters = state.votersToRecover?.voters.count else { return "" }
-        return "; and as no majority of those who vote is here, all \(voters) members would vote "
-            + "from now on. If a machine that is missing still runs somewhere, two editors may "
-            + "hold one article until it meets the others"
+        return """
+            ; because a majority of the voters is not reachable, all \(voters) members would \
+            become voters. If a missing machine is still running somewhere, two editors may hold \
+            the same article until it reconnects
+            """
     }
 
-    /// What is so now.
+    /// Describes the result of a completed change.
     func outcome(of change: RosterChange, of id: MemberID) -> String {
         let who = holder(id)
         let blocked = blockedClaims(without: id) ?? ""
         switch change {
         case .promotion, .recovery: return "\(who) \(who.isSelf ? "are" : "is") an admin now"
         case .removal:
-            return "\(who) is removed; who is away learns of it as soon as it meets a colleague"
+            return "\(who) is removed; machines that are offline find out as soon as they "
+                + "connect to a colleague"
                 + blocked
         case .rekeying:
-            return "the key of \(who) is out; hand the code to its editor in person, for whoever "
-                + "has it goes on in their place\(blocked)"
+            return "the key of \(who) is revoked; give the code to its editor in person, "
+                + "because anyone who has the code can take their place\(blocked)"
         case .departure:
-            return "you left the newsroom; let this daemon run until a colleague's has heard of it"
+            return "you left the newsroom; keep this daemon running until it has notified a "
+                + "colleague's daemon"
                 + blocked
-        case .renaming: return "you are \(who.editor) on \(who.device) now"
+        case .renaming: return "you are now \(who.editor) on \(who.device)"
         }
     }
 
-    /// Why this member may not do it.
+    /// Returns the error for a change that this member may not make.
     func error(_ refusal: RosterRefusal, _ change: RosterChange, of id: MemberID) -> APIError {
         let who = holder(id)
         switch refusal {
         case .notAdmin where state.isOutsider:
             return .forbidden(
-                "this machine is no member of the newsroom any more; ask an admin for a code, move "
-                    + "the home aside, and join anew")
+                "this machine is no longer a member of the newsroom; ask an admin for an "
+                    + "invite code, move the home directory aside, and join again")
         case .notAdmin:
             let verb =
                 switch change {
                 case .removal: "remove a member"
-                case .rekeying: "give somebody a fresh key"
-                default: "name another admin"
+                case .rekeying: "replace a member's key"
+                default: "appoint another admin"
                 }
             return .forbidden("only an admin can \(verb); \(whomToAsk)")
         case .oneself where change == .rekeying:
             return .forbidden(
-                "nobody can end their own key; an admin of longer standing can, or one whom the "
-                    + "newsroom's recovery code names")
+                "you cannot replace your own key; ask a more senior admin, or an admin "
+                    + "appointed with the newsroom's recovery code")
         case .oneself:
             return .forbidden(
-                "nobody can remove themselves; you can be removed only by an admin of longer "
-                    + "standing, or by one whom the newsroom's recovery code names")
+                "you cannot remove yourself; ask a more senior admin, or an admin "
+                    + "appointed with the newsroom's recovery code")
         case .isAdmin where change == .departure:
             return .forbidden(
-                "you are an admin, and an admin does not leave but is removed: by one of longer "
-                    + "standing, or by one whom the newsroom's recovery code names")
+                "you are an admin, and admins cannot leave; ask a more senior admin, or an "
+                    + "admin appointed with the newsroom's recovery code, to remove you")
         case .isAdmin: return .forbidden("\(who) \(who.isSelf ? "are" : "is") an admin already")
         case .isSenior:
             return .forbidden(
-                "\(who) was an admin before you, and can be removed only by an admin of longer "
-                    + "standing, or by one whom the newsroom's recovery code names")
+                "\(who) was an admin before you, and can be removed only by a more senior "
+                    + "admin, or by an admin appointed with the newsroom's recovery code")
         case .notAMember where who.isSelf:
             return .forbidden(
-                "this machine is no member any more; to come back, ask an admin for a code")
-        case .notAMember: return .forbidden("\(who) is no member; name one of the newsroom's")
+                "this machine is no longer a member; to rejoin, ask an admin for an invite code")
+        case .notAMember:
+            return .forbidden("\(who) is not a member; name a current member of the newsroom")
         }
     }
 
-    /// Which admin to ask.
+    /// Advice on which admin to ask.
     var whomToAsk: String {
         let admins = members.filter { $0.role == Role.admin.rawValue && !$0.isSelf }
-        guard !admins.isEmpty else { return "the newsroom's recovery code names another admin" }
+        guard !admins.isEmpty else {
+            return "use the newsroom's recovery code to appoint another admin"
+        }
         return "ask " + admins.map { "\($0.editor) on \($0.device)" }.joined(separator: " or ")
     }
 }

@@ -10,13 +10,13 @@ extension Views {
             at: timestamp(state.localTime(revision.at, of: revision.member)))
     }
 
-    /// What an editor should know of the revision that her text was made from; nil if it is the
-    /// last one.
+    /// Returns a warning about the revision that the editor's copy is based on, or nil if it is the
+    /// latest.
     func warning(aboutCopy copy: Text?, of article: ArticleID) -> String? {
         guard let copy else { return nil }
         func saved(_ last: Newsroom.Revision) -> String {
-            "\(holder(last.member)) saved revision \(last.name) of \(article) last, and you have "
-                + "\(copy); fetch that one before you edit"
+            "\(holder(last.member)) saved revision \(last.name) of \(article), but you "
+                + "have \(copy); fetch the latest revision before you edit"
         }
         switch state.status(ofCopy: copy, of: article) {
         case .current: return nil
@@ -25,15 +25,15 @@ extension Views {
             return saved(last) + ", or if yours is newer, record it as saved"
         case .possiblyNewer(let last):
             return
-                "this machine has never seen revision \(copy) of \(article), which may have been "
-                + "saved while it was away; the last one that it knows is \(last.name)"
+                "this machine has never seen revision \(copy) of \(article), which may "
+                + "have been saved while it was away; the last known revision is \(last.name)"
         }
     }
 
     func notice(of fork: RevisionFork) -> Event {
         let (article, own, other) = (fork.own.article, fork.own.revision, fork.other.revision)
         let colleague = holder(other.member)
-        let base = own.base.map { "revision \($0.name)" } ?? "one revision"
+        let base = own.base.map { "revision \($0.name)" } ?? "the same revision"
         let text =
             "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
             + "both from \(base); compare the two, because one may lack the other's changes"

@@ -5,7 +5,7 @@ internal import Replication
 internal import Synchronization
 
 extension Word {
-    /// The API has the core's words.
+    /// Converts one of the core's enum cases. The API uses the same raw values.
     init(_ word: some RawRepresentable<String>) { self.init(rawValue: word.rawValue) }
 }
 
@@ -19,8 +19,8 @@ struct Views {
         people = Self.people(of: state.facts)
     }
 
-    /// Who was called what by the last facts that were asked about: they rarely change, and each
-    /// event names somebody.
+    /// The members' names, cached by the digest of the facts. Facts rarely change, and every event
+    /// names a member.
     private static let known = Mutex<(digest: Bytes32, people: People)?>(nil)
 
     private static func people(of facts: FactSet) -> People {
@@ -39,7 +39,7 @@ struct Views {
             isSelf: id == state.member, kind: kind(id), agent: agent)
     }
 
-    /// Who made a claim: its member, or a program there.
+    /// Returns the author of a claim: its member, or an agent on that member's machine.
     func holder(of claim: Claim) -> Holder {
         holder(claim.member, agent: claim.agent?.description)
     }
@@ -56,7 +56,7 @@ struct Views {
             line: line(of: view.claim.article))
     }
 
-    /// Who waits for the article, the first first.
+    /// Returns the members waiting for the article, in queue order.
     func line(of article: ArticleID) -> [Waiter] {
         state.line(of: article).map { wish in
             Waiter(
@@ -64,14 +64,14 @@ struct Views {
         }
     }
 
-    /// The lock that a claim gives or gave: one that no longer decides, because the answer about it
-    /// had to wait for the disk, is unverified.
+    /// Returns the lock for a claim. The lock is unverified if the claim no longer decides, which
+    /// can happen while the response waits for a disk write.
     func lock(_ claim: Claim) -> Lock {
         if let view = state.lock(of: claim.article), view.claim.id == claim.id { return lock(view) }
         return lock(claim, .unverified, false)
     }
 
-    /// A claim that waits for acks; how many and whose, only its claimant knows.
+    /// Returns the lock for a pending claim. Only the claimant knows which acks are missing.
     func lock(_ view: PendingView) -> Lock {
         lock(
             view.claim, .pending, false,
@@ -111,8 +111,8 @@ struct Views {
         return lock
     }
 
-    /// Acks go only to the holder. Any node knows that it has the claim itself, and that the
-    /// claimant and the signers of its certificate have it.
+    /// Returns a lower bound on the members that have seen a claim, since acks go only to the
+    /// holder. It counts this node, the claimant and the signers of the certificate.
     private func leastSeenBy(_ claim: Claim, of membersHere: Int) -> SeenBy {
         let signers = claim.certificate?.acks.map(\.member) ?? []
         let others = Set(signers + [claim.member]).count {
@@ -129,23 +129,23 @@ struct Views {
         state.lock(of: article).map { lock($0) }
     }
 
-    /// Who has the article, else who waits for acks to have it.
+    /// Returns the article's lock, or else its first pending claim.
     func lockOrPending(of article: ArticleID) -> Lock? {
         lock(of: article) ?? state.pending(of: article).first.map { lock($0) }
     }
 
-    /// Who has or waits for each article of a desk; without a desk, of all.
+    /// Returns the locks and pending claims of a desk, or of all articles if `desk` is nil.
     func locks(desk: String? = nil) -> [Lock] {
         let all = state.lockTable.contests.keys.sorted().flatMap { locks(of: $0) }
         return desk.map { desk in all.filter { $0.desk == desk } } ?? all
     }
 
-    /// Who has an article, and whose claims of it wait for acks.
+    /// Returns the article's lock and its pending claims.
     func locks(of article: ArticleID) -> [Lock] {
         (lock(of: article).map { [$0] } ?? []) + state.pending(of: article).map { lock($0) }
     }
 
-    /// This member's own claim of an article that waits for acks.
+    /// Returns this member's pending claim of an article.
     func ownPending(of article: ArticleID) -> Lock? {
         state.pending(of: article).first { $0.claim.member == state.member }.map { lock($0) }
     }
@@ -173,7 +173,7 @@ struct Views {
         return presence
     }
 
-    /// The programs among those who hold these articles, by name.
+    /// Returns the agents that hold any of these articles, sorted by name.
     private func agents(_ articles: [ArticleID]) -> [BylineClient.Presence.AgentWork] {
         var work: [String: [String]] = [:]
         for article in articles {
@@ -184,7 +184,8 @@ struct Views {
             .map { BylineClient.Presence.AgentWork(agent: $0.key, editing: $0.value) }
     }
 
-    /// Who edits articles of a desk, and which of them; without a desk, everybody.
+    /// Returns the members editing a desk's articles, with those articles, or all members if `desk`
+    /// is nil.
     func presence(desk: String? = nil) -> [BylineClient.Presence] {
         state.presence.compactMap { view in
             guard let desk else { return presence(view) }

@@ -9,14 +9,19 @@ enum Warnings {
         var sentences = outdatedMembers(in: state)
         if let newcomer = state.outdatedNewcomer {
             sentences.append(
-                "the machine at \(newcomer.host) could not join, because its Byline is too old for "
-                    + "this newsroom. Install Byline 0.2.0 or later there, and use the code again")
+                """
+                the machine at \(newcomer.host) could not join, because its Byline is too old \
+                for this newsroom. Install Byline 0.2.0 or later there, and try the same code \
+                again
+                """)
         }
         if let warning = Views(state: state).connectivityWarning { sentences.append(warning) }
         if state.votersToRecover != nil && state.connectivity == .connected {
             sentences.append(
-                "members who were chosen to vote next were removed meanwhile, so claims wait. Run "
-                    + "`byline recover`, with the newsroom's recovery code")
+                """
+                claims are blocked, because members who were chosen as the next voters have \
+                since been removed. Run `byline recover` with the newsroom's recovery code
+                """)
         }
         if let reason = novice(in: state) { sentences.append(reason) }
         switch state.standing {
@@ -26,14 +31,14 @@ enum Warnings {
         for view in state.ownPending {
             let missing = Views(state: state).lock(view).missing
             sentences.append(
-                "your claim of \(view.claim.article) waits for \(acks(missing)). Should they stay "
-                    + "away, release it")
+                "your claim of \(view.claim.article) is waiting for \(acks(missing)). If "
+                    + "those members stay offline, release it")
         }
         for device in Views(state: state).devices where device.state == .offered {
             let name = "\(device.holder.editor) on \(device.holder.device)"
             sentences.append(
-                "\(name) says that it is yours, too. If so, run `byline devices --add "
-                    + "\(device.holder.member.prefix(12))`; if not, tell an admin")
+                "\(name) claims to be one of your devices. If it is, run `byline devices "
+                    + "--add \(device.holder.member.prefix(12))`; if not, tell an admin")
         }
         if let since = state.adminsMissingSince {
             sentences.append(admins(in: state, missingSince: since))
@@ -45,16 +50,16 @@ enum Warnings {
         sentences += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
         if state.isDiskRefusing {
             sentences.append(
-                "this machine's disk takes no writes; make room on it, and look at the log. What "
-                    + "you claim until then is unverified, for a restart would forget it"
+                "this machine cannot write to its disk; free some space and check the log. "
+                    + "Until then, new claims are unverified, because a restart would lose them"
                     + (state.isMute
-                        ? "; and the others hear nothing of this machine, and may claim what you "
-                            + "hold" : ""))
+                        ? ". Colleagues also receive nothing from this machine, and may "
+                            + "claim the articles that you hold" : ""))
         }
         return sentences
     }
 
-    /// The members whose daemons cannot work with this one.
+    /// Returns warnings about members whose daemons are too old to work with this one.
     private static func outdatedMembers(in state: NewsroomState) -> [String] {
         state.roster.orderedIDs.filter(state.isTooOld).prefix(DaemonLimits.namedMembers).map {
             let who = Views(state: state).holder($0)
@@ -64,7 +69,7 @@ enum Warnings {
         }
     }
 
-    /// Why this machine's acks do not count yet.
+    /// Returns why this machine's acks do not count yet, or nil if they do.
     private static func novice(in state: NewsroomState) -> String? {
         guard let current = state.facts.voters.current?.configuration,
             let member = state.roster.members[state.member], !current.includes(member.id)
@@ -73,13 +78,13 @@ enum Warnings {
         let reason =
             member.isProvisional
             ? "no admin's machine has admitted it"
-            : "\(current.majority) of the \(current.voters.count) members who vote must agree, and "
+            : "\(current.majority) of the \(current.voters.count) voters must agree, and "
                 + (here == 1 ? "1 is here" : "\(here) are here")
-        return "this machine does not vote yet: \(reason). You can claim all the same"
+        return "this machine is not a voter yet: \(reason). You can still claim articles"
     }
 
-    /// The invites that more machines used than may, for admins and for those machines, and until
-    /// some days after the code is void.
+    /// Returns warnings about invites that were used more often than allowed. Only admins and the
+    /// machines involved see them, until the horizon has passed since the invite expired.
     private static func overusedInvites(in state: NewsroomState) -> [String] {
         let isAdmin = state.roster.members[state.member]?.role == .admin
         let since = state.now.wall.millisecondsSinceEpoch - NewsroomLimits.horizon.milliseconds
@@ -90,7 +95,7 @@ enum Warnings {
         }.map { Views(state: state).overuse(by: $0.value) }
     }
 
-    /// That there are interfaces on which nobody is heard; nil when there are none.
+    /// Returns a warning about interfaces that exceed the transport's limit, or nil if none does.
     static func leftOut(_ interfaces: [String]) -> String? {
         guard !interfaces.isEmpty else { return nil }
         let shown = interfaces.prefix(DaemonLimits.namedInterfaces).joined(separator: ", ")
@@ -98,71 +103,88 @@ enum Warnings {
         return
             "this machine has more than \(TransportLimits.interfaces) network interfaces; "
             + "not used: " + shown + (rest > 0 ? " and \(rest) more" : "")
-            + ". If colleagues are on one of them, name those to use with `bylined --interface`"
+            + ". If colleagues are on one of them, select the interfaces with `bylined "
+            + "--interface`"
     }
 
-    /// That interfaces were named that are not there; nil when all are.
+    /// Returns a warning about configured interfaces that are down, or nil if all are up.
     static func missing(_ interfaces: [String]) -> String? {
         guard !interfaces.isEmpty else { return nil }
         return
-            "no interface \(interfaces.joined(separator: ", ")) is up, though bylined is to "
-            + "use it; see `ip link`, or start bylined with another --interface"
+            """
+            no interface \(interfaces.joined(separator: ", ")) is up, but bylined is configured \
+            to use it; check `ip link`, or start bylined with a different --interface
+            """
     }
 
-    /// The members whose clocks are far off. Where most of them are, this machine's own is.
+    /// Returns warnings about members with large clock skew. If most members are skewed, the
+    /// warning blames this machine's clock.
     private static func clocks(in state: NewsroomState) -> [String] {
         let off = state.membersWithOtherTime
         guard let first = off.first else { return [] }
         let views = Views(state: state)
         if off.count > 1, off.count * 2 > state.membersHere.count - 1 {
             let lead = state.clockLead(of: first).map { difference(-$0.milliseconds) } ?? ""
-            return ["this machine's clock is \(lead) most others'; set it, as with `timedatectl`"]
+            return [
+                "this machine's clock is \(lead) most other members' clocks; correct it, "
+                    + "for example with `timedatectl`"
+            ]
         }
         return off.prefix(DaemonLimits.namedMembers).map { other in
             let who = views.holder(other)
             let lead = state.clockLead(of: other).map { difference($0.milliseconds) } ?? ""
             return
-                "the clock of \(who.editor) on \(who.device) is \(lead) this machine's; have it "
-                + "set, as with `timedatectl`. What it says of times is shown by this machine's "
-                + "clock"
+                """
+                the clock of \(who.editor) on \(who.device) is \(lead) this machine's; have it \
+                corrected, for example with `timedatectl`. Times from that machine are converted \
+                to this machine's clock
+                """
         }
     }
 
-    /// The members that drive the newsroom's logical clock; and that this machine's is beyond the
-    /// others' reach.
+    /// Returns warnings about members that advance the Lamport clock too fast, and about this
+    /// machine's clock if it is too far ahead for the others to follow.
     private static func logicalClocks(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
         var sentences = state.clockDrivers.prefix(DaemonLimits.namedMembers).map { other, advance in
             let who = views.holder(other)
             return
-                "\(who.editor) on \(who.device) drives the newsroom's logical clock: it moved this "
-                + "machine's by \(advance), where work takes thousands. Look at `byline status` "
-                + "there: if it names another member, that one moved both. If not, have an admin "
-                + "remove that machine, and let it join anew"
+                """
+                \(who.editor) on \(who.device) is advancing the newsroom's logical clock too \
+                fast: it moved this machine's clock by \(advance), whereas normal work moves it \
+                by thousands. Run `byline status` on that machine. If it names another member, \
+                that member is the cause. Otherwise, ask an admin to remove the machine, then \
+                join it again
+                """
         }
         if state.isFarAhead {
             sentences.append(
-                "this machine's logical clock is far ahead of the others', who take in nothing "
-                    + "that it says until theirs have followed, some minutes or for ever. If this "
-                    + "stays so, move the home aside and join anew with a new code")
+                """
+                this machine's logical clock is far ahead of the other members' clocks. They \
+                ignore its messages until they catch up, which may take minutes or never happen. \
+                If this warning persists, move the home directory aside and join again with a \
+                new code
+                """)
         }
         return sentences
     }
 
-    /// The members that want more than their quotas.
+    /// Returns warnings about members that exceed their quotas.
     private static func quotas(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
         return state.membersOverQuota.prefix(DaemonLimits.namedMembers).map { other, quotas in
             let who = views.holder(other)
             let names = quotas.map(\.rawValue).joined(separator: ", ")
             return
-                "\(who.editor) on \(who.device) is over its quota of \(names): this machine takes "
-                + "in no more of them, and nobody else suffers. Look at what its programs do; if "
-                + "nobody there knows, have an admin remove that machine"
+                """
+                \(who.editor) on \(who.device) is over its quota of \(names): this machine \
+                accepts no more of them, and other members are not affected. Check the programs \
+                on that machine; if nobody can explain it, ask an admin to remove the machine
+                """
         }
     }
 
-    /// "700 days behind", "5 min ahead of".
+    /// Formats a clock skew, such as "700 days behind" or "5 min ahead of".
     static func difference(_ milliseconds: Int64) -> String {
         let minutes = milliseconds.magnitude / 60_000
         let length =
@@ -171,16 +193,18 @@ enum Warnings {
         return length + (milliseconds < 0 ? " behind" : " ahead of")
     }
 
-    /// The members with whom this one does not come to hold the same.
+    /// Returns warnings about members whose state does not converge with this node's.
     private static func differences(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
         return state.membersAtOdds.prefix(DaemonLimits.namedMembers).map { other in
             let who = views.holder(other)
             return
-                "\(who.editor) on \(who.device) and this machine have held different things for "
-                + "more than \(NewsroomLimits.standstill.milliseconds / 1_000) s, so either may "
-                + "call an article free that is held. Restart bylined there; should it go on, tell "
-                + "an admin"
+                """
+                \(who.editor) on \(who.device) and this machine have been out of sync for more \
+                than \(NewsroomLimits.standstill.milliseconds / 1_000) s, so either may show a \
+                held article as free. Restart bylined on that machine; if the problem persists, \
+                tell an admin
+                """
         }
     }
 
@@ -190,69 +214,84 @@ enum Warnings {
             .prefix(DaemonLimits.namedMembers).map { "\($0.editor) on \($0.device)" }
         let who = admins.isEmpty ? "" : " (\(admins.joined(separator: ", ")))"
         return
-            "no admin's machine was heard since \(views.timestamp(since).dayAndMinute)\(who), so "
-            + "nobody can invite or remove. Start one, or name another admin with `byline recover` "
-            + "and the newsroom's recovery code"
+            """
+            no admin's machine has been reachable since \
+            \(views.timestamp(since).dayAndMinute)\(who), so nobody can invite or remove \
+            members. Start an admin's machine, or appoint another admin with `byline recover` \
+            and the newsroom's recovery code
+            """
     }
 
-    /// The members whose key two machines run with.
+    /// Returns warnings about members whose key is in use on two machines.
     private static func clones(in state: NewsroomState) -> [String] {
         state.roster.orderedIDs.filter { state.isCloned($0) }.map { clone(of: $0, in: state) }
     }
 
-    /// That a member contradicts itself.
+    /// Returns the warning about a member that signed two different entries with one version.
     static func fork(by member: MemberID, in state: NewsroomState) -> String {
         let who = Views(state: state).holder(member)
         return
-            "\(who.editor) on \(who.device) wrote two different things as one, as a virtual "
-            + "machine does that was copied while it ran, or a dishonest program. Look whether a "
-            + "copy runs. If nobody knows of one, have an admin end that key, and give its editor "
-            + "a fresh one"
+            """
+            \(who.editor) on \(who.device) signed two different entries with the same version. \
+            The cause may be a virtual machine that was copied while running, or a malicious \
+            program. Check whether a copy is running. If nobody knows of one, ask an admin to \
+            replace that member's key
+            """
     }
 
-    /// What the two of one key are told, in `status` and when they claim.
+    /// Returns the warning for a machine whose own key is duplicated, shown in `status` and on a
+    /// claim.
     private static func ownClone(in state: NewsroomState) -> String {
         let host = state.hosts(ofCloned: state.member).first.map { " at \($0)" } ?? ""
-        return "this machine and another\(host) run with one key, as when a home or a disk was "
-            + "copied: nobody can tell them apart, so neither may claim or save. \(remedy)"
+        return """
+            this machine and another\(host) are using the same key, probably because a home \
+            directory or a disk was copied. They cannot be told apart, so neither may claim or \
+            save. \(remedy)
+            """
     }
 
-    /// What they and everybody else are told.
+    /// Returns the warning about a duplicated key, which may be this machine's or another member's.
     static func clone(of member: MemberID, in state: NewsroomState) -> String {
         guard member != state.member else { return ownClone(in: state) }
         let who = Views(state: state).holder(member)
         let hosts = state.hosts(ofCloned: member)
         let places = hosts.isEmpty ? "" : ", at \(hosts.joined(separator: " and "))"
         return
-            "two machines run with the key of \(who.editor) on \(who.device)\(places), as when a "
-            + "home or a disk was copied: their locks are unverified. \(remedy)"
+            """
+            two machines are using the key of \(who.editor) on \(who.device)\(places), probably \
+            because a home directory or a disk was copied. Their locks are unverified. \(remedy)
+            """
     }
 
     private static let remedy =
-        "On the copy, stop bylined, move its home aside and join anew with a new code; 20 s later "
-        + "the other one goes on"
+        "On the copy, stop bylined, move its home directory aside and join again with a "
+        + "new code; the original resumes 20 s later"
 
-    /// "2 more acks, of Grace on host-2, Linus on host-3".
+    /// Describes missing acks, such as "2 more acknowledgements, from Grace on host-2, Linus on
+    /// host-3".
     static func acks(_ missing: MissingAcks?) -> String {
-        guard let missing else { return "a majority's acks" }
-        let count = missing.count == 1 ? "1 more ack" : "\(missing.count) more acks"
+        guard let missing else { return "acknowledgements from a majority" }
+        let count =
+            missing.count == 1 ? "1 more acknowledgement" : "\(missing.count) more acknowledgements"
         let shown = missing.members.prefix(DaemonLimits.namedMembers).map {
             "\($0.editor) on \($0.device)"
         }
         let rest = missing.members.count - shown.count
         return
-            "\(count), of \((shown + (rest > 0 ? ["\(rest) others"] : [])).joined(separator: ", "))"
+            "\(count), from "
+            + "\((shown + (rest > 0 ? ["\(rest) others"] : [])).joined(separator: ", "))"
     }
 
-    /// Why this machine is out, and how it could come back.
+    /// Returns why this machine is no longer a member, and how to rejoin.
     private static func exclusion(in state: NewsroomState) -> String {
         switch state.facts.loss(of: state.member) {
         case .inviteUsed?:
             return
-                "this machine is no member any more: somebody else used its code first. \(comeback)"
+                "this machine is no longer a member: someone else used its invite code "
+                + "first. \(comeback)"
         case .inviteWithdrawn?:
             return
-                "this machine is no member any more: an admin took its invite back. \(comeback)"
+                "this machine is no longer a member: an admin withdrew its invite. \(comeback)"
         default: break
         }
         let cause = state.facts.removal(of: state.member).flatMap {
@@ -262,5 +301,5 @@ enum Warnings {
     }
 
     private static let comeback =
-        "To come back, move the home aside, and join with a code from `byline invite`"
+        "To rejoin, move the home directory aside and join with a code from `byline invite`"
 }

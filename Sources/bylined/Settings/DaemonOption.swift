@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 internal import Foundation
 
-/// An option of the daemon that a variable or the file of settings may give as well.
+/// A daemon option that can also be set by an environment variable or in the settings file.
 struct DaemonOption: Decodable {
     private struct Tool: Decodable {
         let command: Command
@@ -22,13 +22,13 @@ struct DaemonOption: Decodable {
     private let preferredName: Name?
     private let defaultValue: String?
     private let abstract: String?
-    /// Whether there may be several.
+    /// Whether the option can be repeated.
     let isRepeating: Bool
 
-    /// Those that are no settings: which home is meant, and what is for one run.
+    /// The options that are not settings, because they select the home or apply to a single run.
     private static let excluded = ["home", "record", "help", "version"]
 
-    /// All of them, as the parser knows them.
+    /// Returns all options, read from the argument parser.
     static func all() throws -> [DaemonOption] {
         try APICoding.decode(Tool.self, from: Data(Bylined._dumpHelp().utf8))
             .command.arguments.filter { !excluded.contains($0.name) }
@@ -36,10 +36,10 @@ struct DaemonOption: Decodable {
 
     var name: String { preferredName?.name ?? "" }
 
-    /// Such as `BYLINE_LOG_LEVEL`.
+    /// The environment variable, such as `BYLINE_LOG_LEVEL`.
     var variable: String { "BYLINE_" + name.uppercased().replacing("-", with: "_") }
 
-    /// What holds where nobody says anything: a value, or the words of the option's help.
+    /// The default value, or its description from the option's help.
     var usualValue: String {
         if let defaultValue { return defaultValue }
         guard kind == .option else { return "false" }
@@ -47,21 +47,21 @@ struct DaemonOption: Decodable {
         return String(words.prefix { $0 != "." })
     }
 
-    /// The words of a command line that say the same.
+    /// Returns the command-line arguments that set these values.
     func arguments(_ values: [String]) throws(Obstacle) -> [String] {
         if kind == .option {
             guard isRepeating || values.count == 1 else {
-                throw Obstacle("\(name) has one value, and not \(values.count)")
+                throw Obstacle("\(name) takes one value, not \(values.count)")
             }
             return values.map { "--\(name)=\($0)" }
         }
         guard let value = values.first, values.count == 1, ["true", "false"].contains(value) else {
-            throw Obstacle("\(name) is true or false")
+            throw Obstacle("\(name) must be true or false")
         }
         return value == "true" ? ["--\(name)"] : []
     }
 
-    /// The option's values in a valid command line; nil if it is not there.
+    /// Returns the option's values in a valid command line, or nil if it is absent.
     func values(in words: [String]) -> [String]? {
         let flag = "--\(name)"
         guard kind == .option else { return words.contains(flag) ? ["true"] : nil }

@@ -2,7 +2,7 @@ internal import BylineClient
 internal import LocalAPI
 
 extension Settings {
-    /// `GET /v1/settings`: these settings, and how they would differ after a restart.
+    /// `GET /v1/settings`: the current settings, and which of them a restart would change.
     func route(at home: HomeLocation) -> Route {
         Route(.get, "/v1/settings") { _ in await aside { report(at: home) } }
     }

@@ -2,20 +2,20 @@ internal import ArgumentParser
 internal import BylineClient
 internal import Foundation
 
-/// What the daemon runs with: the command line goes before the environment, that before the file,
-/// and that before the default. Of an option that may be repeated, the first of these has all
-/// values.
+/// The daemon's settings. In order of precedence, they come from the command line, the environment,
+/// the file and the defaults. A repeatable option takes all its values from the first source that
+/// sets it.
 struct Settings {
-    /// The words of the command line.
+    /// The command-line arguments.
     let typed: [String]
-    /// What the environment and the file add to the command line.
+    /// The arguments that the environment and the file add to the command line.
     private(set) var arguments: [String] = []
     /// Each option's value, and where it comes from.
     private(set) var all: [Setting] = []
 
-    /// Puts together what holds beside the `typed` words.
+    /// Merges the environment and the file with the `typed` arguments.
     ///
-    /// - Throws: ``Obstacle`` for an unknown name or a wrong value, with its place.
+    /// - Throws: ``Obstacle`` for an unknown name or an invalid value, with its location.
     init(
         beside typed: [String], file: SettingsFile?, environment: [String: String]
     ) throws {
@@ -44,16 +44,17 @@ struct Settings {
         }
     }
 
-    /// The settings of a home, by default with this process's command line and environment.
+    /// Returns a home's settings, by default with this process's command line and environment.
     static func effective(
         at home: HomeLocation, beside typed: [String] = Array(CommandLine.arguments.dropFirst()),
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> Settings {
         var file: SettingsFile?
-        // A file that is there and cannot be read is no reason to run with other settings.
+        // An unreadable file is an error: the daemon must not silently run with other settings.
         if FileManager.default.fileExists(atPath: home.settings) {
             guard let text = try? String(contentsOfFile: home.settings, encoding: .utf8) else {
-                throw Obstacle("\(home.settings) is no text that you may read; mend or remove it")
+                throw Obstacle(
+                    "\(home.settings) is not readable or is not UTF-8 text; fix or remove it")
             }
             file = try SettingsFile(text, at: home.settings)
         }

@@ -3,7 +3,7 @@ internal import BylineClient
 internal import Foundation
 internal import StandardStreams
 
-/// `bylined settings`: what a daemon that is started now runs with.
+/// `bylined settings`: prints the settings that the daemon would use if it started now.
 struct SettingsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
@@ -18,7 +18,8 @@ struct SettingsCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The directory of the daemon's state. Default: $BYLINE_HOME, else the user's own.",
+            "The directory of the daemon's state. Default: $BYLINE_HOME, or else the "
+                + "per-user state directory.",
             valueName: "dir"))
     var home: String?
 

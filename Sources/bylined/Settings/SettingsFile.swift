@@ -6,11 +6,11 @@ struct SettingsFile {
     struct Entry {
         let name: String
         let values: [String]
-        /// Such as "config.toml, line 3".
+        /// The entry's location, such as "config.toml, line 3".
         let place: String
     }
 
-    /// In the order of the file.
+    /// The entries, in file order.
     let entries: [Entry]
 
     /// Parses the text of the file at `path`.

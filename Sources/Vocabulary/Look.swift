@@ -1,26 +1,26 @@
-/// What a name looks like to a reader: names of one look are one name to people, whatever their
-/// bytes.
+/// The visual form of a name. Names with equal skeletons look the same to people, even if their
+/// bytes differ.
 ///
-/// Nobody sees some characters, and letters of two alphabets may be drawn alike, see the skeletons
-/// of UTS #39. Of its table this has the letters that stand on a keyboard: Cyrillic and Greek ones.
-/// `String` compares by canonical equivalence, so accents may come either way. Nothing that is
-/// replicated depends on a look, because Unicode changes.
+/// Ignores invisible characters and maps confusable letters to Latin, like the skeletons of UTS
+/// #39. Only the Cyrillic and Greek letters found on keyboards are mapped. `String` compares by
+/// canonical equivalence, so composed and decomposed accents are equal. Replicated state never
+/// depends on a skeleton, because Unicode changes between versions.
 public struct Look: Hashable, Sendable {
     private let text: String
 
-    /// The look of a name.
+    /// Computes the skeleton of a name.
     public init(_ name: Text) {
         let seen = name.description.unicodeScalars.lazy.filter { !Self.isUnseen($0) }
             .map { $0.properties.isWhitespace ? " " : Self.twins[$0] ?? $0 }
-        // As in HTML, blanks are one, and none at the ends.
+        // Collapse and trim whitespace, as HTML does.
         text = String(String.UnicodeScalarView(seen)).split(separator: " ").joined(separator: " ")
     }
 
-    /// Whether there is nothing to see.
+    /// Whether the name has no visible characters.
     public var isBlank: Bool { text.isEmpty }
 
     private static func isUnseen(_ scalar: Unicode.Scalar) -> Bool {
-        // The last is a Braille pattern without a dot.
+        // U+2800 is the blank Braille pattern.
         scalar.properties.isDefaultIgnorableCodePoint || scalar == "\u{2800}"
     }
 

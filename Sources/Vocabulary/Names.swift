@@ -1,13 +1,13 @@
-/// How an editor and its machine are called.
+/// A member's editor name and device name.
 public struct Names: Hashable, Sendable, Codable {
     /// The editor's name.
     public let editor: Text
     /// The machine's name.
     public let device: Text
-    /// The editor is a program: nobody works on that machine.
+    /// Whether the member is a program instead of a person.
     public let isAgent: Bool
 
-    /// An editor's and a machine's name.
+    /// Creates the names of a member.
     public init(editor: Text, device: Text, isAgent: Bool = false) {
         self.editor = editor
         self.device = device

@@ -1,14 +1,14 @@
-/// Text that travels: UTF-8 of bounded length without control characters, compared byte by byte.
+/// Text for replication: UTF-8 of bounded length, without control characters, compared by bytes.
 ///
-/// `String` compares by canonical equivalence, under which two spellings of one word are equal;
-/// replicated state may not depend on a Unicode version, so the bytes decide.
+/// `String` compares by canonical equivalence, which depends on the Unicode version. Replicated
+/// state must not, so this type compares the bytes.
 public struct Text: Hashable, Sendable, CustomStringConvertible {
     /// The UTF-8 bytes.
     public let utf8: [UInt8]
 
-    /// Takes in `string`.
+    /// Validates `string`.
     ///
-    /// - Throws: `TextError` when it is empty, longer than `limit` bytes, or holds a control
+    /// - Throws: `TextError` if it is empty, is longer than `limit` bytes, or contains a control
     ///   character (U+0000 to U+001F, U+007F to U+009F).
     public init(_ string: String, limit: Int) throws(TextError) {
         let bytes = Array(string.utf8)
@@ -21,7 +21,7 @@ public struct Text: Hashable, Sendable, CustomStringConvertible {
         utf8 = bytes
     }
 
-    /// Feeds all bytes at once: articles are looked up by their ids for every message.
+    /// Hashes all bytes in one call, for speed: every message looks up articles by id.
     public func hash(into hasher: inout Hasher) {
         utf8.withUnsafeBytes { hasher.combine(bytes: $0) }
     }
@@ -30,16 +30,16 @@ public struct Text: Hashable, Sendable, CustomStringConvertible {
     public var description: String { String(decoding: utf8, as: UTF8.self) }
 }
 
-/// Why a text is refused.
+/// The reason that a text is invalid.
 public enum TextError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// There is nothing in it.
+    /// The text is empty.
     case empty
-    /// It has more bytes than allowed.
+    /// The text exceeds the byte limit.
     case tooLong(bytes: Int, limit: Int)
-    /// It holds this control character.
+    /// The text contains this control character.
     case controlCharacter(UInt32)
 
-    /// What is wrong, for a sentence that begins with the thing's name.
+    /// The error message, without its subject. The caller prepends the name of the field.
     public var description: String {
         switch self {
         case .empty: "is empty; give at least one character"
@@ -57,19 +57,20 @@ public enum TextError: Error, Equatable, Sendable, CustomStringConvertible {
 }
 
 extension Text: Comparable {
-    /// Byte-wise order.
+    /// Orders texts by their bytes.
     public static func < (left: Text, right: Text) -> Bool {
         left.utf8.lexicographicallyPrecedes(right.utf8)
     }
 }
 
 extension Text: Codable {
-    /// Reads a string; recorded texts were checked when they were made.
+    /// Decodes a string without validating it; recorded texts were validated when they were
+    /// created.
     public init(from decoder: any Decoder) throws {
         utf8 = Array(try decoder.singleValueContainer().decode(String.self).utf8)
     }
 
-    /// Writes a string.
+    /// Encodes the text as a string.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(description)

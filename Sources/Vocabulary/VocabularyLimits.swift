@@ -1,7 +1,7 @@
-/// The caps of what people type.
+/// Size limits for user input.
 public enum VocabularyLimits {
-    /// The name of a newsroom, an editor or a device.
+    /// The maximum length of a newsroom, editor or device name.
     public static let nameBytes = 128
-    /// A desk's name.
+    /// The maximum length of a desk name.
     public static let deskBytes = 64
 }

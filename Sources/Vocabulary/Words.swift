@@ -1,15 +1,15 @@
-/// The rule that decides locks in a newsroom, chosen at its founding.
+/// The rule by which a newsroom decides claims, chosen when the newsroom is created.
 public enum LockPolicy: String, Hashable, Sendable, Codable {
-    /// Never blocks anyone; the earliest claim wins when partitions heal.
+    /// A claim never blocks; conflicts are resolved when a partition heals.
     case advisory
-    /// A claim counts only with the acks of a majority.
+    /// A claim counts only after a majority has acknowledged it.
     case quorum
 }
 
-/// What a member may do.
+/// A member's permissions.
 public enum Role: String, Hashable, Sendable, Codable {
-    /// Claims and releases.
+    /// Can claim and release articles.
     case editor
-    /// Also invites, names other admins, and removes.
+    /// Can also invite and remove members, and appoint other admins.
     case admin
 }

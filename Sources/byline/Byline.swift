@@ -4,38 +4,38 @@ internal import Dispatch
 internal import Glibc
 internal import StandardStreams
 
-/// The command line: asks this machine's daemon, and founds or joins newsrooms.
+/// The command line: a client of this machine's daemon that also creates and joins newsrooms.
 struct Byline: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "byline",
-        abstract: "See who is working on which article, and hold an article while you edit it.",
+        abstract: "See who is editing which article, and lock the articles that you edit.",
         discussion: """
-            A daemon, `bylined`, runs on every editor's machine; this program asks yours. Without \
-            a command it says who is here, what you hold and what waits for you, or what to do \
-            first.
+            `byline` is the client of `bylined`, the daemon that runs on every editor's machine. \
+            Without a command, it shows who is online, what you hold and what needs your \
+            attention. On a new machine, it shows how to get started.
 
             EXAMPLES
-              byline init Gazette --name Ada      found a newsroom
-              byline invite                       get a code for one more editor
+              byline init Gazette --name Ada      create a newsroom
+              byline invite                       create an invite code for a colleague
               byline join --name Grace            join with that code
               byline folder add ~/Articles        lock documents when you open them
-              byline claim budget-2025            hold an article
+              byline claim budget-2025            lock an article
               byline locks                        see who holds what
               byline claim budget-2025 --wait     wait in line for it
-              byline release budget-2025          let it go
-              byline history budget-2025          see who had it
-              byline board                        see all this in the browser
-              byline remove Grace                 remove a lost machine, as an admin
+              byline release budget-2025          release it
+              byline history budget-2025          see who held it
+              byline board                        open the board in the browser
+              byline remove Grace                 remove a lost machine (admins only)
 
             EXIT STATUS
-              0  done
-              1  something else went wrong
-              3  someone else holds the article, or it is not yours to release or to give
-              4  the claim waits for the acks of a majority (policy quorum)
-              5  no daemon answers
-              6  unverified: your daemon cannot tell (byline check)
-              64 wrong usage, for example an article id with a newline
-              74 standard output did not take the answer: a full disk, or a closed pipe
+              0   success
+              1   any error not listed here
+              3   someone else holds the article, or you don't hold the one to release or give
+              4   the claim is pending until a majority acknowledges it (policy quorum)
+              5   the daemon is not responding
+              6   unverified: `byline check` cannot confirm that a save is safe
+              64  usage error, such as an article id that contains a newline
+              74  writing to standard output failed (a full disk, a closed pipe)
             """,
         version: Version.current,
         subcommands: [
@@ -52,13 +52,13 @@ struct Byline: AsyncParsableCommand {
             ConfigCommand.self, PromptCommand.self,
         ])
 
-    /// Without a command.
+    /// Shows the overview when no subcommand is given.
     func run() async throws {
-        // An option here would keep it from the command that follows.
+        // The root command declares no options, because it would consume those of its subcommands.
         try await Overview(home: HomeOption.parse([])).show()
     }
 
-    /// Runs the command that the arguments name.
+    /// Parses the arguments and runs the selected command.
     static func runAsAsked() async {
         do {
             try RawArguments.check()
@@ -83,7 +83,7 @@ struct Byline: AsyncParsableCommand {
         Glibc.exit(failure.status.rawValue)
     }
 
-    /// Ends with what the parser has to say: help, too, is an error to it.
+    /// Prints the parser's message and exits. The parser also reports a help request as an error.
     private static func end(_ error: any Error) -> Never {
         let text = fullMessage(for: error)
         let code = exitCode(for: error)
@@ -106,7 +106,7 @@ struct Byline: AsyncParsableCommand {
 enum Program {
     static func main() {
         StandardStream.prepare()
-        // A shell waits for its prompt, and threads take a while to start.
+        // Run `prompt` synchronously: a shell is waiting for it, and starting threads is slow.
         if CommandLine.arguments.dropFirst().first == PromptCommand.configuration.commandName,
             let prompt = try? Byline.parseAsRoot() as? PromptCommand, (try? prompt.run()) != nil
         {

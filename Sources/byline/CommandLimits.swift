@@ -1,40 +1,40 @@
 enum CommandLimits {
-    /// How long a new folder watcher waits for the last one to finish.
+    /// How long a new folder watcher waits for the previous one to exit.
     static let watcherLock = Duration.seconds(3)
-    /// Between two tries to reach a daemon that went away: it takes about a second to restart, and
-    /// has ten to hear from its sessions.
+    /// The delay between attempts to reconnect to the daemon. A restart takes about a second, and
+    /// the daemon then gives its sessions ten seconds to reconnect.
     static let reconnect = Duration.milliseconds(250)
-    /// How long a prompt or a completion waits for the daemon: nobody notices.
+    /// How long a shell prompt or completion waits for the daemon; too short to notice.
     static let briefMicroseconds = 40_000
-    /// The longest answer that it reads: some thousand locks.
+    /// The largest response that a prompt or completion reads, enough for a few thousand locks.
     static let briefBytes = 4 * 1024 * 1024
-    /// The most of an article's name that a prompt has room for.
+    /// The maximum width of an article id in a shell prompt.
     static let promptCells = 24
-    /// Between two drawings of the view of `byline watch`: fast enough for the eye.
+    /// The minimum interval between redraws of `byline watch`.
     static let viewPause = Duration.milliseconds(100)
-    /// After which the ages that the view shows are drawn anew.
+    /// How often `byline watch` redraws to update relative times.
     static let viewAge = Duration.seconds(10)
-    /// Events that the view remembers: more than any terminal has lines.
+    /// How many events `byline watch` keeps; more than a terminal has lines.
     static let viewedEvents = 500
-    /// How long a daemon that has just started needs to know who is here: within five seconds it
-    /// hears them, or is cut off.
+    /// How long to wait for a newly started daemon to discover its peers. Within five seconds it
+    /// either hears them or is cut off.
     static let acquaintance = Duration.seconds(6)
-    /// What takes longer is said.
+    /// How long an operation runs before a progress message appears.
     static let patience = Duration.seconds(1)
-    /// Between two looks at whether a terminal was used: the kernel notes it every eight seconds,
-    /// and two minutes make somebody idle.
+    /// How often to poll the terminal for activity. The kernel updates its access time every eight
+    /// seconds, and an editor is idle after two minutes.
     static let activity = Duration.seconds(20)
-    /// What a program may take to save its work between SIGTERM and SIGKILL.
+    /// How long a program has to save its work between SIGTERM and SIGKILL.
     static let termination = Duration.seconds(5)
-    /// A command that ends sooner may only have launched an editor: nobody edits that fast.
+    /// A command that exits sooner than this may only have launched an editor in the background.
     static let launcher = Duration.seconds(10)
-    /// Characters of pasted text that are searched for a recovery code: a long mail, and at four
-    /// bytes each still less than a request may have.
+    /// How many characters of pasted text are searched for a recovery code. This fits a long email
+    /// and, at four bytes per character, stays below the request size limit.
     static let pastedCharacters = 12_000
-    /// Characters of an action's payload in a line for people; all of it is in `--json`.
+    /// How many characters of an action's payload appear in text output. `--json` prints all of it.
     static let payloadShown = 160
-    /// An opener of web pages that fails does so before this.
+    /// How long to wait for xdg-open to fail before assuming that it succeeded.
     static let opener = Duration.seconds(3)
-    /// How long a lock may take to move after a yield has begun: its deadline, and a margin.
+    /// How long a lock may take to move after a yield starts: the yield's deadline plus a margin.
     static let handover = Duration.seconds(7)
 }

@@ -1,6 +1,7 @@
 internal import BylineClient
 
-/// What `byline` alone says: the next step, or who is here, what the editor has, and what waits.
+/// The output of `byline` without a command: setup instructions, or who is here, the editor's
+/// locks, and pending requests and notices.
 struct Overview {
     let home: HomeOption
 
@@ -33,7 +34,7 @@ struct Overview {
         try Output.lines(lines + ["", "`byline help` lists what else there is."])
     }
 
-    /// A daemon that has just started learns who is here, unless it hears nobody.
+    /// Waits until a newly started daemon has synced with its peers, or times out if it finds none.
     private static func awaitKnowledge(of client: DaemonClient) async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             defer { group.cancelAll() }
@@ -47,7 +48,7 @@ struct Overview {
         }
     }
 
-    /// "The Daily Example: Grace and Linus are here, 2 others are not."
+    /// Returns a line such as "The Daily Example: Grace and Linus are here, 2 others are not."
     private func newsroom(_ status: Status, _ members: [Presence]) -> String {
         if status.cutOff && status.peers == 0 {
             return "\(status.name): this machine hears none of its colleagues."

@@ -1,23 +1,26 @@
-/// Why a code that somebody typed or pasted is not taken, and what to do next.
+/// The reason that a typed or pasted code is rejected.
 public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// It has this many letters; if one of its groups has too few or too many, that one.
+    /// The code has the wrong number of characters. `oddGroup` is a group of the wrong length, if
+    /// one was identified.
     case length(Int, of: Int, oddGroup: String?)
-    /// It has a typing slip in these groups; in none that could be named if there are several.
+    /// The code has typing mistakes in these groups. The list is empty if there are too many to
+    /// locate.
     case slip(in: [String])
-    /// It is a recovery code of Byline 0.1 with a typing mistake, which its checksum cannot locate.
+    /// The code is a Byline 0.1 recovery code with a typing mistake, which its checksum cannot
+    /// locate.
     case checksum
-    /// It is the newsroom's recovery code.
+    /// The code is a recovery code, but an invite code was expected.
     case recovery
-    /// It is the code of an invite.
+    /// The code is an invite code, but a recovery code was expected.
     case invite
-    /// A later version made it.
+    /// A newer version of Byline created the code.
     case newer
     /// A longer text contains nothing that looks like a code.
     case notFound
     /// A text contains this many different valid codes.
     case several(Int)
 
-    /// What is wrong, and what to do next.
+    /// The error message, including the next step.
     public var description: String {
         switch self {
         case .length(let count, let needed, _) where count > 4 * needed:

@@ -2,13 +2,13 @@
 extension CodeText {
     private static let length = groupSize * groupCount
 
-    /// The secret of the one valid code in `text`.
+    /// Returns the secret of the only valid code in `text`.
     ///
-    /// Every run of consecutive words with a code's length is tried. Its checksum and kind have 24
+    /// Every run of consecutive words with a code's length is tried. The checksum and kind have 24
     /// bits, so other words are almost never mistaken for a code.
     ///
-    /// - Throws: `several` for different valid codes. Without a valid code, the error of the part
-    ///   that looks most like one.
+    /// - Throws: `several` if there are different valid codes. If there is none, the error for the
+    ///   part that most resembles a code.
     public static func find(in text: String, as kind: Kind) throws(CodeError) -> [UInt8] {
         var secrets: [[UInt8]] = []
         var likeliestError: CodeError?
@@ -32,7 +32,7 @@ extension CodeText {
         return try decode(damaged, as: kind)
     }
 
-    /// The runs of consecutive words that have as many letters and digits as a code.
+    /// Returns the runs of consecutive words that have as many letters and digits as a code.
     private static func candidates(in text: String) -> [ArraySlice<String>] {
         let words = text.unicodeScalars.split { !isLetterOrDigit($0) }.map { String($0) }
         var runs: [ArraySlice<String>] = []
@@ -48,7 +48,7 @@ extension CodeText {
         return runs
     }
 
-    /// The part of a text that was probably meant as a code, although its length is wrong.
+    /// Returns the part of `text` that was probably meant as a code, although its length is wrong.
     private static func damagedCode(in text: String) -> String? {
         let words = text.split(whereSeparator: \.isWhitespace)
         let hyphenated = words.first { $0.split(separator: "-").count == groupCount }

@@ -1,26 +1,26 @@
-/// Secrets of 32 bytes as people carry them: eight groups of seven letters and digits, of which
-/// none looks like another (Crockford's base 32). The last four find a typing slip.
+/// Encodes 32-byte secrets for people to type: eight groups of seven unambiguous letters and digits
+/// (Crockford's base 32). The last four characters are check symbols.
 ///
-/// Every other letter belongs to one of two words of a Reed-Solomon code, so that one wrong letter
-/// is found, and two neighbours that were swapped.
+/// The characters form two interleaved Reed-Solomon codewords, so the decoder can locate one wrong
+/// character or two swapped neighbours.
 public enum CodeText {
-    /// What a code is for; a later format has another number.
+    /// The purpose of a code. A future format will use a new number.
     public enum Kind: UInt8, Sendable {
         /// For `byline join`: an invite's newsroom and secret.
         case join = 1
-        /// For `byline recover`: the private half of the recovery key.
+        /// For `byline recover`: the private recovery key.
         case recovery = 2
     }
 
     private static let letters = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
-    /// What people write for some of them.
+    /// Look-alike characters that are accepted in place of those in the alphabet.
     private static let alike: [Character: Character] = ["O": "0", "I": "1", "L": "1", "U": "V"]
     static let groupSize = 7
     static let groupCount = 8
     private static let dataCount = 52
     private static let code = ReedSolomon(polynomial: 0b100101, checks: 2)
 
-    /// The code of 32 bytes.
+    /// Returns the code for a 32-byte secret.
     public static func encode(_ content: [UInt8], as kind: Kind) -> String {
         var digits = regrouped(
             [Int(kind.rawValue)] + content.flatMap { [Int($0 >> 4), Int($0 & 15)] }, of: 4, into: 5)
@@ -30,7 +30,7 @@ public enum CodeText {
         return grouped(digits.map { letters[$0] }).joined(separator: "-")
     }
 
-    /// The secret in a code. Case, white space and hyphens do not matter.
+    /// Returns the secret in a code. Ignores case, whitespace and hyphens.
     public static func decode(_ text: String, as kind: Kind) throws(CodeError) -> [UInt8] {
         let typed = text.uppercased().split {
             $0.isWhitespace || "-\u{2010}\u{2011}–—".contains($0)
@@ -50,7 +50,7 @@ public enum CodeText {
             }
             slips = wrong.compactMap { word in code.error(in: words[word]).map { 2 * $0 + word } }
             guard wrong.isEmpty else {
-                // Several errors in one word may look like one elsewhere, or like none.
+                // Several errors in one codeword may be mislocated, or not located at all.
                 let isFound = slips.count == wrong.count
                 throw .slip(in: isFound ? names(of: slips, in: groups) : [])
             }
@@ -83,7 +83,7 @@ public enum CodeText {
         Set(slips.map { $0 / groupSize }).sorted().map { "\(groups[$0]) (group \($0 + 1))" }
     }
 
-    /// The same bits in numbers of another size; bits that fill no number are left out.
+    /// Repacks `size`-bit numbers as `newSize`-bit numbers, and drops leftover bits.
     package static func regrouped(_ numbers: [Int], of size: Int, into newSize: Int) -> [Int] {
         let bits = numbers.flatMap { number in (0..<size).reversed().map { number >> $0 & 1 } }
         return stride(from: 0, through: bits.count - newSize, by: newSize).map {

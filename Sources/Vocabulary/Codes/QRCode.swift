@@ -1,21 +1,21 @@
-/// A code as a picture that cameras read: a QR code (ISO/IEC 18004) of version 3, which holds the
-/// letters of a `JoinCode`, with error correction level M.
+/// A QR code (ISO/IEC 18004) of version 3 with error correction level M, which is large enough for
+/// a `JoinCode`.
 public struct QRCode: Sendable {
-    /// The modules of a side.
+    /// The number of modules per side.
     public static let size = 29
 
     private static let mostLetters = 61
     private static let dataBytes = 44
     private static let corrections = ReedSolomon(polynomial: 0x11d, checks: 26)
-    /// Level M and mask 0, with their own check bits. The letters are as good as random, so that
-    /// one mask does as well as another.
+    /// The format information: level M and mask 0, with their check bits. The content is
+    /// effectively random, so any mask works equally well.
     private static let format = 0x5412
 
     private var dark = [Bool](repeating: false, count: size * size)
-    /// The modules that are the same whatever the letters are.
+    /// Marks the modules of the function patterns, which do not depend on the content.
     private var fixed = [Bool](repeating: false, count: size * size)
 
-    /// The picture of capital letters and digits; nil of other text, and of more than 61.
+    /// Encodes up to 61 capital letters and digits. Returns nil for any other text.
     public init?(_ text: String) {
         let values = text.compactMap {
             $0.isASCII && !$0.isLowercase ? Int(String($0), radix: 36) : nil
@@ -26,7 +26,7 @@ public struct QRCode: Sendable {
         draw(data + QRCode.corrections.checks(of: data))
     }
 
-    /// Whether the module is dark; there is light around the picture.
+    /// Returns whether a module is dark. Positions outside the code are light.
     public func isDark(row: Int, column: Int) -> Bool {
         guard (0..<QRCode.size).contains(row), (0..<QRCode.size).contains(column) else {
             return false
@@ -34,7 +34,7 @@ public struct QRCode: Sendable {
         return dark[row * QRCode.size + column]
     }
 
-    /// The bytes of the letters in alphanumeric mode, filled up.
+    /// Returns the data bytes in alphanumeric mode, with padding.
     private static func data(of values: [Int]) -> [Int] {
         var bits: [Int] = []
         func add(_ number: Int, _ count: Int) {
@@ -73,7 +73,7 @@ public struct QRCode: Sendable {
         drawSquares(around: 22, 22, upTo: 2)
         for place in 0..<15 {
             let isDark = QRCode.format >> place & 1 == 1
-            // Beside the first corner's pattern, and over the timing patterns.
+            // The first copy runs along the top-left finder pattern and skips the timing patterns.
             let near = place < 6 ? place : place < 8 ? place + 1 : 14 - place
             if place < 8 { fix(near, 8, isDark) } else { fix(8, place == 8 ? 7 : near, isDark) }
             if place < 8 { fix(8, last - place, isDark) } else { fix(last - 14 + place, 8, isDark) }
@@ -81,8 +81,7 @@ public struct QRCode: Sendable {
         fix(last - 7, 8, true)
     }
 
-    /// Squares in one another, as readers look for them: the second is light, and what is beyond
-    /// the fourth.
+    /// Draws a finder pattern with its light separator, or for radius 2 an alignment pattern.
     private mutating func drawSquares(around row: Int, _ column: Int, upTo radius: Int) {
         for y in -radius...radius {
             for x in -radius...radius {
@@ -92,13 +91,13 @@ public struct QRCode: Sendable {
         }
     }
 
-    /// Fills two columns at a time, from the right, up and down in turn.
+    /// Places the data two columns at a time, from the right, alternately upwards and downwards.
     private mutating func draw(_ bytes: [Int]) {
         var place = 0
         let size = QRCode.size
         for pair in 0..<size / 2 {
             let right = size - 1 - 2 * pair
-            // The timing pattern has a column of its own.
+            // Skip the column of the timing pattern.
             let column = right > 6 ? right : right - 1
             for step in 0..<size {
                 let row = pair.isMultiple(of: 2) ? size - 1 - step : step

@@ -1,15 +1,15 @@
-/// Check symbols by which a reader finds errors (Reed and Solomon, "Polynomial codes over certain
-/// finite fields", 1960). Symbols are elements of a field of 2^n, which 2 generates; the code's
-/// roots are its first powers.
+/// Computes check symbols and locates errors (Reed and Solomon, "Polynomial codes over certain
+/// finite fields", 1960). Symbols are elements of GF(2^n) with the primitive element 2, whose first
+/// powers are the code's roots.
 struct ReedSolomon {
     private let powers: [Int]
     private let logarithms: [Int]
-    /// The generator's coefficients below the highest, which is 1, the higher ones first.
+    /// The generator polynomial's coefficients, highest degree first, without the leading 1.
     private let generator: [Int]
 
     /// - Parameters:
-    ///   - polynomial: by which the field's products are reduced.
-    ///   - count: the check symbols of a word.
+    ///   - polynomial: the field's reducing polynomial.
+    ///   - count: the number of check symbols per codeword.
     init(polynomial: Int, checks count: Int) {
         var powers = [1]
         while let last = powers.last {
@@ -33,7 +33,7 @@ struct ReedSolomon {
         self.generator = Array(generator.dropFirst())
     }
 
-    /// The symbols that follow `data` in its word.
+    /// Returns the check symbols that follow `data` in its codeword.
     func checks(of data: [Int]) -> [Int] {
         var rest = generator.map { _ in 0 }
         for symbol in data {
@@ -43,7 +43,7 @@ struct ReedSolomon {
         return rest
     }
 
-    /// The place of the one symbol that makes a word wrong; nil if several do, or none does.
+    /// Returns the position of a single wrong symbol, or nil if there are none or several.
     func error(in word: [Int]) -> Int? {
         let difference = word.reduce(0, ^)
         let weighted = word.reduce(0) { product($0, 2) ^ $1 }

@@ -4,10 +4,11 @@ internal import BylineClient
 struct AnswerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "answer",
-        abstract: "Answer a colleague who asks for an article that you hold.",
+        abstract: "Answer a colleague's request for an article.",
         discussion: """
-            Give it, decline, or say when. MEMBER is needed only when several ask; `byline locks` \
-            shows who does. If you don't hold the article, or nobody asks, the exit status is 3.
+            Hand the article over, decline, or say when you will be done. MEMBER is needed only if \
+            several colleagues have asked; `byline locks` lists them. The exit status is 3 if you \
+            don't hold the article or nobody has asked for it.
 
             EXAMPLES
               byline answer budget-2025 --give
@@ -17,28 +18,29 @@ struct AnswerCommand: AsyncParsableCommand {
 
     @OptionGroup var argument: ArticleArgument
 
-    @Argument(help: "Who asks.")
+    @Argument(help: "The colleague who asked.")
     var member: String?
 
     @Flag(name: .long, help: "Hand the article over.")
     var give = false
 
-    @Flag(name: .long, help: "Keep it.")
+    @Flag(name: .long, help: "Decline the request and keep the article.")
     var decline = false
 
     @Option(
         name: .customLong("in"),
-        help: ArgumentHelp("Say when: the asker stays in line.", valueName: "duration"))
+        help: ArgumentHelp(
+            "Say when you will be done. The colleague stays in line.", valueName: "duration"))
     var later: Length?
 
-    @Option(name: .long, help: "A message for the asker.")
+    @Option(name: .long, help: "A message for the colleague.")
     var message: String?
 
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
         guard [give, decline, later != nil].filter({ $0 }).count == 1 else {
-            throw ValidationError("an answer is one of --give, --decline and --in; give one")
+            throw ValidationError("specify exactly one of --give, --decline and --in")
         }
     }
 

@@ -4,29 +4,30 @@ internal import BylineClient
 struct AskCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "ask",
-        abstract: "Ask whoever holds an article for it.",
+        abstract: "Ask the holder for an article.",
         discussion: """
-            The holder sees your question, and gives, declines, or says when. `byline watch` and \
-            `byline notices` show the answer, as does this command with --wait.
+            The holder sees your request and can hand the article over, decline, or name a time. \
+            `byline watch` and `byline notices` show the answer. With --wait, this command shows \
+            it too.
 
-            A holder who does nothing in that time, nor in the two minutes before its end, gives \
-            the article. A holder who may be at work keeps it. With --wait, you claim the article \
-            if nobody holds it any more.
+            If the holder doesn't answer, and is idle for the whole --within period and for the \
+            two minutes before it ends, the article passes to you. A holder who may be active \
+            keeps it. With --wait, you claim the article if it is no longer held.
 
-            You wait in line from now on; see `byline unwait`. A holder who declines takes you out \
-            of the line. If no answer arrives, the request expires 15 s after --within, also while \
-            this machine is off or asleep. If the holder names a time, you stay in line until an \
-            hour after that time.
+            Asking puts you in line for the article; `byline unwait` leaves the line. If the \
+            holder declines, you leave the line. An unanswered request expires 15 s after \
+            --within, even while this machine is off or asleep. If the holder names a time, you \
+            stay in line until an hour after that time.
 
             EXAMPLES
               byline ask budget-2025 "I need five minutes"
               byline ask budget-2025 --within 5m --wait
 
             EXIT STATUS
-              0   asked; with --wait, you hold the article
-              3   there is nobody to ask; with --wait, the holder declined or the request expired
-              5   no daemon answers
-              64  wrong usage
+              0   the request was sent; with --wait, you hold the article
+              3   there is no holder to ask; with --wait, the holder declined or the request expired
+              5   the daemon is not responding
+              64  usage error
             """)
 
     @OptionGroup var argument: ArticleArgument
@@ -37,11 +38,13 @@ struct AskCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "How long the holder may take, 30s to 1d; less is raised to 30s.", valueName: "duration"
+            "How long the holder has to answer, 30s to 1d. A shorter time is raised to 30s.",
+            valueName: "duration"
         ))
     var within = Length.answer
 
-    @Flag(name: .long, help: "Wait for the answer, and for the article if it comes later.")
+    @Flag(
+        name: .long, help: "Wait for the answer, and for the article if it is promised for later.")
     var wait = false
 
     @OptionGroup var agent: AgentOption
@@ -55,7 +58,7 @@ struct AskCommand: AsyncParsableCommand {
         }
         let answer = try await daemon.home.ask { client in
             let asked = try await client.perform(.ask, article, question)
-            // Where there is nobody to ask any more, the article can be had.
+            // If there is no longer a holder to ask, the wait claims the article.
             guard wait, asked.outcome == .asked || asked.outcome == .free else { return asked }
             if asked.outcome == .asked { Output.error("byline: \(asked.text)") }
             let request = LockRequest {
@@ -66,7 +69,7 @@ struct AskCommand: AsyncParsableCommand {
                 .alone(within: nil)
         }
         guard answer.outcome == .asked else { return try answer.print(json: daemon.json) }
-        let remedy = "the holder is asked all the same; `byline watch` tells the answer"
+        let remedy = "the request was still sent; `byline watch` shows the answer"
         if daemon.json { return try Output.json(answer, orElse: remedy) }
         try Output.lines([answer.text.asSentence], orElse: remedy)
     }

@@ -4,10 +4,10 @@ internal import BylineClient
 struct AwayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "away",
-        abstract: "Leave a note that you are away.",
+        abstract: "Show an away note beside your name.",
         discussion: """
-            Colleagues see the note beside your name, and when they are refused one of your \
-            articles. It stays until you clear it or claim an article. You keep your articles.
+            Colleagues see the note beside your name, and when their claim of one of your articles \
+            is refused. The note stays until you clear it or claim an article. You keep your locks.
 
             EXAMPLES
               byline away "lunch, back at 14:00"
@@ -24,7 +24,8 @@ struct AwayCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard clear ? note == nil : note?.isEmpty == false else {
-            throw ValidationError("give either a note, as in `byline away \"lunch\"`, or --clear")
+            throw ValidationError(
+                "specify either a note, as in `byline away \"lunch\"`, or --clear")
         }
     }
 

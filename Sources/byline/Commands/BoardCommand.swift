@@ -6,17 +6,17 @@ struct BoardCommand: AsyncParsableCommand {
         commandName: "board",
         abstract: "Open the newsroom's board in the browser.",
         discussion: """
-            The board is a page of your own daemon, on this machine alone: who works on what, and \
-            your articles to claim, hand over and release. The link that this command gets lets \
-            one browser tab in, once, within five minutes. Where there is no desktop, or with \
-            --print, the link is printed instead.
+            The board is a web page that your own daemon serves to this machine only. It shows who \
+            is working on what, and lets you claim, hand over and release articles. Each link \
+            signs in one browser tab, works once, and expires after five minutes. With --print, or \
+            if there is no desktop, the command prints the link instead of opening it.
 
             EXAMPLES
               byline board
-              byline board --print        for a browser of your choice
+              byline board --print        print a link to open in any browser
             """)
 
-    @Flag(name: .long, help: "Print the link, and open nothing.")
+    @Flag(name: .long, help: "Print the link instead of opening it.")
     var print = false
 
     @OptionGroup var daemon: DaemonOptions
@@ -30,10 +30,11 @@ struct BoardCommand: AsyncParsableCommand {
         } catch {
             try Output.lines([link.url])
             Output.error(
-                "byline: \(error); open this link in a browser of this machine, once, before "
+                "byline: \(error); open this single-use link in a browser on this machine before "
                     + link.expires.minute(now: Clock.now()))
             return
         }
-        try Output.lines(["The board opens in your browser; `byline board` opens it again."])
+        try Output.lines(["Opening the board in your browser. Run `byline board` to open it again."]
+        )
     }
 }

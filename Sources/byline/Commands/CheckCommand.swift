@@ -4,34 +4,35 @@ internal import BylineClient
 struct CheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Ask whether an article may be saved under a token.",
+        abstract: "Check whether a save of an article is permitted.",
         discussion: """
-            For programs that save articles: a CMS, a git hook, a reverse proxy. Take token and \
-            claim from the answer to your claim (--json), or from $BYLINE_TOKEN and $BYLINE_CLAIM \
-            under `byline edit`. A token alone is accepted unless your daemon knows two claims \
-            with that token, which a network partition can cause. Without a token or a claim, the \
-            command checks whether you hold the article. The last word of the output is the token.
+            For programs that save articles, such as a CMS, a git hook or a reverse proxy. Get the \
+            token and the claim from `byline claim --json`, or from $BYLINE_TOKEN and \
+            $BYLINE_CLAIM under `byline edit`. A token alone is enough unless your daemon knows \
+            two claims with that token, which a network partition can cause. Without a token or a \
+            claim, the command checks whether you hold the article. The last word of the output is \
+            the token.
 
-            Only exit status 0 permits a save. Let your store also keep the highest token that it \
-            saw, with its claim. If it refuses a lower token, and an equal token of another claim, \
-            no editor who lost the lock can overwrite an article.
+            Only exit status 0 permits a save. Your storage should also record the highest token \
+            that it has seen, with its claim. If it rejects lower tokens, and an equal token of \
+            another claim, an editor who has lost the lock cannot overwrite the article.
 
-            When you are alone in the office, the answer says so. Your daemon may then have missed \
-            a save, so it permits a --revision that it has never seen, with a warning.
+            If you are alone in the office, the output says so. Your daemon may then have missed a \
+            save, so it accepts an unknown --revision with a warning.
 
             EXAMPLES
               byline check budget-2025 --claim "$BYLINE_CLAIM" && cp budget.md /srv/cms/
               token=$(byline check budget-2025 --json | jq .lock.token)
 
             EXIT STATUS
-              0   the token is the holder's, and your daemon can vouch for it
-              3   it is not: someone else holds the article, or nobody, or the holder is gone; or \
-            another revision was saved last
-              4   its claim waits for the acks of a majority (policy quorum)
-              5   no daemon answers
-              6   unverified: your daemon is cut off, just woken or just started, or has not heard \
-            of the claim; or you are alone and must claim the article again
-              64  wrong usage, or the token belongs to two claims and --claim is missing
+              0   your daemon confirms that the token is the holder's
+              3   someone else holds the article, nobody holds it, the holder is gone, or a \
+            different revision was saved last
+              4   the claim is pending until a majority acknowledges it (policy quorum)
+              5   the daemon is not responding
+              6   unverified: your daemon is cut off, has just woken or started, or does not know \
+            the claim; or you are alone and must claim the article again
+              64  usage error, or the token belongs to two claims and --claim is missing
             """)
 
     @OptionGroup var argument: ArticleArgument
@@ -41,13 +42,13 @@ struct CheckCommand: AsyncParsableCommand {
 
     @Option(
         name: .long,
-        help: "The claim to check, TOKEN-MEMBER. Default: the one you hold the article with.")
+        help: "The claim to check, as TOKEN-MEMBER. Default: your claim of the article.")
     var claim: String?
 
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "What the text to be saved was made from; it is refused if another was saved last.",
+            "The revision that your text is based on. It must be the last one saved.",
             valueName: "revision"))
     var revision: String?
 

@@ -4,28 +4,29 @@ internal import BylineClient
 struct ClaimCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "claim",
-        abstract: "Hold an article, so that the others see that you edit it.",
+        abstract: "Lock an article so that you can edit it.",
         discussion: """
-            You can claim a free article, and one whose holder is gone. If someone else holds it, \
-            you are told who, and the exit status is 3; see `byline take`. The same holds if \
-            the holder is gone with unsaved changes. Claiming your own article again keeps its \
-            token, and verifies it when you are alone in the office.
+            You can claim an article that is free or whose holder is gone. If someone else holds \
+            it, or the holder is gone with unsaved changes, the command names the holder and exits \
+            with status 3; see `byline take`. Claiming an article that you already hold keeps its \
+            token, and verifies the lock if you are alone in the office.
 
-            If you name several articles, you get all or none, and each one in the way is named.
+            If you name several articles, you get all or none. The command lists those that are \
+            unavailable.
 
-            With --wait you get in line instead, and are told your place: whoever has waited \
-            longest gets the article when it is released, or when its holder is gone. You leave \
-            the line with Ctrl-C, when the time is over (exit status 3), or with `byline unwait`. \
-            The time also runs while this machine is asleep.
+            With --wait, you join the line for the article and see your position. When the article \
+            is released or its holder is gone, it passes to the member who has waited longest. You \
+            leave the line when you press Ctrl-C, run `byline unwait`, or reach the time limit \
+            (exit status 3). The time limit also runs while this machine is asleep.
 
-            Under the policy `quorum` an article is yours once a majority has acknowledged your \
-            claim. If that takes longer than --wait, or 2 s, you are told whose acks are missing, \
-            the exit status is 4, and the claim stays: see `byline locks`, and `byline release` to \
-            give it up.
+            Under the policy `quorum`, you hold the article once a majority has acknowledged your \
+            claim. If that takes longer than --wait (2 s without it), the command lists the \
+            missing acknowledgements and exits with status 4. The claim stays pending: `byline \
+            locks` shows it, and `byline release` withdraws it.
 
-            You are told the last saved revision, if a holder recorded one, and the last holder's \
-            note. With --revision you are warned if your copy is another. You are also \
-            warned if a colleague holds a similar id, such as Front-Page for front-page.
+            The command shows the last saved revision, if a holder recorded one, and the previous \
+            holder's note. With --revision, it warns if your copy is a different revision. It also \
+            warns if a colleague holds a similar id, such as Front-Page for front-page.
 
             EXAMPLES
               byline claim budget-2025
@@ -39,7 +40,8 @@ struct ClaimCommand: AsyncParsableCommand {
     @OptionGroup var argument: ArticleArgument
 
     @Argument(
-        help: ArgumentHelp("More articles; 16 in all.", valueName: "more"), completion: .articles)
+        help: ArgumentHelp("More articles, up to 16 in total.", valueName: "more"),
+        completion: .articles)
     var more: [String] = []
 
     @OptionGroup var claim: ClaimOptions
@@ -47,14 +49,20 @@ struct ClaimCommand: AsyncParsableCommand {
     @Option(
         name: .long, defaultAsFlag: Length.endless,
         help: ArgumentHelp(
-            "Wait in line, for this long or as long as it takes; also for acks (policy quorum).",
+            """
+            Wait in line, with an optional time limit. Under the policy quorum, also wait for \
+            acknowledgements.
+            """,
             valueName: "duration"))
     var wait: Length?
 
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "Get a token above this one, if your CMS has seen it and your daemon has not.",
+            """
+            Get a token above this one. Use it if your CMS knows a token that your daemon does \
+            not.
+            """,
             valueName: "token"))
     var above: UInt64?
 
@@ -67,7 +75,7 @@ struct ClaimCommand: AsyncParsableCommand {
         ]
         guard !more.isEmpty, let option = single.first(where: \.value)?.key else { return }
         throw ValidationError(
-            "\(option) is for one article, and several are named; claim them one by one"
+            "\(option) applies to a single article; claim the articles one at a time"
                 + (wait == nil ? "" : ", and write a duration such as 90s, 30m or 1.5h"))
     }
 

@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import BylineClient
 
-/// The names of the subcommands: whoever types another is told so, and which was probably meant.
+/// Detects an unknown subcommand and suggests the one that was probably meant.
 enum CommandName {
-    /// Looks at the first word, and at the one after `help`.
+    /// Validates the first argument, or the second one after `help`.
     static func check(_ arguments: [String]) throws(Obstacle) {
         let isHelp = arguments.first == "help"
         guard let word = isHelp ? arguments.dropFirst().first : arguments.first,
@@ -11,12 +11,12 @@ enum CommandName {
         else { return }
         let typed = word.prefix(64)
         let guess = meant(by: word).map { "did you mean `byline \($0)`? " } ?? ""
-        throw Obstacle("there is no command \"\(typed)\"; \(guess)`byline help` lists them all")
+        throw Obstacle("there is no command \"\(typed)\"; \(guess)`byline help` lists all commands")
     }
 
     static let all = Byline.configuration.subcommands.compactMap { $0.configuration.commandName }
 
-    /// The command that a wrong word means: another word for it, or one that is spelt almost so.
+    /// Returns the command that `word` is a synonym, a prefix or a misspelling of.
     static func meant(by word: String) -> String? {
         let word = word.lowercased()
         if let command = synonyms[word] { return command }

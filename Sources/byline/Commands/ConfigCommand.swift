@@ -4,18 +4,21 @@ internal import BylineClient
 struct ConfigCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
-        abstract: "See your daemon's settings, and where each comes from.",
+        abstract: "List your daemon's settings and their sources.",
         discussion: """
-            Every option of `bylined` is a setting. Its command line overrides its environment \
-            (BYLINE_PORT for --port), which overrides the file ~/.config/byline/config.toml. A \
-            home named with --home has its own config.toml.
+            Every option of `bylined` that this command lists can be set in three places. The \
+            command line overrides the environment (BYLINE_PORT for --port), which overrides the \
+            file ~/.config/byline/config.toml. A home selected with --home or $BYLINE_HOME has its \
+            own config.toml. The options --home and --record are not settings and cannot be set in \
+            the file.
 
-            This command shows the settings of the running daemon, or else those that it would \
-            start with. A daemon that systemd starts does not get your shell's environment. \
-            `byline daemon restart` applies a changed file.
+            This command shows the settings of the running daemon. If no daemon is running, it \
+            shows the settings for the next start. A daemon that systemd starts does not inherit \
+            your shell's environment, so configure it in the file. Run `byline daemon restart` to \
+            apply a change.
 
-            The file is TOML: `port = 7950`, `log-level = "debug"`, `no-notify = true` or \
-            `interface = ["eth0", "wlan0"]`. A comment begins with #.
+            The file is TOML, with lines such as `port = 7950`, `log-level = "debug"`, `no-notify \
+            = true` and `interface = ["eth0", "wlan0"]`. Comments begin with #.
 
             EXAMPLES
               byline config
@@ -32,15 +35,19 @@ struct ConfigCommand: AsyncParsableCommand {
         } catch {
             return try await showNextStart(at: home, because: error)
         }
-        try show(running.settings, "The running daemon uses these. Its file is \(running.file).")
+        try show(
+            running.settings,
+            "The running daemon uses these settings. Its settings file is \(running.file).")
         if let problem = running.problem {
-            throw Failure(.other, "the daemon would not start again: \(problem)")
+            throw Failure(.other, "the daemon would fail to restart: \(problem)")
         }
         guard !running.changed.isEmpty else { return }
         let remedy = home.hasUnit ? "run `byline daemon restart`" : "restart bylined"
         Output.error(
-            "byline: warning: the file has changed \(running.changed.joined(separator: ", ")) "
-                + "since the daemon started; \(remedy) to apply it")
+            """
+            byline: warning: \(running.changed.joined(separator: ", ")) changed in the \
+            settings file after the daemon started; \(remedy) to apply the change
+            """)
     }
 
     private func showNextStart(at home: HomeLocation, because error: ClientError) async throws {
@@ -50,7 +57,12 @@ struct ConfigCommand: AsyncParsableCommand {
             if case .noDaemon = error { "No daemon is running" } else {
                 "The daemon does not report its settings"
             }
-        try show(settings, "\(cause). It would start with these. Its file is \(home.settings).")
+        try show(
+            settings,
+            """
+            \(cause). The next start will use these settings. The settings file is \
+            \(home.settings).
+            """)
     }
 
     private func show(_ settings: [Setting], _ footer: String) throws {

@@ -4,11 +4,12 @@ internal import BylineClient
 struct DaemonCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "daemon",
-        abstract: "Start or stop your daemon, or read its log.",
+        abstract: "Start, stop or restart your daemon, or show its log.",
         discussion: """
-            Your systemd starts the daemon at every login, once you have founded or joined a \
-            newsroom. Between logins this command does, and any other that asks the daemon. \
-            `restart` is for a changed setting: see `byline config`. Locks outlast it.
+            Once you have created or joined a newsroom, systemd starts the daemon at every login. \
+            You can also start it with this command, and any command that needs the daemon starts \
+            it automatically. Use `restart` to apply a changed setting; see `byline config`. You \
+            keep your locks across a restart.
 
             EXAMPLES
               byline daemon start
@@ -22,14 +23,14 @@ struct DaemonCommand: AsyncParsableCommand {
     @Argument(help: "start, stop, restart or logs.")
     var action: Action
 
-    @Flag(name: .long, help: "Go on with the log as it grows.")
+    @Flag(name: .long, help: "Keep printing new log lines.")
     var follow = false
 
     @OptionGroup var home: HomeOption
 
     func validate() throws {
         guard follow, action != .logs else { return }
-        throw ValidationError("--follow is for `byline daemon logs`")
+        throw ValidationError("--follow applies only to `byline daemon logs`")
     }
 
     func run() async throws {
@@ -41,14 +42,14 @@ struct DaemonCommand: AsyncParsableCommand {
                 throw Failure(.noDaemon, home.invitation)
             }
             try await control(action == .start ? "starting" : "restarting")
-            try Output.lines(["Your daemon runs; `byline` tells who is here."])
+            try Output.lines(["Your daemon is running. Run `byline` to see who is here."])
         case .stop:
             try await control("stopping")
             try Output.lines([
-                "Your daemon is stopped until your next login, or until a command asks it."
+                "Your daemon is stopped until your next login, or until a command needs it."
             ])
         case .logs:
-            // Its last thousand lines, the newest of them on the pager's screen.
+            // `--pager-end` loads the last thousand lines and scrolls to the newest.
             let end = follow ? ["--follow"] : ["--pager-end"]
             let command = ["journalctl", "--user", "--unit", UserUnit.name] + end
             throw ExitCode(await ChildProcess.run(command, with: InheritedDescriptors()))
@@ -60,17 +61,19 @@ struct DaemonCommand: AsyncParsableCommand {
             await UserUnit.control(action.rawValue)
         }
         guard !isDone else { return }
-        throw Failure(.other, "\(doing) the daemon failed; `byline daemon logs` says why")
+        throw Failure(.other, "\(doing) the daemon failed; run `byline daemon logs` for the cause")
     }
 
-    /// What to do without systemd, or for another home than the unit's.
+    /// Returns the error for a machine without systemd, or a home that the unit does not manage.
     private static func unavailable(_ home: HomeLocation) -> Failure {
         let reason =
-            home.named.map { "systemd starts the daemon of your own home, and not that of \($0)" }
-            ?? "no systemd of yours runs here that knows \(UserUnit.name)"
+            home.named.map { "systemd manages only the daemon of your default home, not of \($0)" }
+            ?? "no systemd user instance with \(UserUnit.name) is running"
         return Failure(
             .other,
-            "\(reason); run `\(home.startCommand)`, and have your desktop start it at every login: "
-                + "bylined.desktop among Byline's examples goes into ~/.config/autostart")
+            """
+            \(reason); run `\(home.startCommand)`, and to start it at every login, copy \
+            bylined.desktop from Byline's examples to ~/.config/autostart
+            """)
     }
 }

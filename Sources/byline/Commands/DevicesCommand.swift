@@ -4,12 +4,12 @@ internal import BylineClient
 struct DevicesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "devices",
-        abstract: "See which other machines are yours, too.",
+        abstract: "List, link or unlink your other machines.",
         discussion: """
-            Each machine is a member with a key of its own, and equal names prove nothing. Two \
-            machines are one editor's once each has said so of the other: run `byline devices \
-            --add` on both. From then on a plain claim on one machine continues your lock of the \
-            other, which is told.
+            Each machine is a separate member with its own key, and having the same editor name \
+            does not link two machines. To link them, run `byline devices --add` on both. After \
+            that, an ordinary claim on one machine moves your lock there from the other, which is \
+            notified.
 
             EXAMPLES
               byline devices
@@ -20,20 +20,20 @@ struct DevicesCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "Say that this machine is yours, too: its name, or the beginning of its member's key.",
+            "Link another machine of yours, by its name or a prefix of its member key.",
             valueName: "device"))
     var add: String?
 
     @Option(
         name: .long,
-        help: ArgumentHelp("Say that it is yours no more.", valueName: "device"))
+        help: ArgumentHelp("Unlink a machine.", valueName: "device"))
     var remove: String?
 
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
         guard add == nil || remove == nil else {
-            throw ValidationError("--add and --remove are two wishes; give one of them")
+            throw ValidationError("--add and --remove cannot be combined; use one of them")
         }
     }
 
@@ -44,7 +44,7 @@ struct DevicesCommand: AsyncParsableCommand {
         }
         if daemon.json { return try Output.json(devices) }
         guard !devices.isEmpty else {
-            return try Output.lines(["No other machine is yours; see `byline help devices`."])
+            return try Output.lines(["You have no linked machines; see `byline help devices`."])
         }
         let rows = devices.map { device in
             [
@@ -58,8 +58,8 @@ struct DevicesCommand: AsyncParsableCommand {
     private static func words(_ state: DeviceState) -> String {
         switch state {
         case .own: "yours"
-        case .waiting: "yours once you run `byline devices --add` there, too"
-        case .offered: "says that it is yours; if so, run `byline devices --add`"
+        case .waiting: "yours once you also run `byline devices --add` there"
+        case .offered: "wants to link; if it is yours, run `byline devices --add`"
         default: state.rawValue
         }
     }

@@ -51,7 +51,7 @@ struct EditCommand: AsyncParsableCommand {
         case warn, term
     }
 
-    /// What happens to the command while nobody can tell whether its lock is good.
+    /// What happens to the command while its lock is unverified.
     enum OnUnverified: String, ExpressibleByArgument, CaseIterable {
         case warn, stop
     }
@@ -114,7 +114,7 @@ struct EditCommand: AsyncParsableCommand {
     func run() async throws {
         let inherited = InheritedDescriptors()
         let article = try ArticleName.resolved(target.article)
-        // The command's own calls of byline ask the same daemon.
+        // Make `byline` calls inside the command use the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in
             try await edit(article, with: inherited, through: client)

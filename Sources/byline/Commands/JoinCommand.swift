@@ -63,7 +63,7 @@ struct JoinCommand: AsyncParsableCommand {
             "join", "--name=\(names.editor)",
             "--device=\(names.device)", "--seconds=\(max(1, Int(timeout.seconds)))",
         ]
-        // The default home stays unnamed: a named one has another settings file.
+        // Don't pass the default home: an explicit `--home` selects a different settings file.
         if let named = home.named { command.append("--home=\(named)") }
         if agent { command.append("--agent") }
         command += peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
@@ -100,7 +100,7 @@ struct JoinCommand: AsyncParsableCommand {
         }
     }
 
-    /// Asks until the code has no slip.
+    /// Prompts until the user enters a valid code.
     private func askForCode() throws(Failure) -> String {
         var previous = ""
         while true {
@@ -120,7 +120,7 @@ struct JoinCommand: AsyncParsableCommand {
 }
 
 extension Endpoint: ExpressibleByArgument {
-    /// Reads `HOST:PORT` or `[IPV6]:PORT`.
+    /// Parses `HOST:PORT` or `[IPV6]:PORT`.
     public init?(argument: String) {
         self.init(argument)
     }

@@ -46,7 +46,7 @@ struct LocksCommand: AsyncParsableCommand {
         try Output.lines(outside)
     }
 
-    /// The documents of this machine's shares that are open without a lock.
+    /// Returns a line for each document on this machine's shares that is open without a lock.
     private func openOutside() async -> [String] {
         guard let home = try? daemon.home.location(), access(home.folderSettings, F_OK) == 0 else {
             return []
@@ -55,13 +55,13 @@ struct LocksCommand: AsyncParsableCommand {
         return list?.folders.flatMap(\.openOutside).map(\.sentence) ?? []
     }
 
-    /// "2 of 3", or nothing if the exact count is not known.
+    /// Returns "2 of 3", or an empty string if the exact count is unknown.
     private static func seenBy(_ lock: Lock) -> String {
         guard let seen = lock.seenBy, seen.lowerBound != true else { return "" }
         return "\(seen.count) of \(seen.of)"
     }
 
-    /// "Grace on host-2, idle 1 h".
+    /// Returns text such as "Grace on host-2, idle 1 h".
     private static func holder(_ lock: Lock, now: Timestamp) -> String {
         guard lock.activity == .idle, lock.away == nil else {
             return "\(lock.holder)\(Wording.away(lock.away))"

@@ -3,7 +3,7 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Vocabulary
 
-/// The desk that a list is confined to.
+/// The `--desk` option, which limits a list to one desk.
 struct DeskOption: ParsableArguments {
     @Option(name: .long, help: ArgumentHelp("Only articles of this desk.", valueName: "desk"))
     var desk: String?
@@ -17,7 +17,7 @@ struct DeskOption: ParsableArguments {
     }
 }
 
-/// Whether a program asks by itself, and no person.
+/// The `--agent` option, which identifies the caller as a program instead of a person.
 struct AgentOption: ParsableArguments {
     @Option(
         name: .long,
@@ -57,7 +57,7 @@ struct ClaimOptions: ParsableArguments {
     @OptionGroup var revision: RevisionOption
     @OptionGroup var agent: AgentOption
 
-    /// The claim, or the wish to wait for the article with it.
+    /// The request to claim the article, or to wait for it, with these options.
     var request: LockRequest {
         LockRequest {
             $0.desk = desk
@@ -70,7 +70,7 @@ struct ClaimOptions: ParsableArguments {
     }
 }
 
-/// The article that a command is about.
+/// The article argument of a command.
 struct ArticleArgument: ParsableArguments {
     static let help = ArgumentHelp(
         "The article's id, 1 to 256 bytes, or the path of a file in a folder.",
@@ -84,7 +84,7 @@ struct ArticleArgument: ParsableArguments {
     }
 }
 
-/// An article, and the command that runs meanwhile.
+/// An article, and the command to run while it is held or viewed.
 struct CommandArguments: ParsableArguments {
     @Argument(
         help: "The article's id or path; one that begins with a dash cannot be given here.",

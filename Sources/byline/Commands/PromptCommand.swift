@@ -17,7 +17,7 @@ struct PromptCommand: ParsableCommand {
 
     @OptionGroup var home: HomeOption
 
-    /// What it needs to know of a lock.
+    /// The fields of a lock that the prompt needs.
     private struct Lock: Decodable {
         let article: String
         let state: LockState

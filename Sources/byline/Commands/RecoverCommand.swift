@@ -39,7 +39,7 @@ struct RecoverCommand: AsyncParsableCommand {
         }
     }
 
-    /// What is typed is not shown: whoever has the code has the newsroom.
+    /// Reads the recovery code without echoing it, because it grants control of the newsroom.
     private static func code() throws(Failure) -> String {
         let typed =
             isatty(STDIN_FILENO) == 1

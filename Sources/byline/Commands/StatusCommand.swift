@@ -46,7 +46,7 @@ struct StatusCommand: AsyncParsableCommand {
         return (status.cutOff ? "cut off: " : "") + "\(others) here"
     }
 
-    /// A row for each version that other members run.
+    /// Returns a row for each version that other members run.
     private func versions(_ status: Status) -> [[Cell]] {
         let groups = Dictionary(grouping: status.peerVersions ?? []) {
             Wording.version($0.version, isTooOld: $0.tooOld)
@@ -57,7 +57,7 @@ struct StatusCommand: AsyncParsableCommand {
         }
     }
 
-    /// Where it is, or why it is nowhere, unless a warning says so.
+    /// Returns the board's URL, or the reason that it is unavailable unless a warning gives it.
     private func board(_ status: Status) -> String {
         let why = status.board.message.flatMap { status.warnings.contains($0) ? nil : $0 }
         return status.board.url ?? why ?? "none"

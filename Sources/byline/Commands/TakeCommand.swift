@@ -69,8 +69,8 @@ struct TakeCommand: AsyncParsableCommand {
         try answer.print(json: daemon.json)
     }
 
-    /// Asks the daemon, and again as long as it wants to know whether that is meant: the article
-    /// may have gone to somebody else meanwhile.
+    /// Requests the take-over, prompting each time the daemon needs confirmation. The holder may
+    /// change while the prompt is open.
     private func taken(_ article: String, through client: DaemonClient) async throws -> LockAnswer {
         var answer = try await take(article, from: nil, through: client)
         while answer.refusal == .needsConfirmation, let lock = answer.lock,
@@ -104,7 +104,7 @@ struct TakeCommand: AsyncParsableCommand {
         }
     }
 
-    /// Asks on standard error, so that standard output holds nothing but the answer.
+    /// Prompts on standard error, so that standard output contains only the result.
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
         let active = lock.lastActive.map { ", and was at work \(Clock.ago($0, now: now))" } ?? ""

@@ -31,10 +31,11 @@ struct ViewCommand: AsyncParsableCommand {
     func run() async throws {
         let inherited = InheritedDescriptors()
         let article = try ArticleName.resolved(target.article)
-        // The command's own calls of byline ask the same daemon.
+        // Make `byline` calls inside the command use the same daemon.
         if let home = home.home { setenv("BYLINE_HOME", home, 1) }
         let code = try await home.ask { client in
-            // Before anybody sees the view, so that it can be ended from then on.
+            // Trap signals before the view is published, so that an interrupt always ends it
+            // cleanly.
             let signals =
                 await target.command.isEmpty
                 ? UnixSignalsSequence(trapping: .sigint, .sigterm) : nil
@@ -55,7 +56,7 @@ struct ViewCommand: AsyncParsableCommand {
         throw ExitCode(code)
     }
 
-    /// Says when the daemon goes. One that restarted does not know what is viewed.
+    /// Reports daemon outages, and publishes the view again because a restart forgets it.
     private static func show(
         _ attendance: ActivityReporter, in session: String, hearing news: AsyncStream<SessionNews>
     ) async {

@@ -39,7 +39,7 @@ struct WatchCommand: AsyncParsableCommand {
         let leaves = Reader().leaves
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in signals { return } }
-            // Nobody reads on: there is nothing left to do, and nothing wrong.
+            // Exit successfully when the reader closes standard output.
             group.addTask { for await _ in leaves { return } }
             group.addTask { try await follow(desk: desk) }
             try await group.next()

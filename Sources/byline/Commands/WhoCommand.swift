@@ -49,7 +49,7 @@ struct WhoCommand: AsyncParsableCommand {
             fits: true)
     }
 
-    /// You first, and last who is not here.
+    /// Returns the sort rank: this member first, and absent members last.
     private static func place(_ member: Presence) -> Int {
         if member.isSelf { return 0 }
         return switch member.state {
@@ -59,7 +59,8 @@ struct WhoCommand: AsyncParsableCommand {
         }
     }
 
-    /// "budget-2025", or with remarks, as in "budget-2025 (linter, unsaved changes)".
+    /// Returns the member's articles with any remarks, as in "budget-2025 (linter, unsaved
+    /// changes)".
     private static func editing(_ member: Presence, now: Timestamp) -> [String] {
         member.editing.map { article in
             let agent = member.agents.first { $0.editing.contains(article) }?.agent

@@ -2,10 +2,11 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 
-/// A question for a shell's prompt or completion: answered at once, or not at all. A client with
-/// threads and connections of its own would take longer to start than the answer takes.
+/// A blocking request with a short timeout, for shell prompts and completions. The full client's
+/// threads and connections would take longer to start than the request itself.
 enum BriefQuestion {
-    /// What a GET of `path` gives; nil when no daemon of this user's answers in time.
+    /// Returns the response to a GET of `path`, or nil if this user's daemon does not respond in
+    /// time.
     static func ask<Answer: Decodable>(_ path: String, at home: HomeLocation) -> Answer? {
         guard let descriptor = connection(to: home) else { return nil }
         defer { close(descriptor) }
@@ -22,15 +23,15 @@ enum BriefQuestion {
         }
     }
 
-    /// Whether a daemon takes questions.
+    /// Returns whether a daemon accepts connections.
     static func isAnswered(at home: HomeLocation) -> Bool {
         connection(to: home).map { close($0) } != nil
     }
 
-    /// An open socket; nil when no daemon of this user's listens.
+    /// Returns a connected socket, or nil if no daemon of this user is listening.
     private static func connection(to home: HomeLocation) -> Int32? {
         var status = stat()
-        // Another user's socket may say anything.
+        // Don't trust a socket that another user owns.
         guard lstat(home.socket, &status) == 0, status.st_uid == geteuid(),
             let address = UnixAddress(home.socket)
         else { return nil }
@@ -42,7 +43,7 @@ enum BriefQuestion {
         return nil
     }
 
-    /// All that comes until the daemon closes the connection.
+    /// Reads the response until the daemon closes the connection.
     private static func answer(on descriptor: Int32) -> Data {
         var answer = Data()
         var part = [UInt8](repeating: 0, count: 65_536)
@@ -54,7 +55,7 @@ enum BriefQuestion {
         return answer
     }
 
-    /// What follows the head of an answer that went well.
+    /// Returns the body of a response with status 200.
     private static func body(of answer: Data) -> Data? {
         guard answer.starts(with: Data("HTTP/1.1 200".utf8)),
             let head = answer.firstRange(of: Data("\r\n\r\n".utf8))

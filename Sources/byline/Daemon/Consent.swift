@@ -2,19 +2,19 @@ internal import ArgumentParser
 internal import BylineClient
 internal import Glibc
 
-/// The member that a command is about.
+/// The member argument of a command.
 struct MemberArgument: ParsableArguments {
     @Argument(
         help: "The member: its editor's name, its device's, or the beginning of its key.")
     var member: String
 }
 
-/// Whether a question about what is final has its answer already.
+/// The `--yes` flag, which confirms an irreversible change in advance.
 struct ConsentOption: ParsableArguments {
     @Flag(name: .long, help: "Don't ask whether that is meant.")
     var yes = false
 
-    /// Asks on standard error, so that standard output holds nothing but the answer.
+    /// Prompts on standard error, so that standard output contains only the result.
     func confirm(_ meaning: String) throws(Failure) {
         guard isatty(STDIN_FILENO) == 1 else {
             throw Failure(.other, "\(meaning). Nothing changed; --yes says that this is meant")
@@ -26,8 +26,8 @@ struct ConsentOption: ParsableArguments {
 }
 
 extension DaemonOptions {
-    /// Asks for a change of the roster, and prints what became of it. What is final is done once
-    /// the user has read what it means; what takes no consent is done at once.
+    /// Requests a roster change and prints the result. An irreversible change is first described to
+    /// the user for confirmation; other changes apply immediately.
     func change(
         _ verb: MemberRequest.Verb, _ consent: ConsentOption?, fill: (inout MemberRequest) -> Void
     ) async throws {

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 
-/// Which daemon is meant.
+/// The `--home` option, which selects the daemon.
 struct HomeOption: ParsableArguments {
     @Option(
         name: .long,
@@ -13,8 +13,8 @@ struct HomeOption: ParsableArguments {
 
     func location() throws(Obstacle) -> HomeLocation { try HomeLocation(home: home) }
 
-    /// Asks the daemon, which systemd starts first if need be, and turns what goes wrong into a
-    /// message and an exit status.
+    /// Runs `question` against the daemon, starting it through systemd if necessary. Converts
+    /// client errors to a message and an exit status.
     func ask<Answer: Sendable>(
         _ question: (DaemonClient) async throws -> Answer
     ) async throws -> Answer {
@@ -42,7 +42,7 @@ struct HomeOption: ParsableArguments {
             return Failure(
                 .noDaemon, "no daemon answers at \(home.socket); \(remedy) `\(home.startCommand)`")
         case .disconnected:
-            // It ended, or was stopped with Ctrl-Z, while it was listened to.
+            // The daemon exited, or was suspended with Ctrl-Z, during the request.
             return Failure(
                 .noDaemon,
                 "the daemon at \(home.socket) does not answer any more; start it again with "
@@ -55,14 +55,14 @@ struct HomeOption: ParsableArguments {
     }
 }
 
-/// Which daemon is asked, and whether people or programs read its answer.
+/// The options that select the daemon and the output format.
 struct DaemonOptions: ParsableArguments {
     @OptionGroup var home: HomeOption
 
     @Flag(name: .long, help: "Print JSON for programs.")
     var json = false
 
-    /// Asks something about an article, and prints what became of it.
+    /// Sends a request about an article and prints the result.
     func perform(
         _ verb: LockRequest.Verb, _ article: String, fill: (inout LockRequest) -> Void = { _ in }
     ) async throws {

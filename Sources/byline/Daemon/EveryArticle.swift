@@ -1,13 +1,13 @@
 internal import ArgumentParser
 internal import BylineClient
 
-/// The same for every article that this machine's editor holds or claims.
+/// Implements `--all`: one request for each article that this member holds or has claimed.
 enum EveryArticle {
     static let help: ArgumentHelp = "All that you hold here, instead of one article."
 
-    /// Does it with one after the other, and tells what became of each.
+    /// Sends the request for each article in turn, and prints each result.
     ///
-    /// - Throws: ``Failure`` with status 3 unless all went well; the others are done all the same.
+    /// - Throws: ``Failure`` with status 3 if any request is refused. The others still take effect.
     static func perform(
         _ verb: LockRequest.Verb, _ request: LockRequest = LockRequest(),
         through daemon: DaemonOptions

@@ -1,17 +1,17 @@
 internal import BylineClient
 
-/// Follows what a daemon tells through its restarts, as an upgrade is one; says when it goes, and
-/// when it is back.
+/// Follows an event stream across daemon restarts, such as upgrades, and reports each outage and
+/// reconnection.
 enum Following {
-    /// Hands every item to `each`, until that gives something.
+    /// Passes every item to `each` until it returns a result.
     ///
-    /// What `each` asks the daemon in vain is asked again with the next stream.
+    /// If a daemon request inside `each` fails transiently, it is retried with the next stream.
     ///
     /// - Parameters:
-    ///   - end: from when on a daemon that is away is not waited for.
-    ///   - hasBegun: whether the daemon has answered before; one that never did is not waited for.
-    ///   - open: asks for the stream, and again after a break.
-    ///   - tell: says that the daemon went, or is back.
+    ///   - end: the deadline after which an unavailable daemon is an error.
+    ///   - hasBegun: whether the daemon has responded before. If it never has, there is no retry.
+    ///   - open: opens the stream, initially and after each interruption.
+    ///   - tell: reports an outage or a reconnection.
     static func follow<Item: Decodable & Sendable, Result: Sendable>(
         until end: ContinuousClock.Instant? = nil, hasBegun: Bool = false,
         _ open: () async throws -> EventStream<Item>, each: (Item) async throws -> Result?,
@@ -26,7 +26,7 @@ enum Following {
                     hasBegun = true
                     if let result = try await each(item) { return result }
                 }
-                // A stream that this command has ended looks like one that broke.
+                // A cancelled stream ends in the same way as a broken one.
                 try Task.checkCancellation()
                 absence.begin()
             } catch let error as ClientError {
@@ -39,7 +39,7 @@ enum Following {
     }
 }
 
-/// That the daemon does not answer: told once, and once more when it does again.
+/// Reports once that the daemon is unavailable, and once that it is back.
 struct Absence {
     private let tell: @Sendable (String) -> Void
     private var isAway = false
@@ -62,7 +62,7 @@ struct Absence {
 }
 
 extension ClientError {
-    /// Whether the daemon is not there; it may come back.
+    /// Whether the daemon is unavailable, possibly only temporarily.
     var isAbsence: Bool {
         switch self {
         case .noDaemon, .disconnected: true
@@ -70,8 +70,8 @@ extension ClientError {
         }
     }
 
-    /// Whether the same may go well in a moment: the daemon is away, or back and does not know of
-    /// the session again yet.
+    /// Whether a retry may succeed: the daemon is unavailable or slow, or has restarted and does
+    /// not know the session yet.
     var isPassing: Bool {
         if case .api(_, let body) = self { return body.error == .noSession }
         return isAbsence || self == .tooSlow

@@ -2,7 +2,8 @@ internal import BylineClient
 internal import FoundationEssentials
 
 extension Membership {
-    /// Tells of it, and what to do next: `next` ends with a command, and gets the home's option.
+    /// Prints the new membership and the next steps. `next` must end with a command, because the
+    /// `--home` option is appended to it.
     func tell(
         _ beginning: String, _ notes: [String] = [], next: String, as options: DaemonOptions,
         orElse remedy: String
@@ -20,10 +21,10 @@ extension Membership {
 }
 
 extension HomeLocation {
-    /// Whether a daemon could start here.
+    /// Whether this home contains a newsroom, which a daemon needs to start.
     var holdsNewsroom: Bool { FileManager.default.fileExists(atPath: state + "/byline.sqlite") }
 
-    /// What somebody does whose home has no newsroom.
+    /// The error message for a home without a newsroom, with instructions to create or join one.
     var invitation: String {
         "\(state) holds no newsroom yet; found one with `byline init` or join one with "
             + "`byline join`"

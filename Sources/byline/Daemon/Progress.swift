@@ -1,6 +1,6 @@
-/// Tells people what takes longer than a moment.
+/// Prints progress messages for slow operations.
 enum Progress {
-    /// Does the work; after a second, a terminal says what is going on.
+    /// Runs `work`. If it takes over a second and standard error is a terminal, prints `what`.
     static func during<Value: Sendable>(
         _ what: String, _ work: () async throws -> Value
     ) async rethrows -> Value {

@@ -1,19 +1,19 @@
 internal import BylineClient
 
 extension UserUnit {
-    /// Has systemctl(1) do something with the unit, which tells on standard error what goes wrong.
+    /// Runs a systemctl(1) command on the unit. systemctl prints its own errors to standard error.
     ///
-    /// - Returns: whether it was done. A start is, once the daemon answers.
+    /// - Returns: whether it succeeded. A start succeeds once the daemon responds.
     static func control(_ verb: String, _ unit: String = name) async -> Bool {
         let command = ["systemctl", "--user", verb, unit]
         return await Helper.run(command, showsErrors: true) == 0
     }
 
-    /// Starts the daemon of `home` for a command that is about to ask it, unless it runs.
+    /// Starts the daemon of `home` before a command uses it, unless it is already running.
     static func startIfNeeded(at home: HomeLocation) async {
         guard home.hasUnit, home.holdsNewsroom, !BriefQuestion.isAnswered(at: home)
         else { return }
-        // If that fails, so does the command, and says what to do.
+        // If the start fails, the command's request fails too and prints the next step.
         _ = await Progress.during("starting the daemon") { await control("start") }
     }
 }

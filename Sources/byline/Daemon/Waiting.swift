@@ -4,17 +4,17 @@ internal import FoundationEssentials
 internal import Glibc
 internal import UnixSignals
 
-/// One wait for an article: one request, which is made again where the daemon restarts, and keeps
-/// its place.
+/// A wait for an article. The request is resent after a daemon restart, and keeps its place in
+/// line.
 struct Waiting: Sendable {
     let article: String
     var request: LockRequest
     let client: DaemonClient
-    /// Whether the daemon has answered this command already: then it is waited for if it goes.
+    /// Whether the daemon has already responded to this command. If so, an outage is retried.
     var hasAnswered = true
 
-    /// What becomes within `limit` of a claim that waits for acks (policy `quorum`); the answer
-    /// itself where it waits for none.
+    /// Waits up to `limit` for a pending claim's acks (policy `quorum`) and returns the result.
+    /// Returns `answer` unchanged if it is not pending.
     static func settled(
         _ answer: LockAnswer, having revision: String?, within limit: Duration,
         through client: DaemonClient
@@ -28,8 +28,8 @@ struct Waiting: Sendable {
             .run(within: limit)
     }
 
-    /// Waits with a session of its own: a killed command leaves the line ten seconds later, and
-    /// Ctrl-C at once.
+    /// Waits in a dedicated session, so that the command leaves the line immediately on Ctrl-C, and
+    /// ten seconds after it is killed.
     ///
     /// - Throws: the exit status of an interrupted command.
     func alone(within limit: Duration?) async throws -> LockAnswer {
@@ -52,16 +52,16 @@ struct Waiting: Sendable {
         }
     }
 
-    /// Waits until the article is held, or can't be had, or `limit` is over; nil waits for ever.
-    /// Tells on standard error how it goes.
+    /// Waits until the article is held, the request is refused, or `limit` expires; nil means no
+    /// limit. Prints progress to standard error.
     ///
-    /// - Returns: the last answer.
+    /// - Returns: the daemon's last response.
     func run(within limit: Duration?) async throws -> LockAnswer {
         let end = limit.map { ContinuousClock.now + $0 }
         var isRetry = false
         return try await Following.follow(until: end, hasBegun: hasAnswered) {
             var request = request
-            // A command that reconnects after its time only reports, and must not claim.
+            // A command that reconnects after its deadline only reports, and must not claim.
             if isRetry, let end, end <= .now { request.acksOnly = true }
             isRetry = true
             request.seconds = end.map { max(0, ContinuousClock.now.duration(to: $0) / .seconds(1)) }

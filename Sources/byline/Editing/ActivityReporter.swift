@@ -2,19 +2,19 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 
-/// Tells the daemon whether the person at a terminal is at work, for as long as a session is open.
+/// Reports the user's terminal activity to the daemon while a session is open.
 struct ActivityReporter: Sendable {
     let client: DaemonClient
-    /// What the person has open without holding it.
+    /// The articles that the user is viewing without holding them.
     var viewing: [String] = []
 
-    /// Tells that somebody is there now. A daemon that does not answer is no reason to stop.
+    /// Reports that the user is active now. Ignores errors from the daemon.
     func report(in session: String) async {
         let request = ActivityRequest(state: .active, viewing: viewing)
         _ = try? await client.report(request, in: session)
     }
 
-    /// Tells it again whenever the terminal was used, until it is cancelled.
+    /// Reports activity whenever the terminal has been used, until the task is cancelled.
     func run(in session: String) async {
         var last = Self.lastUse
         while (try? await Task.sleep(for: CommandLimits.activity)) != nil {
@@ -25,8 +25,8 @@ struct ActivityReporter: Sendable {
         }
     }
 
-    /// When somebody last typed something, as the kernel notes it of a terminal: w(1) asks the
-    /// same. Nil where there is no terminal.
+    /// The time of the last keystroke, from the terminal's access time as in w(1); nil without a
+    /// terminal.
     private static var lastUse: Date? {
         guard isatty(STDIN_FILENO) == 1 else { return nil }
         var status = stat()

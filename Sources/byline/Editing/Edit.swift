@@ -1,11 +1,11 @@
 internal import BylineClient
 internal import Glibc
 
-/// One run of a command under an article's lock.
+/// Runs a command under an article's lock.
 extension EditCommand {
     /// Claims the article, runs the command, and releases the article.
     ///
-    /// - Returns: the exit status to end with.
+    /// - Returns: the exit status for `byline edit`.
     func edit(
         _ article: String, with inherited: InheritedDescriptors, through client: DaemonClient
     ) async throws -> Int32 {
@@ -52,7 +52,7 @@ extension EditCommand {
         request.session = session
         request.confirmed = true
         let answer = try await client.perform(.claim, article, request)
-        // A wait is repeated after every restart of the daemon, without the editor.
+        // A wait is resent automatically after each daemon restart, so it is not a confirmation.
         request.confirmed = nil
         guard answer.outcome == .pending || answer.outcome == .refused && !noWait else {
             return answer

@@ -2,8 +2,8 @@ internal import BylineClient
 internal import Folders
 internal import Glibc
 
-/// Watches the lock that a command runs under: tells what becomes of it, and does to the command
-/// what its editor chose for that case.
+/// Monitors the lock of a running command: reports changes, and applies the `--on-loss` and
+/// `--on-unverified` actions.
 struct LockMonitor: Sendable {
     let lock: Lock
     let options: EditCommand
@@ -14,7 +14,7 @@ struct LockMonitor: Sendable {
     private var article: String { lock.article }
     private var command: String { options.target.command[0] }
 
-    /// Watches until the lock is lost, or the task is cancelled.
+    /// Monitors the lock until it is lost or the task is cancelled.
     func keep(hearing news: AsyncStream<SessionNews>) async {
         let (yields, yielding) = AsyncStream<Event>.makeStream(bufferingPolicy: .bufferingNewest(1))
         async let responding: Void? = responder?.respond(to: yields)
@@ -70,7 +70,7 @@ struct LockMonitor: Sendable {
                     if (try? FolderFile.named(options.target.article)) == nil { say(event.text) }
                 case .moved where isHeld: return await lose(event.text)
                 case .lost:
-                    // An earlier claim may have given way while this one waited.
+                    // Ignore the loss of an earlier claim, which may occur while this one waits.
                     let token = event.notice.flatMap { UInt64($0.prefix { $0 != "-" }) } ?? .max
                     if token >= lock.token { return await lose(event.localText) }
                 default: continue
@@ -97,7 +97,7 @@ struct LockMonitor: Sendable {
         case .term:
             say("ending \(command)")
             child.send(SIGTERM)
-            // Cancelled when it has ended by then.
+            // The sleep is cancelled if the command exits in time.
             guard (try? await Task.sleep(for: CommandLimits.termination)) != nil else { return }
             child.send(SIGKILL)
         }

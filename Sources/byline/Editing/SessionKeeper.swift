@@ -1,24 +1,24 @@
 internal import BylineClient
 
-/// What a session's stream brings.
+/// An update from a session's event stream.
 enum SessionNews {
-    /// What the daemon tells of the session and of its locks: at first, and whenever it is back,
-    /// that the session is open, and with what.
+    /// An event about the session or its locks. On every connection, the first event confirms that
+    /// the session is open and lists its articles.
     case told(Event)
-    /// The daemon does not answer; it is tried again.
+    /// The daemon is not responding; the connection will be retried.
     case away(ClientError)
-    /// The article is held from here on: what came before is of earlier claims.
+    /// The article is now held. Earlier updates refer to earlier claims.
     case held
 }
 
-/// Keeps one session open through restarts of the daemon.
+/// Keeps one session open across daemon restarts.
 struct SessionKeeper: Sendable {
     let client: DaemonClient
-    /// The program that works in it by itself; nil for a person.
+    /// The name of the agent that uses the session; nil for a person.
     var agent: String?
 
-    /// Runs `body` in an open session, which is ended afterwards. It gets the session's id and its
-    /// news, to which it may add.
+    /// Opens a session, runs `body`, and ends the session. `body` receives the session id, the
+    /// stream of updates, and a continuation with which it can add updates.
     func run(
         _ body: (
             String, AsyncStream<SessionNews>, AsyncStream<SessionNews>.Continuation
@@ -28,7 +28,7 @@ struct SessionKeeper: Sendable {
         async let _: Void = keep(telling: hearing)
         let session = try await opened(news)
         let code = try await body(session, news, hearing)
-        // A daemon that is away by now ends it by itself.
+        // If the daemon is unavailable, it expires the session by itself later.
         _ = try? await client.endSession(session)
         return code
     }

@@ -11,8 +11,8 @@ struct YieldResponder: Sendable {
     let session: String
     let client: DaemonClient
 
-    /// Reports that the article may have unsaved changes. A daemon that is away is told again when
-    /// the session reopens.
+    /// Reports that the article may have unsaved changes. If the daemon is unavailable, the report
+    /// is repeated when the session reopens.
     func markPossiblyUnsaved(cannotSave: Bool = false) async {
         let request = LockRequest {
             ($0.session, $0.changes, $0.cannotSave) = (session, .possiblyUnsaved, cannotSave)
@@ -35,7 +35,7 @@ struct YieldResponder: Sendable {
                 continue
             }
             _ = try? await client.saved(article, LockRequest { $0.session = session })
-            // If the lock stays after all, the editor may type again.
+            // If the lock did not move after all, the editor may make new changes.
             guard (try? await Task.sleep(for: CommandLimits.handover)) != nil else { return }
             await markPossiblyUnsaved()
         }

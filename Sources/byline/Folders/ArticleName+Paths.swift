@@ -2,7 +2,7 @@ internal import BylineClient
 internal import Folders
 
 extension ArticleName {
-    /// The article that an argument names: a file inside a folder, or else an id.
+    /// Returns the article id for an argument, which is a file inside a folder or else an id.
     static func resolved(_ argument: String) throws(Obstacle) -> String {
         let file: FolderFile?
         do {

@@ -1,9 +1,9 @@
 internal import BylineClient
 internal import Folders
 
-/// Records what the command of `byline edit` has saved, if the article is a file in a folder.
+/// Records a save by the command of `byline edit`, if the article is a file in a folder.
 ///
-/// The watcher may not see that save in time: the lock ends the moment the command does.
+/// The watcher may not see that save in time, because the lock ends as soon as the command exits.
 struct EditedFile {
     private let file: FolderFile
     private let opened: String?

@@ -169,7 +169,7 @@ struct FolderAddCommand: AsyncParsableCommand {
             + "it again with --share"
     }
 
-    /// Has systemd start the watcher; gives what the editor must know of it.
+    /// Starts the watcher through systemd if possible, and returns a status message for the editor.
     private func startWatcher(at location: HomeLocation) async -> String {
         var isRunning = WatcherLock.isTaken(home: location)
         if !isRunning, location.hasUnit {

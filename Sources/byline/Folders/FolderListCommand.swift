@@ -15,7 +15,7 @@ struct FolderListCommand: AsyncParsableCommand {
               byline folder list --json
             """)
 
-    /// The answer for programs.
+    /// The `--json` output.
     private struct Listing: Encodable {
         let watching: Bool
         let folders: [FolderReport]
@@ -72,7 +72,7 @@ struct FolderListCommand: AsyncParsableCommand {
 }
 
 extension FolderReport.OpenOutside {
-    /// "a.docx is open outside Byline, in Microsoft Office (Jo)."
+    /// A sentence such as "a.docx is open outside Byline, in Microsoft Office (Jo)."
     var sentence: String {
         "\(article) is open outside Byline, in \(program)\(user.map { " (\($0))" } ?? "")."
     }

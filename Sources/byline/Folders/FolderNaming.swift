@@ -53,7 +53,7 @@ struct FolderNaming {
         return offers[number - 1].name
     }
 
-    /// A warning if an existing `.byline` has a name that no colleague uses.
+    /// Returns a warning if an existing `.byline` has a name that no colleague uses.
     func doubt(about name: String) -> String? {
         guard candidate.existing != nil, !offers.isEmpty,
             !offers.contains(where: { $0.name == name })

@@ -26,7 +26,7 @@ struct FolderRemoveCommand: ParsableCommand {
             throw Failure(
                 .other, "\(directory) is not one of your folders; `byline folder list` shows them")
         }
-        // A watcher that runs does this itself.
+        // A running watcher removes the markers itself.
         if !WatcherLock.isTaken(home: location) {
             try FolderWatcher(home: location) { _ in }.cleanUp(entry.path)
         }

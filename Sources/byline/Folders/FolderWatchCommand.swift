@@ -50,11 +50,12 @@ struct FolderWatchCommand: AsyncParsableCommand {
     }
 
     @Sendable private static func log(_ text: String) {
-        // A full disk or a closed pipe must not end the protection.
+        // A full disk or a closed pipe must not stop the watcher.
         try? Output.lines(["\(Clock.now().second)  \(text)"])
     }
 
-    /// Waits briefly, because the markers of a crashed watcher may just be being removed.
+    /// Acquires the watcher lock. Retries briefly, because the clean-up after a crashed watcher may
+    /// still hold it.
     private func lock(_ location: HomeLocation) async throws -> WatcherLock {
         let end = ContinuousClock.now + CommandLimits.watcherLock
         repeat {
@@ -68,7 +69,7 @@ struct FolderWatchCommand: AsyncParsableCommand {
 
     /// Starts a shell that removes the planted markers if this process is killed.
     ///
-    /// - Returns: the descriptor on which a line tells the shell that there is nothing to do.
+    /// - Returns: a descriptor. Writing a line to it makes the shell exit without cleaning up.
     private func startGuardian(_ location: HomeLocation) -> Int32 {
         var ends: [Int32] = [-1, -1]
         guard

@@ -48,12 +48,12 @@ struct VersionsCommand: ParsableCommand {
     }
 }
 
-/// A file in a folder, by its path or its article's id.
+/// An argument that identifies a file in a folder by its path or its article id.
 struct FileArgument: ParsableArguments {
     @Argument(help: "The file's path, or its article's id.", completion: .file())
     var file: String
 
-    /// The article, and where its file is or was.
+    /// Returns the article id and the file's path. The file may have been deleted.
     func resolved(in home: HomeLocation) throws -> (article: String, path: String) {
         if let found = try FolderFile.named(file) { return (found.article, found.path) }
         for entry in try FolderSettings.load(from: home).folders {

@@ -4,17 +4,17 @@ internal import Glibc
 internal import Synchronization
 internal import UnixSignals
 
-/// A command that runs in this one's process group, on the same terminal and streams.
+/// A child process that shares this process's group, terminal and standard streams.
 final class ChildProcess: Sendable {
     private enum State { case running, stopped, reaped }
 
     private let pid: pid_t
     private let state = Mutex(State.running)
 
-    /// Runs `command` as a shell does, and `body` beside it.
+    /// Runs `command` as a shell would, and runs `body` concurrently.
     ///
-    /// - Parameter output: where its standard output goes.
-    /// - Returns: its exit code, or 128 and the number of the signal that ended it.
+    /// - Parameter output: the descriptor for the command's standard output.
+    /// - Returns: its exit code, or 128 plus the number of the signal that ended it.
     static func run(
         _ command: [String], with inherited: InheritedDescriptors, output: Int32 = STDOUT_FILENO,
         beside body: @Sendable (ChildProcess) async -> Void = { _ in }
@@ -37,10 +37,10 @@ final class ChildProcess: Sendable {
         return await child.wait()
     }
 
-    /// Starts `command`; of the signals that this process catches it gets the system's own actions.
+    /// Starts `command`, with the signals that this process catches reset to their default actions.
     ///
-    /// - Parameter streams: which files of this process become which of its standard streams.
-    /// - Throws: what posix_spawnp(3) answered, such as `ENOENT`.
+    /// - Parameter streams: maps descriptors of this process to the child's standard streams.
+    /// - Throws: the error from posix_spawnp(3), such as `ENOENT`.
     init(
         _ command: [String], catching signals: [Int32] = [], _ streams: KeyValuePairs<Int32, Int32>
     ) throws(POSIXError) {
@@ -71,13 +71,14 @@ final class ChildProcess: Sendable {
         self.pid = pid
     }
 
-    /// Sends it a signal, unless it has ended; if it is stopped, it goes on to heed that.
+    /// Sends a signal unless the child has exited. Resumes a stopped child so that it can handle
+    /// it.
     func send(_ signal: Int32) {
         state.withLock { if $0 != .reaped { kill(pid, signal) } }
         goOn()
     }
 
-    /// Stops it, and all that it has started.
+    /// Suspends the child and all its descendants.
     func stop() {
         state.withLock { state in
             guard state == .running else { return }
@@ -86,7 +87,7 @@ final class ChildProcess: Sendable {
         }
     }
 
-    /// Lets it go on, if it was stopped.
+    /// Resumes the child and its descendants if they were suspended.
     func goOn() {
         state.withLock { state in
             guard state == .stopped else { return }
@@ -101,7 +102,8 @@ final class ChildProcess: Sendable {
         }
     }
 
-    /// Its exit code; nil once the task is cancelled, and it runs on.
+    /// Waits for the child's exit code. Returns nil if the task is cancelled; the child keeps
+    /// running.
     func end() async -> Int32? {
         let (ends, end) = AsyncStream<Int32>.makeStream()
         DispatchQueue.global().async { end.yield(self.reap()) }
@@ -110,7 +112,8 @@ final class ChildProcess: Sendable {
 
     private func reap() -> Int32 {
         var info = siginfo_t()
-        // Its number stays its own until it is reaped under the lock: no signal hits a stranger.
+        // Wait without reaping, then reap under the lock, so that no signal is sent to a reused
+        // pid.
         while waitid(P_PID, id_t(pid), &info, WEXITED | WNOWAIT) < 0, errno == EINTR {}
         return state.withLock { state in
             var status: Int32 = 0

@@ -3,11 +3,11 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 
-/// The program `bylined`, where this one needs the network or the database.
+/// Runs `bylined` for the operations that need the network or the database.
 enum DaemonProgram {
-    /// Has it do something, and gives its answer: JSON that fits a pipe.
+    /// Runs `bylined` and decodes its JSON output, which must fit in a pipe's buffer.
     ///
-    /// - Throws: its exit status; it has said itself what was wrong.
+    /// - Throws: its exit status. It has already printed the error.
     static func ask<Answer: Decodable>(
         _ arguments: [String], with inherited: InheritedDescriptors = InheritedDescriptors()
     ) async throws -> Answer {
@@ -19,7 +19,7 @@ enum DaemonProgram {
         return try APICoding.decode(Answer.self, from: Data(contentsOf: reader))
     }
 
-    /// The one that was installed beside this program, else the first in the search path.
+    /// The `bylined` installed beside this program, or else the first in the search path.
     private static var path: String {
         let own =
             (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
@@ -27,7 +27,8 @@ enum DaemonProgram {
         return FileManager.default.isExecutableFile(atPath: beside) ? beside : "bylined"
     }
 
-    /// Has the program that is started next read this, which fits a pipe: no other user sees it.
+    /// Makes `text` the standard input of the next child, so that other users cannot read it. The
+    /// text must fit in a pipe's buffer.
     static func putOnStandardInput(_ text: String) throws(Failure) {
         let (reader, writer) = try pipe()
         let bytes = Array(text.utf8)

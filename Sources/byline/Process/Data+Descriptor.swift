@@ -2,7 +2,7 @@ internal import FoundationEssentials
 internal import Glibc
 
 extension Data {
-    /// All that can be read of an open file, such as a pipe.
+    /// Reads a descriptor, such as a pipe, until the end of the file.
     init(contentsOf descriptor: Int32) throws(Failure) {
         self.init()
         var part = [UInt8](repeating: 0, count: 65_536)

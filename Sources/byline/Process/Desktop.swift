@@ -13,7 +13,8 @@ enum Desktop {
         }
     }
 
-    /// What the opener ends with; 0 while it runs on, for some stay as long as the browser does.
+    /// Returns the exit status of xdg-open, or 0 if it is still running after the timeout. Some
+    /// openers run as long as the browser does.
     private static func statusOfOpener(_ url: String) async -> Int32 {
         await withTaskGroup(of: Int32.self) { group in
             group.addTask { await Helper.run(["xdg-open", url]) }

@@ -1,10 +1,10 @@
 internal import Glibc
 
-/// A program of the system's that does something for this one.
+/// Runs an external helper program, such as systemctl or xdg-open.
 enum Helper {
-    /// Runs it to its end, and shows at most its errors.
+    /// Runs `command` until it exits. Discards its output, except standard error if `showsErrors`.
     ///
-    /// - Returns: its exit status, 127 where there is none, and 0 once the task is cancelled.
+    /// - Returns: its exit status, 127 if it cannot be started, or 0 if the task is cancelled.
     static func run(_ command: [String], showsErrors: Bool = false) async -> Int32 {
         let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
         defer { close(nothing) }

@@ -1,19 +1,19 @@
 internal import FoundationEssentials
 internal import Glibc
 
-/// The files that this process was started with. A command gets those, and none that were opened
-/// since: with a copy of the daemon's socket it would keep the session open after byline's death.
+/// The file descriptors that this process inherited. A child gets only these: a copy of the
+/// daemon's socket would keep the session open after byline exits.
 struct InheritedDescriptors {
     private let descriptors: Set<Int32>
 
-    /// Those that are open now.
+    /// Records the descriptors that are open now.
     init() {
         descriptors = InheritedDescriptors.open
     }
 
-    /// Has all others closed in any program that is started from here on.
+    /// Marks all other descriptors close-on-exec.
     func keepOnlyThese() {
-        // order-free: each on its own
+        // order-free: each descriptor is independent
         for descriptor in InheritedDescriptors.open.subtracting(descriptors) {
             _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
         }

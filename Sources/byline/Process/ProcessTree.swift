@@ -1,25 +1,25 @@
 internal import FoundationEssentials
 internal import Glibc
 
-/// A process with all that it has started, as /proc tells.
+/// A process and its descendants, according to /proc.
 struct ProcessTree {
     let root: pid_t
 
-    /// Stops them, parents first, so that none starts another unseen.
+    /// Suspends the processes, parents first, so that none can start a child unnoticed.
     func stop() {
         kill(root, SIGSTOP)
         var stopped: Set<pid_t> = [root]
         while true {
             let others = descendants.subtracting(stopped)
             guard !others.isEmpty else { return }
-            for pid in others { kill(pid, SIGSTOP) }  // order-free: each on its own
+            for pid in others { kill(pid, SIGSTOP) }  // order-free: each signal is independent
             stopped.formUnion(others)
         }
     }
 
-    /// Lets them go on, children first, so that no parent misses a signal of theirs.
+    /// Resumes the processes, children first, so that no parent misses a signal from a child.
     func goOn() {
-        for pid in descendants { kill(pid, SIGCONT) }  // order-free: each on its own
+        for pid in descendants { kill(pid, SIGCONT) }  // order-free: each signal is independent
         kill(root, SIGCONT)
     }
 
@@ -33,12 +33,12 @@ struct ProcessTree {
         return found
     }
 
-    /// The children of every process of this machine.
+    /// The child pids of every process on this machine.
     private static var children: [pid_t: [pid_t]] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         var children: [pid_t: [pid_t]] = [:]
         for pid in names.compactMap({ pid_t($0) }) {
-            // proc(5): "pid (comm) state ppid"; comm may hold anything, parentheses included.
+            // proc(5): "pid (comm) state ppid"; comm may contain any character, even parentheses.
             guard let stat = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .isoLatin1),
                 let fields = stat.split(separator: ")").last?.split(separator: " "),
                 fields.count > 1, let parent = pid_t(fields[1])

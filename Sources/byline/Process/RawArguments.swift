@@ -1,10 +1,10 @@
 internal import BylineClient
 
-/// The arguments as the system passed them, and what is refused before anything is parsed.
+/// Validates the raw command-line arguments before they are parsed.
 enum RawArguments {
     static func check() throws(Obstacle) {
         for index in 1..<max(1, Int(CommandLine.argc)) {
-            // Swift repairs what is not UTF-8, so that two different articles could look alike.
+            // Swift repairs invalid UTF-8, which could make two different article ids equal.
             guard let argument = CommandLine.unsafeArgv[index],
                 String(validatingCString: argument) == nil
             else { continue }
@@ -12,10 +12,10 @@ enum RawArguments {
                 "argument \(index), \"\(String(cString: argument))\", is not UTF-8; type it "
                     + "anew, or set a UTF-8 locale")
         }
-        // What follows `--` is not meant for this program.
+        // Arguments after `--` are not options of this program.
         for argument in CommandLine.arguments.dropFirst().prefix(while: { $0 != "--" })
         where argument.hasPrefix("--wait=") {
-            // The parser takes `--wait=soon` for a bare `--wait`, which waits for ever.
+            // The parser treats `--wait=soon` as a bare `--wait`, which has no time limit.
             let length = String(argument.dropFirst("--wait=".count))
             if Length(argument: length) != nil { continue }
             throw Obstacle(

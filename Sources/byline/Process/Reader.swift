@@ -1,17 +1,17 @@
 internal import Dispatch
 internal import Glibc
 
-/// Whoever reads standard output, such as `head` at the other end of a pipe.
+/// Detects that the reader of standard output, such as `head` on a pipe, has closed it.
 struct Reader {
-    /// One element once nobody reads any more.
+    /// Yields one element when the reader is gone.
     let leaves: AsyncStream<Void>
 
-    /// Watches from here on. A file's reader never leaves.
+    /// Starts monitoring. If standard output is a file, the stream never yields.
     init() {
         let (leaves, continuation) = AsyncStream<Void>.makeStream()
         self.leaves = leaves
         DispatchQueue.global().async {
-            // Nothing is asked for: a closed pipe and a terminal that is gone are told unasked.
+            // No events are requested: poll(2) always reports a closed pipe or a terminal hangup.
             var output = pollfd(fd: STDOUT_FILENO, events: 0, revents: 0)
             while poll(&output, 1, -1) < 0, errno == EINTR {}
             if output.revents & Int16(POLLERR | POLLHUP) != 0 { continuation.yield() }

@@ -1,29 +1,29 @@
 internal import Glibc
 internal import UnixSignals
 
-/// Passes the signals that ask a command to end on to its child. Those that the caller has this
-/// process ignore, as nohup(1) does, stay ignored by both.
+/// Forwards termination signals to a child. Signals that this process inherited as ignored, as
+/// under nohup(1), stay ignored in both processes.
 struct SignalRelay {
     let caught: [UnixSignal]
     private let signals: UnixSignalsSequence
 
-    /// From here on the signals no longer end the process by themselves, and wait for the child.
+    /// Traps the signals, so that they are queued for the child instead of ending this process.
     init() async {
         caught = [.sigint, .sigquit, .sigterm, .sighup].filter { !SignalRelay.isIgnored($0) }
         signals = await UnixSignalsSequence(trapping: caught)
     }
 
-    /// Gives the signals to the child until it is cancelled.
+    /// Forwards the signals to the child until the task is cancelled.
     func pass(to child: ChildProcess) async {
         for await signal in signals {
-            // What was typed has reached it by itself; stopped, it would never notice.
+            // The child already got a keyboard signal from the terminal, but must run to handle it.
             let isTyped = [.sigint, .sigquit].contains(signal) && SignalRelay.isInForeground
             if isTyped { child.goOn() } else { child.send(signal.rawValue) }
         }
     }
 
-    /// Whether this process is in a terminal's foreground: what is typed there, as Ctrl-C, reaches
-    /// the child by itself, and twice would be once too often.
+    /// Whether this process is in the terminal's foreground. Keyboard signals such as Ctrl-C then
+    /// reach the child directly, and must not be sent twice.
     private static var isInForeground: Bool {
         let terminal = open("/dev/tty", O_RDONLY | O_CLOEXEC)
         guard terminal >= 0 else { return false }

@@ -12,7 +12,7 @@ extension BatchAnswer {
         }
     }
 
-    /// The answer once its claims have their acks (policy `quorum`), or `limit` is over.
+    /// Returns the result once the claims are acknowledged (policy `quorum`) or `limit` expires.
     func settled(within limit: Duration, through client: DaemonClient) async throws -> BatchAnswer {
         guard outcome == .pending else { return self }
         let end = ContinuousClock.now + limit

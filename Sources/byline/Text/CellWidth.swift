@@ -1,9 +1,9 @@
 extension String {
-    /// How many cells a terminal gives it: two for ideographs and emoji, none for marks that stand
-    /// on another letter. Unicode Standard Annex #11, and wcwidth(3).
+    /// The width in terminal cells: two for ideographs and emoji, and none for combining marks. See
+    /// Unicode Standard Annex #11 and wcwidth(3).
     var cells: Int { reduce(0) { $0 + $1.cells } }
 
-    /// Whether it has letters of Hebrew, Arabic or another script that goes from right to left.
+    /// Whether the string contains letters of a right-to-left script, such as Hebrew or Arabic.
     var isRightToLeft: Bool {
         unicodeScalars.contains {
             (0x0590...0x08FF).contains($0.value) || (0xFB1D...0xFEFC).contains($0.value)
@@ -11,7 +11,7 @@ extension String {
         }
     }
 
-    /// As much of it as fits, with an ellipsis where something is left out.
+    /// Returns the string truncated to `limit` cells, with an ellipsis if it was shortened.
     func cut(toCells limit: Int) -> String {
         guard cells > limit else { return self }
         var room = limit - 1
@@ -24,11 +24,12 @@ extension String {
 }
 
 extension Character {
-    /// One symbol may be several scalars: a family, a flag, a letter with its accents.
+    /// The width in terminal cells. A character, such as a family emoji, a flag or an accented
+    /// letter, may consist of several scalars.
     fileprivate var cells: Int {
         if isASCII { return unicodeScalars.count }
         let isEmoji = unicodeScalars.contains {
-            // The last asks for the picture of a symbol that is text by itself.
+            // U+FE0F selects the emoji presentation of a symbol that is text by default.
             $0.properties.isEmojiPresentation || $0.value == 0xFE0F
         }
         return isEmoji ? 2 : unicodeScalars.reduce(0) { $0 + $1.cells }
@@ -41,12 +42,12 @@ extension Unicode.Scalar {
         case .nonspacingMark, .enclosingMark, .format: return 0
         default: break
         }
-        // Vowels and final consonants join the syllable's first letter.
+        // Hangul vowels and final consonants combine with the syllable's first letter.
         if (0x1160...0x11FF).contains(value) { return 0 }
         return Self.wide.contains { $0.contains(value) } ? 2 : 1
     }
 
-    /// The blocks of East Asian width W and F, emoji aside.
+    /// The blocks with East Asian width W or F, excluding emoji.
     private static let wide: [ClosedRange<UInt32>] = [
         0x1100...0x115F, 0x2E80...0x303E, 0x3041...0x33FF, 0x3400...0x4DBF, 0x4E00...0xA4CF,
         0xA960...0xA97F, 0xAC00...0xD7A3, 0xF900...0xFAFF, 0xFE10...0xFE19, 0xFE30...0xFE6F,

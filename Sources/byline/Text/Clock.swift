@@ -1,19 +1,19 @@
 internal import BylineClient
 internal import FoundationEssentials
 
-/// Times as people say them, in the reader's time zone.
+/// Formats times for people, in the local time zone.
 enum Clock {
     static func now() -> Timestamp {
         Timestamp(Date())
     }
 
-    /// "3 min ago". A time that is not yet, by this machine's clock, was just now.
+    /// Returns text such as "3 min ago". A time in the future by the local clock is "just now".
     static func ago(_ time: Timestamp, now: Timestamp) -> String {
         let isNow = now.milliseconds - time.milliseconds < 2_000
         return isNow ? "just now" : length(from: time, to: now) + " ago"
     }
 
-    /// "3 min".
+    /// Returns text such as "3 min".
     static func length(from time: Timestamp, to now: Timestamp) -> String {
         let seconds = (now.milliseconds - time.milliseconds) / 1_000
         switch seconds {
@@ -25,7 +25,7 @@ enum Clock {
         }
     }
 
-    /// "14:03 (3 min ago)", with the day if that is not today.
+    /// Returns text such as "14:03 (3 min ago)", with the date if it is not today.
     static func since(_ time: Timestamp, now: Timestamp) -> String {
         "\(time.minute(now: now)) (\(ago(time, now: now)))"
     }

@@ -1,13 +1,12 @@
 internal import ArgumentParser
 internal import BylineClient
 
-/// What shells offer for a word that is still to be typed: what is there now, and nothing when no
-/// daemon answers.
+/// Shell completions from the daemon's current state. They are empty if it does not respond.
 extension CompletionKind {
-    /// The articles with which the command at hand can do something.
+    /// The articles that the command being completed can act on.
     static let articles: CompletionKind = .custom { words, _, _ in
         let command = words.dropFirst().first
-        // Only `byline give --all` is followed by something: by whoever gets them.
+        // After `--all`, only `byline give` takes an argument: the recipient.
         if words.contains("--all") { return command == "give" ? colleaguesHere(words) : [] }
         let locks: [Lock] = ask("/v1/locks", words)
         let isMine: Bool? =
@@ -36,8 +35,8 @@ extension CompletionKind {
         return (try? HomeLocation(home: home)).flatMap { BriefQuestion.ask(path, at: $0) } ?? []
     }
 
-    /// One of the words, with what it is where the shell shows that, in the shell's own notation.
-    /// They are other members' words.
+    /// Formats a completion in the shell's syntax, with its description if the shell shows one.
+    /// Both come from other members, so they are sanitized.
     private static func offer(_ word: String, _ about: String) -> String {
         let (word, about) = (word.withoutControls, about.withoutControls)
         switch CompletionShell.requesting {
@@ -45,7 +44,7 @@ extension CompletionKind {
         case .zsh?:
             let escaped = word.replacing("\\", with: "\\\\").replacing(":", with: "\\:")
             return "\(escaped):\(about)"
-        // Bash expands what it is offered, as a command would be (compgen -W in bash(1)).
+        // Bash expands completions as it does a command line (compgen -W in bash(1)).
         default: return "'" + word.replacing("'", with: #"'\''"#) + "'"
         }
     }

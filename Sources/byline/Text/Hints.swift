@@ -1,7 +1,7 @@
 internal import BylineClient
 
-/// The commands that do what a sentence of the daemon advises. It names none itself, for pages and
-/// programs show its sentences, too.
+/// Appends suggested commands to the daemon's messages. The daemon omits them, because web pages
+/// and other programs show the same messages.
 enum Hints {
     private static let events: [EventName: String] = [
         .asked: "`byline answer`", .cloned: "`byline invite`",

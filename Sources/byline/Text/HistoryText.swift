@@ -1,9 +1,9 @@
 internal import BylineClient
 
-/// The history as people and spreadsheets read it.
+/// Formats the history as a table or as CSV.
 enum HistoryText {
-    /// A table, and below it the hand-overs that report something. On a terminal, long names
-    /// are cut so that the table fits 80 columns.
+    /// Prints a table, followed by any hand-over remarks. On a terminal, long names are truncated
+    /// so that the table fits 80 columns.
     static func printTable(_ tenures: [PastTenure], ofOneArticle: Bool) throws(Failure) {
         let rows = tenures.map { tenure in
             let what =
@@ -35,14 +35,14 @@ enum HistoryText {
         guard let at = end.at else { return "?" }
         let isSameDay = at.isSameDay(as: tenure.since)
         let text = at.dayAndMinute
-        // Without the year, or without the whole day, where the one before has it.
+        // Omit the year, or the whole date if the tenure started on the same day.
         return String(text.dropFirst(isSameDay ? "2025-11-23 ".count : "2025-".count))
     }
 
     private static func ending(_ tenure: PastTenure) -> String {
         tenure.end.map { end in
             let how = short(end.way, by: end.by.map(editor))
-            // Who has it next says more than what was saved, which --json tells as well.
+            // Prefer the next holder to the saved revision, which --json also includes.
             guard end.way == .released, let revision = end.revision else { return how }
             return "\(how), \(revision)"
         } ?? "-"
@@ -65,7 +65,7 @@ enum HistoryText {
         }
     }
 
-    /// A header and one record a tenure.
+    /// Returns a header and one record per tenure.
     static func csv(_ tenures: [PastTenure]) -> String {
         let header = [
             "article", "desk", "title", "note", "editor", "device", "member", "token", "since",
@@ -87,10 +87,11 @@ enum HistoryText {
         return ([header] + records).map { $0.map(field).joined(separator: ",") + "\r\n" }.joined()
     }
 
-    /// A field of comma-separated values (RFC 4180) that no spreadsheet takes for a formula: an
-    /// apostrophe stands before what could begin one (OWASP, "CSV injection").
+    /// Returns a CSV field (RFC 4180) with an apostrophe before any character that could start a
+    /// spreadsheet formula (OWASP, "CSV injection").
     ///
-    /// By scalars: an accent on a quotation mark would hide it among the characters.
+    /// Iterates over scalars, because a combining accent would hide a quotation mark inside a
+    /// `Character`.
     private static func field(_ text: String) -> String {
         var field = ""
         var isAtStart = true
@@ -98,13 +99,14 @@ enum HistoryText {
             if isAtStart, formulaSigns.contains(scalar) { field += "'" }
             if scalar == "\"" { field += "\"" }
             field.unicodeScalars.append(scalar)
-            // Where the semicolon separates fields, another one begins after it.
+            // In locales that separate fields with semicolons, a new field starts here.
             isAtStart = scalar == ";" || scalar == "\""
         }
         let isPlain = !field.unicodeScalars.contains { ",;\"".unicodeScalars.contains($0) }
         return isPlain ? field : "\"\(field)\""
     }
 
-    /// With those of full width, which East Asian spreadsheets take for the same.
+    /// The characters that start a formula, with the full-width forms that East Asian spreadsheets
+    /// also accept.
     private static let formulaSigns = Set("=+-@\u{FF1D}\u{FF0B}\u{FF0D}\u{FF20}".unicodeScalars)
 }

@@ -1,20 +1,20 @@
 internal import ArgumentParser
 
-/// A length of time as people type it, the same for every command: `90s`, `1.5h`, `1h30m`, `2w`, or
-/// a number of seconds, as flock(1) takes it.
+/// A duration argument, with the same syntax in every command: `90s`, `1.5h`, `1h30m`, `2w`, or a
+/// number of seconds as in flock(1).
 struct Length: ExpressibleByArgument, CustomStringConvertible {
     let duration: Duration
 
     var seconds: Double { Double(duration.components.seconds) }
 
-    /// How long a claim waits for its acks: those of a newsroom that is well take milliseconds.
+    /// How long a claim waits for its acks. In a healthy newsroom they take milliseconds.
     static let acks = Length(duration: .seconds(2))
-    /// What a holder is given to answer.
+    /// How long a holder has to answer a request.
     static let answer = Length(duration: .seconds(120))
-    /// How long a newcomer looks for a member: those who are there answer within a few seconds.
+    /// How long `byline join` searches for a member. Online members respond within a few seconds.
     static let joining = Length(duration: .seconds(30))
     static let invite = Length(duration: .seconds(7 * 86_400))
-    /// Longer than anybody waits.
+    /// Effectively no limit.
     static let endless = Length(duration: .seconds(366 * 86_400))
 
     private init(duration: Duration) { self.duration = duration }
@@ -31,7 +31,7 @@ struct Length: ExpressibleByArgument, CustomStringConvertible {
         return seconds.isMultiple(of: 86_400) ? "\(seconds / 86_400)d" : "\(seconds)s"
     }
 
-    /// What a text with a unit means; nil when it is no such length, or longer than ten years.
+    /// Parses a duration with units. Returns nil if it is invalid or longer than ten years.
     static func duration(_ text: String) -> Duration? {
         var rest = text[...]
         var seconds = 0.0
@@ -45,7 +45,7 @@ struct Length: ExpressibleByArgument, CustomStringConvertible {
         return seconds <= longest ? .milliseconds(Int64((seconds * 1_000).rounded())) : nil
     }
 
-    /// A number with at most one point, and nothing else that a computer might read as one.
+    /// Parses digits with at most one decimal point, and rejects all other number syntax.
     private static func decimal(_ text: Substring) -> Double? {
         let digits = text.utf8.filter { $0 != UInt8(ascii: ".") }
         let isPlain = digits.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
@@ -55,11 +55,11 @@ struct Length: ExpressibleByArgument, CustomStringConvertible {
         return number
     }
 
-    /// In seconds.
+    /// The length of each unit in seconds.
     private static let units: [Character: Double] = [
         "s": 1, "m": 60, "h": 3_600, "d": 86_400, "w": 604_800,
     ]
 
-    /// Seconds in ten years: as long as any daemon keeps its journal, and beyond is a typing error.
+    /// Ten years in seconds, the longest history retention. A larger value is taken for a typo.
     private static let longest = 3_650 * 86_400.0
 }

@@ -1,7 +1,7 @@
 internal import BylineClient
 
-// The daemon writes clock times into its sentences in its own time zone. A shell may have another
-// `TZ`, so these times are written again from the timestamps that come with the sentences.
+// The daemon formats the times in its messages in its own time zone. A shell may have a different
+// `TZ`, so these times are reformatted from the timestamps that come with the messages.
 
 extension Event {
     /// The event's sentence with its time in this process's time zone.

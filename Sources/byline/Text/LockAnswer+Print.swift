@@ -1,13 +1,12 @@
 internal import BylineClient
 
 extension LockAnswer {
-    /// What is said when standard output does not take the answer of a command that did its work.
+    /// The advice to print if the command succeeded but writing to standard output failed.
     static let remedy = "what you asked for is done all the same, and `byline locks` shows it"
 
-    /// Prints what became of a claim, release or take-over.
+    /// Prints the result of a claim, release or take-over.
     ///
-    /// - Throws: ``Failure`` with status 3 unless the asker got what was asked for, or 4 if it may
-    ///   get it yet.
+    /// - Throws: ``Failure`` with status 3 if the request was refused, or 4 if it is pending.
     func print(json: Bool) throws {
         let remedy = outcome.isSuccess ? Self.remedy : nil
         if json { try Output.json(self, orElse: remedy) }
@@ -29,7 +28,7 @@ extension LockAnswer {
         }
     }
 
-    /// The result, and for a new holder how the last tenure ended.
+    /// The result and, for a new holder, how the previous tenure ended.
     private var lines: [String] {
         let handover = outcome == .held ? lock?.handover?.text : nil
         return [localText, handover].compactMap { $0?.asSentence }

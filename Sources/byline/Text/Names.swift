@@ -23,7 +23,7 @@ struct NameOptions: ParsableArguments {
             isAgent: isAgent)
     }
 
-    /// A name without the blanks around it.
+    /// Validates a name and trims the whitespace around it.
     static func checked(_ typed: String, _ what: String) throws(Obstacle) -> Text {
         let name = try Text(
             typed: typed.trimmed, what, limit: VocabularyLimits.nameBytes)
@@ -35,7 +35,7 @@ struct NameOptions: ParsableArguments {
 }
 
 extension String {
-    /// Without the blanks at both ends.
+    /// The string without leading and trailing whitespace.
     fileprivate var trimmed: String {
         var rest = self[...]
         while rest.first?.isWhitespace == true { rest.removeFirst() }
@@ -45,7 +45,7 @@ extension String {
 }
 
 extension Text {
-    /// What somebody typed, in normal form C, so that two keyboards' "é" are one.
+    /// Creates text from user input in normal form C, so that both encodings of "é" are equal.
     init(typed: String, _ what: String, limit: Int) throws(Obstacle) {
         do {
             try self.init(typed.normalFormC, limit: limit)

@@ -3,52 +3,53 @@ internal import FoundationEssentials
 internal import Glibc
 internal import StandardStreams
 
-/// Writes to standard output and standard error at once, unbuffered.
+/// Writes to standard output and standard error without buffering.
 ///
-/// What standard output does not take is an error with an exit status of its own. It says what was
-/// done all the same, and how to get what was lost, where `remedy` tells.
+/// A failed write to standard output is an error with its own exit status. Its message includes
+/// `remedy`, which says what still took effect and how to recover the lost output.
 enum Output {
-    /// Writes lines for people, which may quote what other members wrote.
+    /// Writes lines of text without control characters, because they may quote other members.
     static func lines(_ lines: [String], orElse remedy: String? = nil) throws(Failure) {
         try write(lines.map { $0.withoutControls + "\n" }.joined(), orElse: remedy)
     }
 
-    /// Writes one value: laid out on a terminal, on one line for programs.
+    /// Writes a JSON value: pretty-printed on a terminal, and otherwise on one line.
     static func json(_ value: some Encodable, orElse remedy: String? = nil) throws {
         try write(text(of: value, isPretty: Terminal.isOutput) + "\n", orElse: remedy)
     }
 
-    /// One value on one line.
+    /// Returns a value as JSON on one line.
     static func compact(_ value: some Encodable) throws -> String { try text(of: value) }
 
-    /// JSON that commands no terminal: other members' words are in it.
+    /// Returns JSON with control characters escaped, because it may contain other members' text.
     private static func text(of value: some Encodable, isPretty: Bool = false) throws -> String {
         String(decoding: try APICoding.encode(value, isPretty: isPretty), as: UTF8.self)
             .escapingControls
     }
 
-    /// Writes a message to standard error; it may quote what other members wrote.
+    /// Writes a message to standard error without control characters, because it may quote other
+    /// members.
     ///
-    /// - Returns: whether it was taken.
+    /// - Returns: whether the write succeeded.
     @discardableResult
     static func error(_ message: String) -> Bool {
         prompt(message.withoutControls + "\n")
     }
 
-    /// Asks something on standard error.
+    /// Writes a prompt to standard error.
     @discardableResult
     static func prompt(_ question: String) -> Bool {
         (try? StandardStream.error.write(question)) != nil
     }
 
-    /// Writes one line of many.
+    /// Writes one line of a stream.
     ///
-    /// - Returns: whether anybody reads on.
+    /// - Returns: false if the reader has closed standard output.
     static func goesOn(_ line: String) throws(Failure) -> Bool {
         do {
             try write(line + "\n")
         } catch {
-            // The one failure that has nothing to say.
+            // Only a closed reader produces a failure without a message.
             guard error.message == nil else { throw error }
             return false
         }
@@ -59,7 +60,7 @@ enum Output {
         do {
             try StandardStream.output.write(text)
         } catch {
-            // Whoever closes a pager has read enough, and wants to hear no more.
+            // A user who quits a pager does not need an error message.
             let isEnough = error.isReaderGone && remedy == nil
             let message = "\(error); \(remedy ?? "make it writable, and ask again")"
             throw Failure(.output, isEnough ? nil : message)
@@ -68,10 +69,10 @@ enum Output {
 }
 
 enum Terminal {
-    /// Whether somebody reads standard output on a terminal.
+    /// Whether standard output is a terminal.
     static let isOutput = isatty(STDOUT_FILENO) == 1
 
-    /// Whether its characters are Unicode's, by the locale.
+    /// Whether the locale uses UTF-8.
     static let isUnicode: Bool = {
         let environment = ProcessInfo.processInfo.environment
         let locale = ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { environment[$0] }
@@ -79,10 +80,10 @@ enum Terminal {
         return ["utf-8", "utf8"].contains { locale?.lowercased().hasSuffix($0) ?? false }
     }()
 
-    /// Whether somebody reads standard error there.
+    /// Whether standard error is a terminal.
     static let isError = isatty(STDERR_FILENO) == 1
 
-    /// How many lines and columns that terminal has now; nil where it is none.
+    /// The current size of the terminal; nil if standard output is not a terminal.
     static var size: (lines: Int, columns: Int)? {
         var size = winsize()
         guard isOutput, ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else {
@@ -91,7 +92,7 @@ enum Terminal {
         return (Int(size.ws_row), Int(size.ws_col))
     }
 
-    /// Whether standard output is a terminal whose user has not refused colours (no-color.org).
+    /// Whether standard output is a terminal on which colours are not disabled (no-color.org).
     static let hasColours: Bool = {
         let environment = ProcessInfo.processInfo.environment
         let refuses = environment["NO_COLOR"].map { !$0.isEmpty } ?? false

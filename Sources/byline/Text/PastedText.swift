@@ -3,7 +3,7 @@ internal import Glibc
 
 /// Reads text that contains a code from standard input.
 enum PastedText {
-    /// Everything up to the end of the input, such as a saved mail.
+    /// Reads to the end of the input, which may be a whole saved email.
     static func readAll() throws(Failure) -> String {
         String(decoding: try Data(contentsOf: STDIN_FILENO), as: UTF8.self)
     }

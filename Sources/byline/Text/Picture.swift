@@ -1,8 +1,8 @@
 internal import Vocabulary
 
-/// A QR code on a terminal: two modules a character, one above the other.
+/// Renders a QR code on a terminal, with two vertically adjacent modules per character.
 enum Picture {
-    /// The lines of a code's picture; nil where the terminal cannot show it.
+    /// Returns the lines of the QR code for `code`, or nil if the terminal cannot show it.
     static func lines(of code: String) -> [String]? {
         guard Terminal.hasColours, Terminal.isUnicode, Terminal.size?.columns ?? 0 >= width,
             let picture = QRCode(code.filter { $0 != "-" })
@@ -10,7 +10,7 @@ enum Picture {
         return lines(of: picture)
     }
 
-    /// Black on white, whatever the terminal's own colours are.
+    /// Renders the QR code in black on white, regardless of the terminal's colours.
     static func lines(of picture: QRCode) -> [String] {
         stride(from: -margin, to: QRCode.size + margin, by: 2).map { row in
             let marks = (-margin..<QRCode.size + margin).map { column in
@@ -28,7 +28,7 @@ enum Picture {
         }
     }
 
-    /// The light modules that readers want around a picture.
+    /// The width of the quiet zone that scanners need around the code, in modules.
     private static let margin = 4
     private static let width = QRCode.size + 2 * margin
 }

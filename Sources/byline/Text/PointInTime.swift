@@ -1,13 +1,13 @@
 internal import BylineClient
 internal import Glibc
 
-/// Times as people write them, in their time zone: `15:00`, `yesterday 15:00`,
-/// `2025-11-23 15:00`, or RFC 3339 with a zone of its own.
+/// Parses times that users enter: `15:00`, `yesterday 15:00` and `2025-11-23 15:00` in the local
+/// time zone, or RFC 3339 with an explicit zone.
 enum PointInTime {
-    /// The forms, for messages.
+    /// The accepted formats, for error messages.
     static let forms = "15:00, \"yesterday 15:00\", \"2025-11-23 15:00\" or 2025-11-23T15:00:00Z"
 
-    /// The time that `text` means; nil when it is none of the forms.
+    /// Parses a time. Returns nil if `text` matches none of the formats.
     static func read(_ text: String, now: Timestamp) -> Timestamp? {
         if let time = Timestamp(text) { return time }
         let words = text.split { $0 == " " || $0 == "T" }
@@ -19,7 +19,7 @@ enum PointInTime {
         return Timestamp(local: parts)
     }
 
-    /// The beginning of a day written as `2025-11-23`, `today` or `yesterday`; nil when it is not.
+    /// Returns the start of the day `2025-11-23`, `today` or `yesterday`, or nil for other text.
     static func day(_ text: String, now: Timestamp) -> Timestamp? {
         day(text, now).flatMap(Timestamp.init(local:))
     }
@@ -29,7 +29,7 @@ enum PointInTime {
         switch word {
         case "today": return tm(year: today.tm_year, month: today.tm_mon, day: today.tm_mday)
         case "yesterday":
-            // Noon is on the same day whatever the clocks did at night.
+            // Use noon, which a daylight saving change cannot move to another day.
             var noon = tm(year: today.tm_year, month: today.tm_mon, day: today.tm_mday - 1)
             noon.tm_hour = 12
             guard mktime(&noon) >= 0 else { return nil }
@@ -52,7 +52,7 @@ enum PointInTime {
 }
 
 extension tm {
-    /// The beginning of a day, as mktime(3) counts years and months.
+    /// Creates the start of a day, with the year and month numbered as in mktime(3).
     fileprivate init(year: Int32, month: Int32, day: Int32) {
         self.init()
         (tm_year, tm_mon, tm_mday, tm_isdst) = (year, month, day, -1)

@@ -1,6 +1,6 @@
 internal import BylineClient
 
-/// A piece of text in a table, cleaned for a terminal.
+/// A table cell, with control characters removed.
 struct Cell {
     enum Style: String {
         case plain = ""
@@ -12,7 +12,7 @@ struct Cell {
 
     let text: String
     private let style: Style
-    /// In a terminal's cells.
+    /// The width in terminal cells.
     let width: Int
 
     init(_ text: String, _ style: Style = .plain) {
@@ -26,8 +26,8 @@ struct Cell {
     }
 
     var rendered: String {
-        // After a name that is written from right to left, digits of the next column would go
-        // before it (UAX #9): a mark that nobody sees ends its influence.
+        // After right-to-left text, the next column's digits would be displayed before it (UAX #9).
+        // An invisible left-to-right mark prevents that.
         let text = Terminal.isOutput && text.isRightToLeft ? text + "\u{200E}" : text
         return Terminal.hasColours && style != .plain
             ? "\u{1B}[\(style.rawValue)m\(text)\u{1B}[0m" : text
@@ -37,11 +37,11 @@ struct Cell {
 /// Rows in aligned columns, two spaces apart.
 enum Table {
     private static let gap = 2
-    /// The least that is left of a column for the sake of the others.
+    /// The minimum width to which a column is truncated.
     private static let narrowest = 8
 
-    /// The lines of a table. A column is as wide as its widest text; where that is too much for
-    /// `limit`, columns that say nothing are left out, and the widest are cut.
+    /// Returns the lines of a table. Each column is as wide as its widest cell. If the table
+    /// exceeds `limit`, empty columns are omitted and the widest are truncated.
     static func lines(
         _ header: [String]?, _ rows: [[Cell]], within limit: Int? = nil
     ) -> [String] {
@@ -74,7 +74,7 @@ enum Table {
 extension Output {
     /// Writes a table.
     ///
-    /// - Parameter fits: whether it may lose words to fit a terminal.
+    /// - Parameter fits: whether to truncate the table to the terminal's width.
     static func table(
         _ header: [String]?, _ rows: [[Cell]], fits: Bool = false, orElse remedy: String? = nil
     ) throws(Failure) {

@@ -1,18 +1,18 @@
 internal import BylineClient
 
-/// How people and locks are spoken of.
+/// Formats members and locks for text output.
 enum Wording {
-    /// The version of a member's daemon.
+    /// Returns the version of a member's daemon, with a remark if it is too old.
     static func version(_ version: String?, isTooOld: Bool) -> String {
         (version ?? "unknown") + (isTooOld ? " (too old)" : "")
     }
 
-    /// "Grace", "Ada (you)", or "linter (agent)" of a member that is a program.
+    /// Returns "Grace", "Ada (you)", or "linter (agent)" for a member that is a program.
     static func editor(_ name: String, isSelf: Bool, _ kind: Kind) -> String {
         name + (isSelf ? " (you)" : "") + (kind == .agent ? " (agent)" : "")
     }
 
-    /// "active", "idle 1 h", or "-" where nothing is known.
+    /// Returns "active", "idle 1 h", or "-" if the activity is unknown.
     static func activity(
         _ activity: ActivityState?, since last: Timestamp?, now: Timestamp
     ) -> String {
@@ -21,11 +21,11 @@ enum Wording {
         return "idle \(Clock.length(from: last, to: now))"
     }
 
-    /// "budget-2025, mayor", or "2,000 articles" where the names would fill a terminal.
+    /// Returns "budget-2025, mayor", or "2,000 articles" if the list is too wide for a terminal.
     static func articles(_ names: [String], orElse nothing: String = "-") -> String {
         if names.isEmpty { return nothing }
         guard Terminal.isOutput else { return names.joined(separator: ", ") }
-        // Of so many the commas alone are too wide.
+        // With 40 names, the separators alone exceed the width.
         let text = names.prefix(40).joined(separator: ", ")
         guard names.count > 1, text.cells > 40 else { return text }
         let (thousands, rest) = names.count.quotientAndRemainder(dividingBy: 1_000)
@@ -33,13 +33,14 @@ enum Wording {
             + " articles"
     }
 
-    /// "Ada", "Ada and Grace", "Ada, Grace and Linus".
+    /// Returns "Ada", "Ada and Grace", or "Ada, Grace and Linus".
     static func list(_ names: [String]) -> String {
         guard let last = names.last, names.count > 1 else { return names.first ?? "" }
         return names.dropLast().joined(separator: ", ") + " and \(last)"
     }
 
-    /// "unsaved changes" or "saved 2 min ago"; nil for an unchanged text.
+    /// Returns text such as "unsaved changes" or "saved 2 min ago", or nil for an unchanged
+    /// article.
     static func changes(_ changes: ChangeStatus, now: Timestamp) -> String? {
         switch changes.state {
         case .unsaved: "unsaved changes"
@@ -49,10 +50,10 @@ enum Wording {
         }
     }
 
-    /// ` (away: "lunch")`, or nothing.
+    /// Returns ` (away: "lunch")`, or an empty string.
     static func away(_ away: AwayNote?) -> String { away.map { " (away: \"\($0.note)\")" } ?? "" }
 
-    /// Unsaved changes, desk, title and note, as far as there are any.
+    /// Returns a lock's unsaved changes, desk, title, note, missing acks and line, where present.
     static func about(_ lock: Lock) -> String {
         let note = lock.note.map { "\"\($0)\"" }
         let names = lock.line.map { "\($0.who)" + ($0.asks ? " (asks)" : "") }
@@ -62,7 +63,7 @@ enum Wording {
         return parts.joined(separator: ", ")
     }
 
-    /// " of the desk sports", or nothing.
+    /// Returns " of the desk sports", or an empty string.
     static func ofDesk(_ desk: String?) -> String {
         desk.map { " of the desk \($0)" } ?? ""
     }
@@ -74,7 +75,7 @@ enum Wording {
         }
     }
 
-    /// "budget-2025 is held by Grace on host-2 since 14:03 (3 min ago)".
+    /// Returns text such as "budget-2025 is held by Grace on host-2 since 14:03 (3 min ago)".
     static func heldBy(_ lock: Lock, now: Timestamp) -> String {
         let note = lock.note.map { ", who says \"\($0)\"" } ?? ""
         let idle =

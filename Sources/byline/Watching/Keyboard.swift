@@ -1,12 +1,12 @@
 internal import Dispatch
 internal import Glibc
 
-/// The keys of the person at the terminal.
+/// Reads key presses from the terminal.
 enum Keyboard {
     /// Whether standard input is a terminal.
     static let isPresent = isatty(STDIN_FILENO) == 1
 
-    /// One element for each press of Enter from now on. Other keys are ignored.
+    /// Returns a stream with one element for each later press of Enter. Other keys are ignored.
     static func enterPresses() -> AsyncStream<Void> {
         let (presses, continuation) = AsyncStream<Void>.makeStream(
             bufferingPolicy: .bufferingNewest(1))

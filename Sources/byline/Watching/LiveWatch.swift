@@ -2,15 +2,16 @@ internal import BylineClient
 internal import Synchronization
 internal import UnixSignals
 
-/// `byline watch` on a terminal: a view that follows the newsroom until it is interrupted.
+/// `byline watch` on a terminal: a live view that updates until it is interrupted.
 struct LiveWatch {
     let client: DaemonClient
     let desk: String?
-    /// What the view shows is out of date.
+    /// Signals that the view needs to be redrawn.
     private let changes = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
     private let log = Log()
 
-    /// What happened, for the view; and for the editor, what stays when the view is gone.
+    /// The event log of the view. Events that concern the editor are printed again when the view
+    /// closes.
     private final class Log: Sendable {
         /// The ids of the notices on the screen.
         let shownNotices = Mutex<[String]>([])
@@ -33,7 +34,7 @@ struct LiveWatch {
     }
 
     func run() async throws {
-        // Before the screen is taken: whoever finds no daemon is told on the first one.
+        // Contact the daemon before switching screens, so that an error stays visible.
         var view = NewsroomView()
         view.name = try await client.status().name
         let resizes = await UnixSignalsSequence(trapping: .sigwinch, .sigcont)
@@ -42,7 +43,7 @@ struct LiveWatch {
             defer { group.cancelAll() }
             group.addTask { for await _ in resizes { changes.continuation.yield() } }
             group.addTask {
-                // So that "3 min ago" stays true.
+                // Keep relative times such as "3 min ago" current.
                 while true {
                     try await Task.sleep(for: CommandLimits.viewAge)
                     changes.continuation.yield()
@@ -81,13 +82,13 @@ struct LiveWatch {
         }
     }
 
-    /// Draws the view anew whenever it is out of date, a few times a second at most.
+    /// Redraws the view whenever it is out of date, at a limited rate.
     private func show(_ view: NewsroomView) async throws {
         var view = view
         let screen = Screen()
         async let _: Void = acknowledge()
         for await _ in changes.stream {
-            // While the daemon is away, the view is what it said last.
+            // While the daemon is unavailable, keep showing its last state.
             if let locks = try? await client.locks(desk: desk) { view.locks = locks }
             if let members = try? await client.presence() { view.members = members }
             if let notices = try? await client.notices() { view.notices = notices }

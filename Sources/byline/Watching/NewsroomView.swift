@@ -1,22 +1,22 @@
 internal import BylineClient
 
-/// What `byline watch` shows on a terminal: who has what, who is here, and what happened last.
+/// The content of `byline watch` on a terminal: locks, members who are here, and recent events.
 struct NewsroomView {
     var name = ""
     var locks: [Lock] = []
     var members: [Presence] = []
-    /// The notices that the editor has not seen, the oldest first.
+    /// The notices that the editor has not seen, oldest first.
     var notices: [Event] = []
-    /// What happened, the newest last.
+    /// The recent events, newest last.
     var log: [String] = []
 
-    /// As many lines as there is room for.
+    /// Returns the lines of the view, limited to `size`.
     func lines(within size: (lines: Int, columns: Int), now: Timestamp) -> [String] {
         let here = members.filter { $0.state != .gone }
         let title = "\(name): \(here.count) of \(members.count) here"
         var lines = [Cell(title.cut(toCells: size.columns), .strong).rendered, ""]
         lines += noticeLines(within: size)
-        // What happened gets the other half.
+        // The locks get half of the remaining lines; the other half is for members and events.
         let room = max(1, (size.lines - lines.count) / 2 - 3)
         lines += locks.isEmpty ? ["No article is held."] : table(room, size.columns, now)
         lines.append("")
@@ -27,7 +27,7 @@ struct NewsroomView {
         return Array(lines.prefix(size.lines))
     }
 
-    /// The notices that a screen of this height shows.
+    /// Returns the notices that fit on a screen of this height.
     func notices(within lines: Int) -> ArraySlice<Event> { notices.prefix(lines / 4) }
 
     private func noticeLines(within size: (lines: Int, columns: Int)) -> [String] {
@@ -55,7 +55,7 @@ struct NewsroomView {
         return lines + (more > 0 ? ["and \(more) more: see `byline locks`"] : [])
     }
 
-    /// The names of those who are here, in lines that fit.
+    /// Returns the names of the members who are here, wrapped to `columns`.
     private func people(_ here: [Presence], _ columns: Int, _ now: Timestamp) -> [String] {
         var lines = [""]
         for member in here.sorted(by: { $0.editor < $1.editor }) {

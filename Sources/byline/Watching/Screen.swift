@@ -1,16 +1,17 @@
 internal import Glibc
 
-/// A terminal's second screen, which a program may fill while the first one waits unharmed.
+/// The terminal's alternate screen, which leaves the content of the normal screen intact.
 struct Screen: ~Copyable {
     private let modes: termios?
 
-    /// Turns to it. Keys are not shown, and Ctrl-Z does not leave the shell on it.
+    /// Switches to the alternate screen. Disables echo, and Ctrl-Z so that the shell is not left
+    /// there.
     init() {
         var modes = termios()
         if tcgetattr(STDIN_FILENO, &modes) == 0 {
             self.modes = modes
             modes.c_lflag &= ~tcflag_t(ECHO | ICANON)
-            // `_POSIX_VDISABLE` at `VSUSP`.
+            // Set `VSUSP` to `_POSIX_VDISABLE`.
             modes.c_cc.10 = 0
             tcsetattr(STDIN_FILENO, TCSANOW, &modes)
         } else {
@@ -21,11 +22,11 @@ struct Screen: ~Copyable {
 
     deinit {
         try? Output.write("\u{1B}[?25h\u{1B}[?1049l")
-        // Keys that were typed meanwhile were not meant for the shell.
+        // Discard unread input, which was not meant for the shell.
         if var modes { tcsetattr(STDIN_FILENO, TCSAFLUSH, &modes) }
     }
 
-    /// Shows these lines from the top on, each of which fits.
+    /// Draws the lines from the top of the screen. Each line must fit the terminal's width.
     borrowing func show(_ lines: [String]) throws(Failure) {
         let text = lines.map { $0 + "\u{1B}[K" }.joined(separator: "\r\n")
         try Output.write("\u{1B}[H\(text)\u{1B}[J")

@@ -3,28 +3,28 @@ public import Newsroom
 public import PrivateFiles
 public import Replication
 
-/// What was being done with a file when the system refused.
+/// The file operation that failed.
 public enum FileOperation: String, Sendable {
-    case makeDirectory = "make the directory"
+    case makeDirectory = "create the directory"
     case open = "open"
     case read = "read"
     case write = "write to"
-    case sync = "bring to the disk"
-    case link = "put in place"
+    case sync = "sync"
+    case link = "create"
     case lock = "lock"
 }
 
-/// Why a home or its database cannot be used; `description` says what each case means. Whatever the
-/// case, nothing was overwritten or deleted.
+/// The reason why a home or its database cannot be used. `description` explains each case. No case
+/// overwrites or deletes data.
 public enum StorageError: Error, Equatable, Sendable {
     case noNewsroom(home: String)
     case holdsNewsroom(home: String, NewsroomID)
     case notADirectory(path: String)
-    /// Another user of this machine has a hand in the home.
+    /// Another user of this machine can read or modify the home.
     case exposed(ExposedFile)
-    /// A process, of this id unless it could not be read, has the home's lock.
+    /// Another process holds the home's lock. `pid` is nil if its id could not be read.
     case locked(home: String, pid: Int32?)
-    /// A process on another machine has it: the home is on a network file system.
+    /// A process on another machine holds the lock. The home is on a network file system.
     case lockedElsewhere(home: String, machine: String)
     case file(path: String, operation: FileOperation, errno: Int32)
     case keyMissing(path: String)
@@ -38,19 +38,19 @@ public enum StorageError: Error, Equatable, Sendable {
     case newer(path: String)
     case full(path: String)
     case busy(path: String)
-    /// SQLite refused for another reason; `code` is its extended result code.
+    /// SQLite failed for another reason. `code` is its extended result code.
     case database(path: String, code: Int32, message: String)
-    /// A second promise of one term contradicts the first.
+    /// A second promise for a term contradicts the first.
     case promiseBroken(ArticleID, Term, first: StampID)
     case closed(path: String)
-    /// The journal of lock changes cannot be used, for this reason. Locks do not depend on it.
+    /// The journal of lock changes cannot be used. Locks do not depend on it.
     case journal(path: String, reason: String)
-    /// The journal of lock changes has no room: what it should note waits.
+    /// There is no disk space for the journal of lock changes. New changes stay queued.
     case journalFull(path: String)
 }
 
 extension StorageError: CustomStringConvertible {
-    /// The thing, the cause, and what to do next.
+    /// The affected file, the cause and the next step.
     public var description: String {
         switch self {
         case .noNewsroom, .holdsNewsroom, .notADirectory, .exposed, .locked, .lockedElsewhere,
@@ -64,20 +64,21 @@ extension StorageError: CustomStringConvertible {
     private var homeDescription: String {
         switch self {
         case .noNewsroom(let home):
-            "no newsroom in \(home): run `byline init` or `byline join` first, or name another "
+            "no newsroom in \(home): run `byline init` or `byline join` first, or choose another "
                 + "home with --home"
         case .holdsNewsroom(let home, let newsroom):
-            "\(home) already belongs to the newsroom \(newsroom): name another home with --home"
+            "\(home) already belongs to the newsroom \(newsroom): choose another home with --home"
         case .notADirectory(let path):
-            "\(path) is not a directory: move that file aside, or name another home with --home"
+            "\(path) is not a directory: move that file aside, or choose another home with --home"
         case .exposed(let file): file.description
         case .locked(let home, let pid):
             "\(home) is in use by \(pid.map { "the process \($0)" } ?? "another process"): "
-                + "stop it first, or name another home with --home"
+                + "stop it first, or choose another home with --home"
         case .lockedElsewhere(let home, let machine):
-            "\(home) is in use on \(machine), and each machine needs a home of its own: name "
-                + "another on a local disk with --home, and join there with a code from "
-                + "`byline invite`"
+            """
+            \(home) is in use on \(machine), and each machine needs its own home: choose one on a \
+            local disk with --home, and join there with a code from `byline invite`
+            """
         case .file(let path, let operation, let code):
             "cannot \(operation.rawValue) \(path): \(String(cString: strerror(code))); "
                 + StorageError.remedy(for: code)
@@ -87,13 +88,15 @@ extension StorageError: CustomStringConvertible {
 
     private static func remedy(for code: Int32) -> String {
         switch code {
-        case ENOSPC, EDQUOT: "make room on that disk, then try again"
+        case ENOSPC, EDQUOT: "free space on that disk, then try again"
         case EROFS, EACCES, EPERM, ENOENT:
-            "make it writable for this user, or name another home with --home"
+            "make it writable for this user, or choose another home with --home"
         case ENOLCK, EOPNOTSUPP, ENOSYS:
-            "that file system keeps no locks, as NFS without its lock service does: name another "
-                + "home on a local disk with --home"
-        default: "check that disk, or name another home with --home"
+            """
+            that file system does not support locks (for example, NFS without its lock service): \
+            choose a home on a local disk with --home
+            """
+        default: "check that disk, or choose another home with --home"
         }
     }
 
@@ -104,15 +107,17 @@ extension StorageError: CustomStringConvertible {
 
     private var keyDescription: String {
         let recover =
-            "put it back from a backup, or move the whole home aside and run `byline join` "
+            "restore it from a backup, or move the whole home aside and run `byline join` "
             + "with a new code. \(Self.withoutAdmin)"
         return switch self {
         case .keyMissing(let path): "the identity key \(path) is missing: \(recover)"
         case .keySize(let path, let bytes):
             "the identity key \(path) has \(bytes) bytes instead of 32: \(recover)"
         case .otherKey(let path, let holds):
-            "\(path) is the key of \(holds) already, and keys are never replaced: use that "
-                + "identity, or name another home with --home"
+            """
+            \(path) already holds the key of \(holds), and keys are never replaced: use that \
+            identity, or choose another home with --home
+            """
         default: ""
         }
     }
@@ -125,37 +130,43 @@ extension StorageError: CustomStringConvertible {
         return switch self {
         case .otherMember(let path, let holds):
             "\(path) belongs to the member \(holds), not to the identity key beside it: "
-                + "put back the two that belong together"
+                + "restore a matching database and key"
         case .otherNewsroom(let path, let holds):
-            "\(path) belongs to the newsroom \(holds): name that newsroom's home with --home"
+            "\(path) belongs to the newsroom \(holds): select that newsroom's home with --home"
         case .empty(let path):
-            "\(path) is empty: if `byline init` or `byline join` was cut short, run it again. "
+            "\(path) is empty: if `byline init` or `byline join` was interrupted, run it again. "
                 + "Otherwise it is damaged. \(recover)"
         case .damaged(let path, let reason): "\(path) is damaged: \(reason). \(recover)"
-        case .foreign(let path): "\(path) is not a database of Byline. \(recover)"
+        case .foreign(let path): "\(path) is not a Byline database. \(recover)"
         case .newer(let path):
             "\(path) was written by a newer Byline. Nothing was changed: install that version "
-                + "again, or name another home with --home"
+                + "again, or choose another home with --home"
         case .full(let path):
-            "no room to write to \(path): the disk is full, your disk quota is used up, or the "
-                + "database reached its cap of 1 GiB. Nothing was lost: make room on that disk, "
-                + "then try again"
+            """
+            no room to write to \(path): the disk is full, your disk quota is used up, or the \
+            database reached its limit of 1 GiB. Nothing was lost: free space on that disk, then \
+            try again
+            """
         case .busy(let path):
             "\(path) is locked by another program: close whatever has it open, then try again"
         case .database(let path, let code, let message):
             "SQLite could not use \(path): \(message) (code \(code)); check that disk and the "
                 + "file's permissions, then try again"
         case .promiseBroken(let article, let term, let first):
-            "term \(term.number) of \(article) is promised to \(first) already, and a promise is "
-                + "kept: restart the daemon, and report this as a defect"
+            """
+            term \(term.number) of \(article) is already promised to \(first), and a promise \
+            cannot be changed: restart the daemon, and report this as a bug
+            """
         case .closed(let path): "\(path) was closed before this write: start the daemon again"
         case .journal(let path, let reason):
             "the journal of lock changes \(path) cannot be used: \(reason). Locks do not depend on "
                 + "it: check that disk, or move the file (with its -wal and -shm) aside, and "
-                + "restart bylined, which begins a new one"
+                + "restart bylined, which creates a new one"
         case .journalFull(let path):
-            "no room for the history in \(path): the disk is full, or your disk quota is used up. "
-                + "What it lacks waits, and locks do not depend on it: make room on that disk"
+            """
+            no room for the history in \(path): the disk is full, or your disk quota is used up. \
+            New changes are queued, and locks are not affected: free space on that disk
+            """
         default: ""
         }
     }

@@ -1,43 +1,45 @@
 internal import Newsroom
 
-/// The caps of what is kept on disk beyond those of `NewsroomLimits`, and the disk's times.
+/// Size limits and timeouts for storage, in addition to those in `NewsroomLimits`.
 enum StorageLimits {
-    /// Pages of 4 KiB that the database may fill, 1 GiB in all: twice what the largest newsroom's
-    /// facts, claims and certificates come to, so only a defect reaches it.
+    /// The maximum size of the database in 4 KiB pages, 1 GiB in total. That is twice the size of
+    /// the largest newsroom's facts, claims and certificates, so only a bug reaches it.
     static let databasePages = 262_144
-    /// Bytes that the write-ahead log is cut back to once its pages are in the database.
+    /// The size in bytes to which the write-ahead log is truncated after a checkpoint.
     static let logBytes = 4_194_304
-    /// Bytes of the file through which SQLite shares a database's memory.
+    /// The size in bytes of SQLite's shared-memory file.
     static let sharedMemoryBytes: UInt64 = 32_768
-    /// How long one daemon's write waits for another program that looks into the database, such as
-    /// a backup.
+    /// How long a write waits for another program that has locked the database, such as a backup
+    /// tool.
     static let busySeconds = 5.0
-    /// How long it is remembered that a notice was seen: well beyond the horizon, after which
-    /// the claim that was lost is itself forgotten.
+    /// The retention period for seen notices. It is well beyond the horizon, after which the lost
+    /// claim itself expires.
     static let seenNotices = Span.days(30)
-    /// Changes that the journal keeps; of whoever has most the oldest go first. Twenty editors who
-    /// claim thirty times a day leave about 160,000 in 90 days, at some 600 bytes each.
+    /// The maximum number of changes in the journal. The member with the most loses its oldest
+    /// first. Twenty editors who each claim 30 times a day produce about 160,000 in 90 days, at
+    /// about 600 bytes each.
     static let journalChanges = 250_000
-    /// Changes that it keeps of one member: three times what an editor leaves in 90 days, and some
-    /// 35 MB for one that floods.
+    /// The maximum number of changes per member: three times an editor's total for 90 days, and
+    /// about 35 MB for a member that floods.
     static let journalChangesOfOne = 25_000
-    /// Pages of 4 KiB that the journal may fill, 512 MiB: in large newsrooms a change may bring a
-    /// certificate of some 60 KiB along.
+    /// The maximum size of the journal in 4 KiB pages, 512 MiB in total. In a large newsroom, a
+    /// change may include a certificate of about 60 KiB.
     static let journalPages = 131_072
-    /// Changes that wait for the disk; more are dropped and counted, so that a disk that hangs does
-    /// not fill the memory.
+    /// The maximum number of changes queued for writing. Further changes are dropped and counted,
+    /// so that a stalled disk cannot exhaust memory.
     static let journalQueued = 65_536
-    /// For how long the journal gathers changes: a claim, that it is established and its release
-    /// are mostly one transaction. Whoever asks the journal has all that was noted.
+    /// How long the journal batches changes, so that a claim, its establishment and its release
+    /// usually share one transaction. A query writes the batch first.
     static let journalGatheringSeconds = 2.0
-    /// Changes read for one question, so that its answer takes about a second at most.
+    /// The maximum number of changes read per query, so that a query takes at most about a second.
     static let journalRead = 50_000
-    /// Changes written between two prunings: as many as may come on top of the caps.
+    /// The maximum number of changes written between two pruning runs. The journal may exceed its
+    /// limits by this many.
     static let journalUnpruned = 1_000
-    /// Before what the disk refused is tried again.
+    /// The delay before a failed write is retried.
     static let journalRetrySeconds = 10.0
-    /// How far the journal's date follows a clock in `journalPrunePause`.
+    /// The maximum advance of the journal's date per `journalPruneInterval`.
     static let journalStep = Span.days(1)
-    /// The longest time between two prunings while changes come.
+    /// The maximum time between two pruning runs while changes are being written.
     static let journalPrunePause = Span.seconds(3_600)
 }

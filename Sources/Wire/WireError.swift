@@ -1,5 +1,5 @@
-/// Why bytes from outside are refused. Each reason is counted under its name; nothing else of the
-/// refused packet or frame has any effect.
+/// The reason for rejecting received bytes. Each reason has a counter of the same name. A rejected
+/// packet or frame has no other effect.
 public enum WireError: String, Error, Hashable, Sendable, CaseIterable, CustomStringConvertible {
     case malformed
     case unknownVersion
@@ -14,7 +14,7 @@ public enum WireError: String, Error, Hashable, Sendable, CaseIterable, CustomSt
     case unknownSender
     case otherKey
 
-    /// What is wrong, and what to do about it.
+    /// The problem and the next step.
     public var description: String {
         switch self {
         case .malformed:
@@ -22,7 +22,7 @@ public enum WireError: String, Error, Hashable, Sendable, CaseIterable, CustomSt
         case .unknownVersion:
             "it uses a later version of byline's protocol; update byline on this machine"
         case .badSignature:
-            "the signature does not fit the member and the bytes; it was altered or forged"
+            "the signature does not match the member and the data; it was altered or forged"
         case .badKey:
             """
             the public key is not a canonical Ed25519 key; make a new one with `byline init` or \
@@ -33,17 +33,17 @@ public enum WireError: String, Error, Hashable, Sendable, CaseIterable, CustomSt
         case .tooLarge:
             "it is larger than the protocol allows; shorten titles and notes, or send less at once"
         case .tooMany:
-            "it holds more parts than the protocol allows; send less at once"
+            "it contains more items than the protocol allows; send less at once"
         case .badText:
-            "a text is empty, too long, or holds a control character; correct it where it was typed"
+            "a text is empty, too long, or contains a control character; correct it at its source"
         case .notForStrangers:
-            "only members may say this; wait until the sender's facts show that it is one"
+            "only members may send this message; wait for the sender's membership records"
         case .unsealable:
-            "the packet does not open with its sender's key; it was altered or forged"
+            "the packet cannot be decrypted with its sender's key; it was altered or forged"
         case .unknownSender:
-            "the packet's sender is not a member known here; wait until its facts have come in"
+            "the packet's sender is not a known member; wait for its membership records"
         case .otherKey:
-            "the packet is sealed under another generation of the newsroom's key; sync over a link"
+            "the packet is encrypted with another generation of the newsroom key; sync over a link"
         }
     }
 }

@@ -3,16 +3,17 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Reads what a daemon starts from, and checks it: what the disk holds is trusted no more than
-/// what a peer sends.
+/// Reads and validates the state from which a daemon starts. Data on disk is trusted no more than
+/// data from a peer.
 struct BootReader {
-    /// In the transaction that is read.
+    /// The connection, inside a read transaction.
     let db: Database
     let path: String
     let member: MemberID
     let newsroom: NewsroomID
 
-    /// Everything on disk; what the machine gives (port, entropy, named peers) is left at zero.
+    /// Reads all stored state. The values that the daemon supplies (port, entropy, configured
+    /// peers) are left empty.
     func read() throws -> Boot {
         let meta = try meta()
         var boot = Boot(member: member, newsroom: newsroom, facts: try facts())
@@ -48,10 +49,12 @@ struct BootReader {
         return boot
     }
 
-    /// The row about the database itself, once it is known to be this member's.
+    /// Returns the `meta` row, after checking that the database belongs to this member and
+    /// newsroom.
     private func meta() throws -> Cells {
         guard let cells = try rows("meta").first else {
-            throw StorageError.damaged(path: path, reason: "it does not say whose it is")
+            throw StorageError.damaged(
+                path: path, reason: "it does not record its newsroom and member")
         }
         let founded = try cells.newsroom("newsroom")
         guard founded == newsroom else {
@@ -64,7 +67,7 @@ struct BootReader {
         return cells
     }
 
-    /// All facts, in the order in which they were written.
+    /// Returns all facts in the order in which they were written.
     private func facts() throws -> [Fact] {
         let facts = try rows("facts", "ORDER BY rowid").map { cells in
             let id = FactID(try cells.bytes32("id"))
@@ -92,7 +95,7 @@ struct BootReader {
                 try ClaimCodec.decode(try cells.bytes("claim"), member: member, in: newsroom)
             }
             guard claim.article == article else {
-                throw cells.damage("claim", "it is of another article than \(article)")
+                throw cells.damage("claim", "it belongs to an article other than \(article)")
             }
             return claim
         }
@@ -113,11 +116,11 @@ struct BootReader {
     private func waits() throws -> [Wait] {
         try rows("own_wishes", "ORDER BY article").map { cells in
             let article = try cells.article("article")
-            let wish = try cells.reading("wish", of: "the wish for \(article)") {
+            let wish = try cells.reading("wish", of: "the wait request for \(article)") {
                 try WishCodec.decode(try cells.bytes("wish"), member: member)
             }
             guard wish.article == article else {
-                throw cells.damage("wish", "it is for another article than \(article)")
+                throw cells.damage("wish", "it is for an article other than \(article)")
             }
             let session = try cells.optionalString("session")
             let id = session.flatMap { SessionID($0) }
@@ -133,18 +136,18 @@ struct BootReader {
             let article = try cells.article("article")
             let answer = try answer(of: cells, about: "an answer about \(article)")
             guard answer.article == article, answer.asker.key == (try cells.bytes32("asker"))
-            else { throw cells.damage("answer", "it is of another question about \(article)") }
+            else { throw cells.damage("answer", "it answers a different ask for \(article)") }
             return answer
         }
     }
 
-    /// The unseen answers to this member's questions, oldest first.
+    /// Returns the unseen answers to this member's asks, oldest first.
     private func heardAnswers() throws -> [HeardAnswer] {
         try rows("heard_answers", "ORDER BY asked").map { cells in
             let stamp = try cells.stamp("asked")
-            let answer = try answer(of: cells, about: "the answer to question \(stamp.value)")
+            let answer = try answer(of: cells, about: "the answer to ask \(stamp.value)")
             guard answer.ask == stamp, answer.asker == member else {
-                throw cells.damage("answer", "it is of another question than \(stamp.value)")
+                throw cells.damage("answer", "it answers an ask other than \(stamp.value)")
             }
             return HeardAnswer(
                 answer: answer, by: MemberID(try cells.bytes32("member")),
@@ -158,7 +161,7 @@ struct BootReader {
         }
     }
 
-    /// Oldest first.
+    /// Returns this member's application actions, oldest first.
     private func ownActions() throws -> [ApplicationAction] {
         try rows("own_actions", "ORDER BY lamport").map { cells in
             let stamp = try cells.stamp("lamport")
@@ -166,7 +169,7 @@ struct BootReader {
                 try ActionCodec.decode(try cells.bytes("action"), member: member)
             }
             guard action.id.lamport == stamp else {
-                throw cells.damage("action", "it is of another stamp than \(stamp.value)")
+                throw cells.damage("action", "it has a stamp other than \(stamp.value)")
             }
             return action
         }
@@ -181,7 +184,7 @@ struct BootReader {
         return promises
     }
 
-    /// The unseen notices, oldest first.
+    /// Returns the unseen notices, oldest first.
     private func notices() throws -> [Notice] {
         try rows("notices", "WHERE seen = 0 ORDER BY at, rowid").map { cells in
             guard let reason = LossReason(rawValue: try cells.string("reason")) else {
@@ -195,7 +198,7 @@ struct BootReader {
         }
     }
 
-    /// The claim that a notice names, if any.
+    /// Returns the winning claim of a notice, if any.
     private func winner(of cells: Cells, _ article: ArticleID) throws -> Claim? {
         guard !cells.isNull("winner") else { return nil }
         let member = MemberID(try cells.bytes32("winner_member"))
@@ -214,7 +217,7 @@ struct BootReader {
         return peers
     }
 
-    /// The key of the newest generation.
+    /// Returns the newsroom key of the newest generation.
     private func newsroomKey() throws -> NewsroomKey? {
         try rows("newsroom_keys", "ORDER BY generation DESC LIMIT 1").first.map { cells in
             NewsroomKey(

@@ -3,8 +3,8 @@ internal import GRDB
 internal import Newsroom
 internal import Replication
 
-/// The values of one row. GRDB's own subscripts trap where a cell holds another type than asked
-/// for; here that is damage, which is reported with the table and the column.
+/// Checked access to the values of one row. GRDB's subscripts trap if a value has an unexpected
+/// type. These methods throw `StorageError.damaged` with the table and column instead.
 struct Cells {
     let row: Row
     let table: String
@@ -25,7 +25,7 @@ struct Cells {
         return newsroom
     }
 
-    /// A whole number within the bounds of `Number`.
+    /// Returns an integer, which must be in the range of `Number`.
     func number<Number: FixedWidthInteger>(
         _ column: String, as type: Number.Type = Number.self
     ) throws(StorageError) -> Number {
@@ -65,12 +65,13 @@ struct Cells {
         return WallTime(millisecondsSinceEpoch: try number(column))
     }
 
-    /// A claim's id, from the columns `lamport` and `member`.
+    /// Returns the claim id in the columns `lamport` and `member`.
     func claimID() throws(StorageError) -> StampID {
         StampID(lamport: try stamp("lamport"), member: MemberID(try bytes32("member")))
     }
 
-    /// What `decode` makes of a cell of `thing`; what it throws is damage.
+    /// Runs `decode`, and reports any error as damage to `column`. `thing` names the value in the
+    /// message.
     func reading<Value>(
         _ column: String, of thing: String, _ decode: () throws -> Value
     ) throws(StorageError) -> Value {
@@ -81,9 +82,9 @@ struct Cells {
         }
     }
 
-    /// Says that a cell, or what it was read as, makes no sense.
+    /// Returns the error for an invalid value in `column`.
     func damage(_ column: String, _ cause: String? = nil) -> StorageError {
-        let reason = "the column `\(column)` of a row of `\(table)` makes no sense"
+        let reason = "the column `\(column)` of a row of `\(table)` is invalid"
         return .damaged(path: path, reason: cause.map { "\(reason) (\($0))" } ?? reason)
     }
 
@@ -91,7 +92,7 @@ struct Cells {
         Value.fromDatabaseValue(cell(column))
     }
 
-    /// A column that a damaged schema lacks holds nothing; GRDB would trap.
+    /// Returns null for a column that is missing from a damaged schema, where GRDB would trap.
     private func cell(_ column: String) -> DatabaseValue {
         row.hasColumn(column) ? row[column] : .null
     }

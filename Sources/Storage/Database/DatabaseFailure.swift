@@ -1,7 +1,8 @@
 internal import GRDB
 
 extension StorageError {
-    /// Runs `body`, and turns what SQLite or GRDB throw into an error that names the database.
+    /// Runs `body`, and converts SQLite and GRDB errors to a `StorageError` with the database's
+    /// path.
     static func naming<Value>(
         _ path: String, _ body: () throws -> Value
     ) throws(StorageError) -> Value {
@@ -12,7 +13,7 @@ extension StorageError {
         }
     }
 
-    /// What an error of SQLite's or GRDB's means for the database at `path`.
+    /// Converts an SQLite or GRDB error for the database at `path`.
     init(_ error: any Error, path: String) {
         if let error = error as? StorageError {
             self = error
@@ -27,9 +28,9 @@ extension StorageError {
         case .SQLITE_FULL: self = .full(path: path)
         case .SQLITE_CORRUPT, .SQLITE_NOTADB: self = .damaged(path: path, reason: message)
         case .SQLITE_BUSY, .SQLITE_LOCKED: self = .busy(path: path)
-        // What GRDB says once the connection was closed.
+        // GRDB reports this code after the connection has been closed.
         case .SQLITE_MISUSE: self = .closed(path: path)
-        // SQLite shares memory through a file; where that finds no room it says anything but so.
+        // SQLite reports misleading errors when the disk has no space for its shared-memory file.
         case _ where Files.isDiskFull(at: path): self = .full(path: path)
         default:
             self = .database(

@@ -2,32 +2,33 @@ internal import GRDB
 internal import Newsroom
 internal import Replication
 
-/// What a look into a database file found, before anything writes to it. The look is through a
-/// read-only connection: a file that is damaged or not ours stays as it is, to the byte.
+/// The result of inspecting a database file before any write. The connection is read-only, so a
+/// damaged file or another program's file stays unchanged.
 enum Inspection: Equatable {
     case absent
     case empty
-    /// A database of Byline in which nothing was founded or joined: `create` was cut short.
+    /// A Byline database without a newsroom, because `create` was interrupted.
     case vacant
-    /// A newsroom's database, and the member that it is for.
+    /// The database of this newsroom and member.
     case newsroom(NewsroomID, MemberID)
 
-    /// Looks into the database at `path`; `thoroughly` has SQLite check its whole structure.
+    /// Inspects the database at `path`. With `thoroughly`, SQLite also checks its whole structure.
     ///
-    /// - Throws: `StorageError` when it is damaged, another program's, or of a newer version.
+    /// - Throws: `StorageError` if it is damaged, belongs to another program, or was written by a
+    ///   newer version.
     static func of(_ path: String, thoroughly: Bool) throws(StorageError) -> Inspection {
         for file in [path, path + "-wal", path + "-shm"] {
-            // The newsroom's key is in it.
+            // These files contain the newsroom key.
             try Files.requireOwn(file, isSecret: true)
         }
         let size = try Files.size(of: path)
-        // SQLite takes an empty file as a new database, and would throw its log away.
+        // SQLite treats an empty file as a new database, and would discard its write-ahead log.
         guard let size, size > 0 else {
             guard try Files.size(of: path + "-wal") ?? 0 == 0 else {
                 throw .damaged(
                     path: path,
                     reason: (size == nil ? "it is missing" : "it is empty")
-                        + ", though its write-ahead log is there")
+                        + ", but its write-ahead log exists")
             }
             return size == nil ? .absent : .empty
         }
@@ -43,16 +44,19 @@ enum Inspection: Equatable {
             defer { try? queue.close() }
             return try queue.read { db in
                 let inspection = try look(into: db, path: path, thoroughly: thoroughly)
-                // SQLite pads a short last page with zeros. Only its log can hold the rest.
+                // SQLite pads a truncated last page with zeros. Only the write-ahead log can hold
+                // the missing data.
                 let page = try Int.fetchOne(db, sql: "PRAGMA page_size") ?? smallestDatabase
                 guard try Int(size).isMultiple(of: page) || Files.size(of: path + "-wal") ?? 0 > 0
-                else { throw StorageError.damaged(path: path, reason: "it ends within a page") }
+                else {
+                    throw StorageError.damaged(path: path, reason: "its last page is truncated")
+                }
                 return inspection
             }
         }
     }
 
-    /// The smallest page that a database can have; SQLite would found a new one in a single byte.
+    /// SQLite's minimum page size. SQLite would treat a one-byte file as a new database.
     private static let smallestDatabase = 512
 
     private static func look(

@@ -5,7 +5,7 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-// The tables of what a node remembers of its newsroom: `Newsroom.Memory`.
+// The tables that persist `Newsroom.Memory`, a node's last known state of its newsroom.
 
 extension RecordWriter {
     func write(_ record: MemoryRecord) throws {
@@ -67,7 +67,8 @@ extension RecordWriter {
 }
 
 extension BootReader {
-    /// A damaged row of what peers can supply again is left out, and does not stop the daemon.
+    /// Reads the persisted `Memory`. A damaged row whose data peers can resend is skipped, and does
+    /// not stop the daemon.
     func memory(_ meta: Cells) throws -> Memory {
         var memory = Memory()
         memory.peerEntries = try rows("peer_entries").compactMap { try? peerEntry($0) }
@@ -88,7 +89,8 @@ extension BootReader {
             unverified: Set(try rows("unverified_claims").map { try $0.article("article") }))
         let saves = try rows("saves", "ORDER BY article, lamport, member")
         memory.saves = saves.compactMap { try? save($0) }
-        // The journal has the same entries.
+        // If a save was damaged, import the saves again from the journal, which has the same
+        // entries.
         memory.hasImportedSaves =
             try meta.number("saves_imported", as: Int.self) == 1
             && memory.saves.count == saves.count

@@ -3,8 +3,8 @@
 /// `scripts/freeze` compiles this file and the two lists of migrations on their own to record them,
 /// so those three files import no other module.
 struct Migration: Equatable, Codable {
-    /// The name under which the database records that the step was applied.
+    /// The name under which the database records the applied migration.
     let name: String
-    /// The statements of the step.
+    /// The migration's SQL statements.
     let sql: String
 }

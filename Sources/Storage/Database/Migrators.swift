@@ -1,17 +1,17 @@
 internal import GRDB
 
 extension Schema {
-    /// Brings `byline.sqlite` to the newest schema.
+    /// The migrator for `byline.sqlite`.
     static var migrator: DatabaseMigrator { DatabaseMigrator(migrations) }
 }
 
 extension JournalSchema {
-    /// Brings `journal.sqlite` to the newest schema.
+    /// The migrator for `journal.sqlite`.
     static var migrator: DatabaseMigrator { DatabaseMigrator(migrations) }
 }
 
 extension DatabaseMigrator {
-    /// A migrator that applies each of `migrations` in its own transaction.
+    /// Creates a migrator that applies each of `migrations` in its own transaction.
     init(_ migrations: [Migration]) {
         self.init()
         for migration in migrations {

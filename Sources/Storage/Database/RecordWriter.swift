@@ -4,13 +4,13 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Carries out records within a transaction.
+/// Writes records to the database within a transaction.
 struct RecordWriter {
-    /// In the transaction that is written.
+    /// The connection, inside a write transaction.
     let db: Database
     let path: String
 
-    /// Notes whose database this is; there is one row for good.
+    /// Inserts the single, permanent `meta` row, which identifies the newsroom and the member.
     func found(newsroom: NewsroomID, member: MemberID) throws {
         try run(
             "INSERT INTO meta (only_row, newsroom, member, ceiling) VALUES (1, ?, ?, 0)",
@@ -87,7 +87,7 @@ struct RecordWriter {
     }
 
     private func raiseCeiling(to stamp: LamportStamp) throws {
-        // A damaged one is replaced, whatever it says.
+        // A damaged ceiling is replaced, regardless of its value.
         let highest = "max(?1, iif(ceiling = ~ceiling_inverse, ceiling, 0))"
         try run(
             "UPDATE meta SET ceiling = \(highest), ceiling_inverse = ~\(highest)",
@@ -98,12 +98,13 @@ struct RecordWriter {
         try run(
             "INSERT OR REPLACE INTO newsroom_keys (generation, secret) VALUES (?, ?)",
             [Int64(key.generation), key.secret.data])
-        // An older key opens nothing any more, and the facts bring it back should it be needed.
+        // Older keys are no longer used, and can be recovered from the facts if needed.
         try run("DELETE FROM newsroom_keys WHERE generation <> ?", [Int64(key.generation)])
     }
 
-    /// Keeps the first promise of a term: the same one again changes nothing, another is refused.
-    /// Of the terms beyond the cap each claimant's newest stays: its claim may still stand.
+    /// Stores the first promise of a term. Repeating it has no effect, and a different promise
+    /// throws. Terms beyond the limit are deleted, except for each claimant's newest, whose claim
+    /// may still be active.
     private func promise(_ article: ArticleID, _ term: Term, _ claim: StampID) throws {
         try run(
             """
@@ -136,8 +137,8 @@ struct RecordWriter {
         guard first == claim else { throw StorageError.promiseBroken(article, term, first: first) }
     }
 
-    /// A notice that is there already, seen or not, stays as it is: its editor hears of the loss
-    /// once.
+    /// Stores a notice unless it already exists, seen or not, so that the editor is notified of a
+    /// loss only once.
     private func add(_ notice: Notice) throws {
         try run(
             """
@@ -153,8 +154,8 @@ struct RecordWriter {
         try pruneNotices()
     }
 
-    /// Keeps the newest notices of each kind, and seen ones no longer than their time; the
-    /// time is the one at which the daemon last said it was alive.
+    /// Deletes seen notices past their retention period, then keeps only the newest seen and unseen
+    /// notices. Age is measured from `last_alive`, the last time that the daemon recorded.
     private func pruneNotices() throws {
         try run(
             """
@@ -173,7 +174,7 @@ struct RecordWriter {
         }
     }
 
-    /// A released claim loses its owners.
+    /// Stores one of this member's claims. Storing a released claim clears its owners.
     private func keep(_ claim: Claim, written: WallTime) throws {
         try run(
             """
@@ -228,7 +229,7 @@ struct RecordWriter {
         }
     }
 
-    /// Keeps an own action, and forgets those beyond the window.
+    /// Stores one of this member's actions, and deletes those outside the action window.
     private func keep(_ action: ApplicationAction) throws {
         try run(
             "INSERT OR REPLACE INTO own_actions (lamport, action) VALUES (?, ?)",
@@ -236,7 +237,8 @@ struct RecordWriter {
         try db.keepNewest(NewsroomLimits.actionWindow, of: "own_actions", by: "lamport")
     }
 
-    /// Puts an address before all others, and forgets those beyond the cap.
+    /// Stores a peer's address as the most recent, and deletes the oldest addresses beyond the
+    /// limit.
     private func reached(_ member: MemberID, at endpoint: Endpoint) throws {
         try run(
             "INSERT OR REPLACE INTO peers (host, port, member) VALUES (?, ?, ?)",
@@ -250,7 +252,7 @@ struct RecordWriter {
 }
 
 extension Database {
-    /// Forgets all rows but the `count` with the highest keys.
+    /// Deletes all rows except the `count` with the highest keys.
     func keepNewest(_ count: Int, of table: String, by key: String) throws {
         let oldest = "SELECT \(key) FROM \(table) ORDER BY \(key) DESC LIMIT 1 OFFSET ?"
         try cachedStatement(sql: "DELETE FROM \(table) WHERE \(key) <= (\(oldest))")

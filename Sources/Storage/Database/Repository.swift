@@ -2,21 +2,21 @@ internal import GRDB
 public import Newsroom
 public import Replication
 
-/// The one way to `byline.sqlite`. Every write is one transaction and is on the disk when it
-/// returns (SQLite's write-ahead log, `synchronous=FULL`: a promise may not be forgotten).
+/// The only interface to `byline.sqlite`. Every write is one transaction, and is durable when it
+/// completes. The database uses a write-ahead log with `synchronous=FULL`, because a promise must
+/// never be lost.
 ///
-/// All writes, of either form, run on one serial queue in the order of the calls.
+/// Synchronous and asynchronous writes run on one serial queue, in call order.
 public final class Repository: Sendable {
     private let path: String
     private let queue: DatabaseQueue
-    /// The directory with the old files, if the database was upgraded as it was opened.
+    /// The backup directory, if the database was upgraded when it was opened.
     public let backup: String?
 
-    /// Opens the database at `path`, having looked into it first, and brings it to the newest
-    /// schema.
+    /// Inspects and opens the database at `path`, and migrates it to the current schema.
     ///
-    /// - Throws: `StorageError` when the database is damaged, another program's, or of a newer
-    ///   version; it is then as it was.
+    /// - Throws: `StorageError` if the database is damaged, belongs to another program, or was
+    ///   written by a newer version. The file is then unchanged.
     init(path: String, pages: Int = StorageLimits.databasePages) throws(StorageError) {
         self.path = path
         let found = try Inspection.of(path, thoroughly: true)
@@ -40,7 +40,7 @@ public final class Repository: Sendable {
         }
     }
 
-    /// Founds: notes whose database this is, with the first records, in one transaction.
+    /// Stores the newsroom, the member and the first records in one transaction.
     func found(
         newsroom: NewsroomID, member: MemberID, records: [Newsroom.Record]
     ) throws(StorageError) {
@@ -50,11 +50,11 @@ public final class Repository: Sendable {
         }
     }
 
-    /// What a daemon of `member` in `newsroom` starts from. Facts and claims are verified anew;
-    /// what the machine gives (port, entropy, named peers) is left at zero.
+    /// Loads the startup state of `member` in `newsroom`, and validates the facts and claims again.
+    /// The values that the daemon supplies (port, entropy, configured peers) are left empty.
     ///
-    /// - Throws: `StorageError.damaged` naming what does not verify; `otherMember` or
-    ///   `otherNewsroom` when the database is not theirs.
+    /// - Throws: `StorageError.damaged`, which names the invalid data, or `otherMember` or
+    ///   `otherNewsroom` if the database has another owner.
     public func load(
         member: MemberID, newsroom: NewsroomID
     ) throws(StorageError) -> Boot {
@@ -65,10 +65,10 @@ public final class Repository: Sendable {
         }
     }
 
-    /// Writes all records or none; they are on the disk when it returns.
+    /// Writes the records atomically. They are durable when the call returns.
     ///
-    /// - Throws: `StorageError.full` when there is no room (a later write may succeed), or
-    ///   another case when the database failed.
+    /// - Throws: `StorageError.full` if there is no space (a later write may succeed), or another
+    ///   case if the database fails.
     public func write(_ records: [Newsroom.Record]) throws(StorageError) {
         try write { try $0.write(records) }
     }
@@ -79,9 +79,9 @@ public final class Repository: Sendable {
         }
     }
 
-    /// Writes all records or none without making the caller wait. `completion` is called on the
-    /// repository's queue, in the order of the calls, once the records are on the disk or have
-    /// failed as in `write(_:)`.
+    /// Writes the records atomically without blocking the caller. `completion` runs on the
+    /// repository's queue, in call order, once the records are durable or have failed as in
+    /// `write(_:)`.
     public func write(
         _ records: [Newsroom.Record],
         completion: @escaping @Sendable (Result<Void, StorageError>) -> Void
@@ -93,7 +93,7 @@ public final class Repository: Sendable {
         }
     }
 
-    /// Waits for the writes under way, and closes the database; later writes fail with `closed`.
+    /// Waits for pending writes and closes the database. Later writes fail with `closed`.
     public func close() throws(StorageError) {
         try StorageError.naming(path) { try queue.close() }
     }

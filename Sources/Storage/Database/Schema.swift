@@ -1,5 +1,4 @@
-/// The tables of `byline.sqlite`. A migration that was released is never altered; a change is a
-/// migration of its own.
+/// The tables of `byline.sqlite`. Never edit a released migration; add a new one.
 enum Schema {
     /// Marks the database as Byline's (SQLite's `application_id`): "Byln".
     static let applicationID: Int64 = 0x4279_6C6E
@@ -23,8 +22,8 @@ enum Schema {
         Migration(name: "away note", sql: awayNote),
     ]
 
-    // Articles are blobs of UTF-8, as they are compared byte by byte. In `peers` the key rises
-    // with every contact, so it is also the order in which members were last reached.
+    // Article ids are UTF-8 blobs, because they are compared byte by byte. The key of `peers`
+    // increases with every contact, so it orders members by when they were last reached.
     private static let newsroom = """
         CREATE TABLE meta (
             only_row INTEGER PRIMARY KEY CHECK (only_row = 1),
@@ -90,15 +89,16 @@ enum Schema {
         ) STRICT, WITHOUT ROWID;
         """
 
-    // The ids of the sessions that have a claim open, in order, with spaces between them.
+    // `sessions` holds the ids of the sessions that have the claim open, in order, separated by
+    // spaces.
     private static let sessions = """
         ALTER TABLE own_claims ADD COLUMN sessions TEXT NOT NULL DEFAULT '';
         ALTER TABLE own_claims ADD COLUMN lasting INTEGER NOT NULL DEFAULT 1
             CHECK (lasting IN (0, 1));
         """
 
-    // A notice may name no winner, and stays until it was seen. SQLite cannot take a NOT NULL away,
-    // so the table is made anew; the order of the rows is that of the notices.
+    // A notice may have no winner, and is kept until it is seen. SQLite cannot drop a NOT NULL
+    // constraint, so the table is rebuilt. Row order is preserved, because it orders the notices.
     private static let persons = """
         CREATE TABLE notices_until_seen (
             lamport INTEGER NOT NULL,
@@ -119,7 +119,7 @@ enum Schema {
         ALTER TABLE notices_until_seen RENAME TO notices;
         """
 
-    // A question has one answer that counts, and a seen one is of no more use: its row goes.
+    // Each ask has one effective answer. A received answer's row is deleted once it has been seen.
     private static let answers = """
         CREATE TABLE own_answers (
             article BLOB NOT NULL,
@@ -143,7 +143,7 @@ enum Schema {
         ALTER TABLE facts ADD COLUMN seen INTEGER NOT NULL DEFAULT 0 CHECK (seen IN (0, 1));
         """
 
-    // Any other number would pass as a ceiling: a flipped bit shows only beside its inverse.
+    // Any number is a plausible ceiling, so its inverse is stored too, to detect a flipped bit.
     private static let ceilingTwice = """
         ALTER TABLE meta ADD COLUMN ceiling_inverse INTEGER NOT NULL DEFAULT -1;
         UPDATE meta SET ceiling_inverse = ~ceiling;
@@ -163,8 +163,8 @@ enum Schema {
         ALTER TABLE own_wishes ADD COLUMN ask_deadline INTEGER;
         """
 
-    // Peers' entries are relayed after a restart, and one bad signature costs a whole message. The
-    // checksum finds damage much faster than verifying every signature again would.
+    // Peers' entries are relayed after a restart, and one bad signature invalidates a whole
+    // message. The checksum detects damage much faster than verifying every signature again.
     private static let memory = """
         CREATE TABLE peer_entries (
             member BLOB NOT NULL CHECK (length(member) = 32),

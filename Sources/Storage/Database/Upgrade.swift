@@ -1,23 +1,23 @@
 internal import GRDB
 internal import Glibc
 
-/// Brings a database that an earlier version wrote to the current schema, completely or not at all.
+/// Atomically upgrades a database that an earlier version wrote to the current schema.
 ///
-/// The file is first copied to the home's backup directory. All migrations then run on a copy in
-/// memory, which replaces the file's content in one transaction. After a crash or a full disk at
-/// any point the file is either unchanged or fully upgraded.
+/// All migrations run on a copy in memory. The file is then copied to the home's backup directory,
+/// and the upgraded copy replaces its content in one transaction. After a crash or a full disk at
+/// any point, the file is either unchanged or fully upgraded.
 struct Upgrade {
     /// The format that this version writes. Raise it with the first new migration after a release.
     static let format = 4
 
     let path: String
     let migrator: DatabaseMigrator
-    /// Rewrites a database of format 1 so that `migrator` can continue; leaves any other alone.
+    /// Converts a format 1 database so that `migrator` can continue. Does nothing to other formats.
     let leaveFormat1: (Database) throws -> Void
 
-    /// Creates or upgrades the schema; returns the directory of the backup if it made one.
+    /// Creates or upgrades the schema. Returns the backup directory if it made a backup.
     ///
-    /// - Parameter verify: throws if the upgraded copy cannot be used.
+    /// - Parameter verify: Throws if the upgraded copy is unusable.
     @discardableResult
     func run(
         on queue: DatabaseQueue, verify: (Database) throws -> Void = { _ in }
@@ -39,7 +39,8 @@ struct Upgrade {
         return directory
     }
 
-    /// A backup gets its name only once it is complete.
+    /// Backs up the database and returns the directory. The backup gets its final name only when it
+    /// is complete.
     private func backUp(_ queue: DatabaseQueue) throws -> String {
         let home = Files.parent(of: path)
         let directory = home + "/backup-before-format-\(Self.format)"

@@ -1,23 +1,24 @@
 internal import GRDB
 
 extension Database {
-    /// When a transaction is on the disk (SQLite's `synchronous`).
+    /// When a transaction becomes durable (SQLite's `synchronous`).
     enum Synchronous: Int {
-        /// Some time after its end.
+        /// Some time after the commit.
         case normal = 1
-        /// At its end.
+        /// At the commit.
         case full = 2
     }
 
-    /// Writes to a log first, and marks a new database as the program's with this id.
+    /// Enables the write-ahead log, and sets the application id of a new database.
     func useWriteAheadLog(of applicationID: Int64, _ synchronous: Synchronous) throws {
-        // Marked before the first table, so that a database cut short is known as ours.
+        // Set the id before creating any table, so that a half-created database is recognized as
+        // ours.
         if try Int64.fetchOne(self, sql: "PRAGMA application_id") == 0 {
             try execute(sql: "PRAGMA application_id = \(applicationID)")
         }
         try execute(sql: "PRAGMA journal_size_limit = \(StorageLimits.logBytes)")
-        // GRDB's own WAL set-up would lower `synchronous` to NORMAL, and SQLite says nothing when
-        // a file system cannot do what is asked for.
+        // GRDB's WAL setup would lower `synchronous` to NORMAL. Read both settings back, because
+        // SQLite reports no error if the file system does not support them.
         let journal = try String.fetchOne(self, sql: "PRAGMA journal_mode = WAL")
         try execute(sql: "PRAGMA synchronous = \(synchronous.rawValue)")
         guard journal == "wal",
@@ -25,7 +26,7 @@ extension Database {
         else {
             throw DatabaseError(
                 resultCode: .SQLITE_CANTOPEN,
-                message: "this file system cannot hold a write-ahead log")
+                message: "this file system does not support a write-ahead log")
         }
     }
 }

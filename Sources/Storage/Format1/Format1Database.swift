@@ -4,14 +4,15 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// `byline.sqlite` in format 1. Its seven migrations have the names of format 2's first seven, but
-/// three of them made other tables. This makes those tables what format 2's migrations make.
+/// Upgrades `byline.sqlite` from format 1. Its seven migrations have the same names as the first
+/// seven of format 2, but three of them created different tables. The upgrade converts those tables
+/// to format 2.
 struct Format1Database {
     let db: Database
     let path: String
 
-    /// The newsroom that `meta` names in any format. Format 1 has all 32 bytes of the genesis
-    /// digest.
+    /// Returns the newsroom id in `meta`, in any format. Format 1 stores all 32 bytes of the
+    /// genesis digest.
     static func newsroom(in meta: Cells) throws(StorageError) -> NewsroomID {
         guard let digest = Bytes32(try meta.bytes("newsroom")) else {
             return try meta.newsroom("newsroom")
@@ -19,11 +20,12 @@ struct Format1Database {
         return NewsroomID(of: FactID(digest))
     }
 
-    /// Does nothing to a database of another format.
+    /// Upgrades a format 1 database. Does nothing to other formats.
     func upgrade() throws {
         guard try db.tableExists("delivered_actions") else { return }
         try upgradeClaims()
-        // Subscribers keep their own place in the application actions now.
+        // `delivered_actions` is obsolete: subscribers track their own position in the application
+        // actions.
         try db.execute(
             sql: """
                 DROP TABLE delivered_actions;

@@ -1,6 +1,7 @@
 internal import GRDB
 
-/// `journal.sqlite` in format 1. Its changes are today's, but its migrations had other names.
+/// Upgrades `journal.sqlite` from format 1, which has the current `changes` table but different
+/// migration names.
 enum Format1Journal {
     private static let migrations: Set = ["1 journal", "outside"]
 
@@ -8,8 +9,9 @@ enum Format1Journal {
         try JournalSchema.migrator.appliedIdentifiers(db) == migrations
     }
 
-    /// Makes the journal what format 2's first migration makes; does nothing to another format.
-    /// How far other journals were compared is dropped, so they are compared once more.
+    /// Converts a format 1 journal to the schema of format 2's first migration. Does nothing to
+    /// other formats. The cursors into peers' journals are dropped, so those journals are compared
+    /// again.
     static func upgrade(_ db: Database) throws {
         guard try isFormat1(db) else { return }
         try db.execute(

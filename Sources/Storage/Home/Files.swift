@@ -1,54 +1,55 @@
 internal import Glibc
 internal import PrivateFiles
 
-/// The few file operations that a home needs, with errors that name the file.
+/// File operations for the home directory, with errors that name the file.
 enum Files {
     static func exists(_ path: String) throws(StorageError) -> Bool {
         try status(of: path) != nil
     }
 
-    /// The bytes in the file, or nil if there is none.
+    /// Returns the file's size in bytes, or nil if it does not exist.
     static func size(of path: String) throws(StorageError) -> Int? {
         try status(of: path).map { Int($0.st_size) }
     }
 
-    /// Whether a directory is at `path`; a file there is an error.
+    /// Returns whether a directory exists at `path`. Throws if another kind of file is there.
     static func directoryExists(_ path: String) throws(StorageError) -> Bool {
         guard let status = try status(of: path) else { return false }
         guard status.st_mode & S_IFMT == S_IFDIR else { throw .notADirectory(path: path) }
         return true
     }
 
-    /// Makes a directory of mode 0700, and those above it that are missing.
+    /// Creates a directory and any missing parents, with mode 0700.
     static func makeDirectory(_ path: String) throws(StorageError) {
         guard try !directoryExists(path) else { return }
         let above = parent(of: path)
         try makeDirectory(above)
-        // Another process may have made it meanwhile.
+        // Another process may have created it since the check.
         guard mkdir(path, 0o700) == 0 || errno == EEXIST else {
             throw .file(path: path, operation: .makeDirectory, errno: errno)
         }
         try syncDirectory(above)
     }
 
-    /// Checks that a directory is its user's, and that nobody can put another in its place.
+    /// Checks that a directory belongs to this user, and that no other user can replace it.
     static func requireOwnDirectory(_ path: String) throws(StorageError) {
         do { try PrivateFile.checkDirectory(path) } catch { throw .exposed(error) }
     }
 
-    /// Checks that a file, where there is one, is its user's; nobody else may read a secret.
+    /// Checks that a file, if it exists, belongs to this user. With `isSecret`, other users must
+    /// not be able to read it.
     static func requireOwn(_ path: String, isSecret: Bool) throws(StorageError) {
         do { _ = try PrivateFile.check(path, isSecret: isSecret) } catch { throw .exposed(error) }
     }
 
-    /// Checks that files can be made in a directory, or a file written.
+    /// Checks that a file or directory is readable and writable.
     static func requireWritable(_ path: String) throws(StorageError) {
         guard access(path, R_OK | W_OK) == 0 else {
             throw .file(path: path, operation: .write, errno: errno)
         }
     }
 
-    /// Whether the disk of a file, or this user's quota on it, has no room left for what SQLite
+    /// Returns whether the file's disk, or this user's quota on it, lacks the space that SQLite
     /// needs to open a database.
     static func isDiskFull(at path: String) -> Bool {
         var disk = statvfs()
@@ -75,7 +76,7 @@ enum Files {
         return fsync(descriptor) != 0 && errno == EDQUOT
     }
 
-    /// Opens a file; the caller closes the descriptor. It is not handed to programs started later.
+    /// Opens a file with close-on-exec set. The caller closes the descriptor.
     static func open(
         _ path: String, _ flags: Int32, mode: mode_t = 0o600
     ) throws(StorageError) -> Int32 {
@@ -84,7 +85,7 @@ enum Files {
         return descriptor
     }
 
-    /// Writes all bytes from the descriptor's position on, and brings them to the disk.
+    /// Writes all bytes at the descriptor's position, and syncs the file to disk.
     static func write(
         _ bytes: [UInt8], to descriptor: Int32, path: String
     ) throws(StorageError) {
@@ -101,7 +102,7 @@ enum Files {
         }
     }
 
-    /// Up to `limit` bytes from the descriptor's position on.
+    /// Reads up to `limit` bytes at the descriptor's position.
     static func read(
         upTo limit: Int, from descriptor: Int32, path: String
     ) throws(StorageError) -> [UInt8] {
@@ -111,7 +112,7 @@ enum Files {
         return Array(bytes[..<count])
     }
 
-    /// Makes an empty file of mode 0600 unless one is there: SQLite gives its other files the
+    /// Creates an empty file with mode 0600 unless it exists. SQLite gives its auxiliary files the
     /// same mode.
     static func makePrivate(_ path: String) throws(StorageError) {
         try requireOwn(path, isSecret: false)
@@ -119,7 +120,7 @@ enum Files {
         try syncDirectory(parent(of: path))
     }
 
-    /// Brings a directory's names to the disk.
+    /// Syncs a directory's entries to disk.
     static func syncDirectory(_ path: String) throws(StorageError) {
         let descriptor = try open(path, O_RDONLY | O_DIRECTORY)
         defer { close(descriptor) }
@@ -128,7 +129,7 @@ enum Files {
         }
     }
 
-    /// The path from the root, without slashes at its end.
+    /// Returns the absolute path, without trailing slashes.
     static func absolute(_ path: String) -> String {
         var bytes = Array(path.utf8)
         if bytes.first != slash, let here = getcwd(nil, 0) {
@@ -140,12 +141,12 @@ enum Files {
     }
 
     static func parent(of path: String) -> String {
-        // By bytes: a combining accent after a slash would hide it among the characters.
+        // Search bytes, because a slash and a following combining accent form one `Character`.
         guard let last = path.utf8.lastIndex(of: slash), last > path.startIndex else { return "/" }
         return absolute(String(path[..<last]))
     }
 
-    /// The last part of a path.
+    /// Returns the last component of a path.
     static func name(of path: String) -> String {
         String(
             decoding: path.utf8.split(separator: slash).last.map(Array.init) ?? [], as: UTF8.self)

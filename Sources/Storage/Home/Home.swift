@@ -2,20 +2,20 @@ public import Newsroom
 internal import Replication
 public import Wire
 
-/// The directory of one daemon: its identity key, its database, its journal of lock changes, and
-/// the lock that keeps a second daemon out. The directory and all in it are the owner's alone.
+/// A daemon's directory: its identity key, its database, its journal of lock changes, and the lock
+/// that excludes a second daemon. The directory and its contents are private to their owner.
 public struct Home: Sendable {
-    /// The directory, from the root.
+    /// The directory's absolute path.
     public let path: String
-    /// Who the daemon is.
+    /// The daemon's key pair.
     public let identity: Identity
-    /// The newsroom that it belongs to.
+    /// The newsroom that the daemon belongs to.
     public let newsroom: NewsroomID
 
-    /// Opens the home of a member.
+    /// Opens a member's home.
     ///
-    /// - Throws: `StorageError.noNewsroom` where nothing was founded or joined, or another case
-    ///   when the key or the database cannot be used; nothing is changed then.
+    /// - Throws: `StorageError.noNewsroom` if no newsroom was founded or joined there, or another
+    ///   case if the key or the database is unusable. Nothing is modified on failure.
     public static func open(at path: String) throws(StorageError) -> Home {
         let path = Files.absolute(path)
         guard try Files.directoryExists(path) else { throw .noNewsroom(home: path) }
@@ -34,10 +34,10 @@ public struct Home: Sendable {
         }
     }
 
-    /// Makes a home for the key of a machine that is about to found a newsroom or to join one, and
-    /// gives that key. A try that was cut short goes on with the same one.
+    /// Creates a home with an identity key, before founding or joining a newsroom, and returns the
+    /// key. A retry after an interruption reuses the same key.
     ///
-    /// - Throws: as `create`.
+    /// - Throws: The same errors as `create`.
     public static func begin(at path: String) throws(StorageError) -> Identity {
         let path = Files.absolute(path)
         let lock = try takeVacant(path)
@@ -48,13 +48,12 @@ public struct Home: Sendable {
         return identity
     }
 
-    /// Makes a home, with the directories above it, for a newsroom that was founded or joined.
-    /// If it is cut short, the same call made again completes it.
+    /// Creates the home, including parent directories, for a newsroom that was founded or joined.
+    /// If the call is interrupted, repeating it completes the home.
     ///
-    /// - Parameter records: What is known so far; the newsroom's genesis is among it.
-    /// - Throws: `StorageError.holdsNewsroom` when the home is taken, `otherKey` when it holds
-    ///   another identity, `locked` when a daemon runs on it, or another case when the disk
-    ///   refuses.
+    /// - Parameter records: The initial records, which include the newsroom's genesis.
+    /// - Throws: `StorageError.holdsNewsroom` if the home already has a newsroom, `otherKey` if it
+    ///   has another identity, `locked` if a daemon is using it, or another case for a disk error.
     public static func create(
         at path: String, identity: Identity, newsroom: NewsroomID, records: [Record]
     ) throws(StorageError) {
@@ -69,7 +68,7 @@ public struct Home: Sendable {
         lock.release()
     }
 
-    /// Takes a home that belongs to no newsroom yet, and makes its directory if need be.
+    /// Locks a home that has no newsroom yet, and creates its directory if needed.
     private static func takeVacant(_ path: String) throws(StorageError) -> HomeLock {
         try Files.makeDirectory(path)
         try Files.requireOwnDirectory(path)
@@ -83,27 +82,27 @@ public struct Home: Sendable {
         return lock
     }
 
-    /// Takes the home for this process, until the lock is released or goes out of scope.
+    /// Locks the home for this process, until the lock is released or goes out of scope.
     ///
-    /// - Throws: `StorageError.locked`, with the id of the process that has it.
+    /// - Throws: `StorageError.locked`, with the id of the process that holds the lock.
     public func lock() throws(StorageError) -> HomeLock {
         try HomeLock(home: path, path: Home.lockPath(in: path))
     }
 
-    /// Opens the home's database; the caller holds the home's lock.
+    /// Opens the home's database. The caller must hold the home's lock.
     ///
-    /// - Throws: `StorageError` when the database is damaged or was written by a newer version;
-    ///   nothing is changed then.
+    /// - Throws: `StorageError` if the database is damaged or was written by a newer version. The
+    ///   file is then unchanged.
     public func repository() throws(StorageError) -> Repository {
         try Repository(path: Home.databasePath(in: path))
     }
 
-    /// Opens the home's journal of lock changes, or begins one; the caller holds the home's lock.
+    /// Opens or creates the home's journal of lock changes. The caller must hold the home's lock.
     ///
     /// - Parameters:
-    ///   - days: how long a change is kept.
-    ///   - onFailure: told of each write that failed, on a queue of the journal's.
-    /// - Throws: `StorageError.journal`; a daemon can do without.
+    ///   - days: The retention period for changes.
+    ///   - onFailure: Called when writes start to fail, on one of the journal's queues.
+    /// - Throws: `StorageError.journal`. The daemon can run without a journal.
     public func journal(
         keeping days: Int, onFailure: @escaping @Sendable (StorageError) -> Void
     ) throws(StorageError) -> Journal {

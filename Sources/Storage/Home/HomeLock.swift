@@ -1,13 +1,13 @@
 internal import Glibc
 
-/// Holds a home for one process, from `Home.lock()` until it is released or goes out of scope.
-/// The system drops the lock when the process dies, so a file left behind is no obstacle.
+/// An exclusive lock on a home, held from `Home.lock()` until it is released or goes out of scope.
+/// The kernel releases it when the process dies, so a leftover lock file is harmless.
 public struct HomeLock: ~Copyable, Sendable {
     private let descriptor: Int32
 
-    /// Takes the lock and leaves this process's id and its machine's name in the file.
+    /// Acquires the lock, and writes the process id and host name to the lock file.
     init(home: String, path: String) throws(StorageError) {
-        // What it says is replaced: it may be nobody's file but the daemon's.
+        // The file is overwritten, so it must belong to the daemon's user.
         try Files.requireOwn(path, isSecret: false)
         let descriptor = try Files.open(path, O_RDWR | O_CREAT | O_NOFOLLOW)
         do throws(StorageError) {
@@ -23,10 +23,10 @@ public struct HomeLock: ~Copyable, Sendable {
         close(descriptor)
     }
 
-    /// Lets another process have the home.
+    /// Releases the lock.
     public consuming func release() {}
 
-    /// This machine's host name: a home on a network file system may be in use by another.
+    /// This machine's host name. A home on a network file system may be locked by another machine.
     static let machine: String = {
         var name = [CChar](repeating: 0, count: 256)
         guard gethostname(&name, name.count - 1) == 0 else { return "unknown" }

@@ -2,14 +2,15 @@ internal import Glibc
 internal import Replication
 internal import Wire
 
-/// The file with the member's private key: the 32 bytes of its Ed25519 seed (RFC 8032), of mode
-/// 0600. It is written once and never replaced.
+/// The member's private key file: the 32-byte Ed25519 seed (RFC 8032), with mode 0600. It is
+/// written once and never replaced.
 struct IdentityFile {
     let path: String
 
-    /// The identity.
+    /// Reads the identity.
     ///
-    /// - Throws: `StorageError` when it is missing, of a wrong size, or open to others.
+    /// - Throws: `StorageError` if the file is missing, has the wrong size, or is accessible to
+    ///   other users.
     func read() throws(StorageError) -> Identity {
         guard try Files.exists(path) else { throw .keyMissing(path: path) }
         try Files.requireOwn(path, isSecret: true)
@@ -27,10 +28,10 @@ struct IdentityFile {
         return identity
     }
 
-    /// Writes the key of a new identity, or finds it written by a try that was cut short. The file
-    /// appears whole or not at all; the caller holds the home's lock.
+    /// Atomically writes a new identity's key, unless an interrupted attempt already wrote it. The
+    /// caller must hold the home's lock.
     ///
-    /// - Throws: `StorageError.otherKey` when another identity's key is there.
+    /// - Throws: `StorageError.otherKey` if the file holds another identity's key.
     func write(_ identity: Identity) throws(StorageError) {
         guard try !Files.exists(path) else {
             let present = try read()
@@ -40,12 +41,12 @@ struct IdentityFile {
             return
         }
         let unfinished = path + ".new"
-        // What a try that was cut short left here was never anyone's key.
+        // A temporary file from an interrupted attempt was never used as a key.
         unlink(unfinished)
         let descriptor = try Files.open(unfinished, O_WRONLY | O_CREAT | O_EXCL)
         defer { close(descriptor) }
         try Files.write(identity.seed, to: descriptor, path: unfinished)
-        // Unlike a rename, a link never takes the place of another file.
+        // Unlike `rename`, `link` never replaces an existing file.
         guard link(unfinished, path) == 0 else {
             throw .file(path: path, operation: .link, errno: errno)
         }

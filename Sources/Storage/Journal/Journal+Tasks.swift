@@ -4,14 +4,14 @@ public import Newsroom
 internal import Replication
 internal import Wire
 
-// What the exchange with other members' journals has this one do.
+// The tasks that synchronize this journal with other members' journals.
 
 extension Journal {
-    /// Does a task; returns at once. Tasks are done in the order of the calls, on a queue of their
-    /// own: a certificate has hundreds of signatures to verify, and no write waits for that.
+    /// Queues a task and returns immediately. Tasks run in call order on a separate queue, so that
+    /// no write waits while the hundreds of signatures in a certificate are verified.
     ///
-    /// - Parameter answered: takes what came of it, on that queue; not called for tasks that have
-    ///   no answer.
+    /// - Parameter answered: Receives the result on that queue. Not called for tasks without a
+    ///   result.
     public func carryOut(
         _ task: JournalTask, at now: Time, answered: @escaping @Sendable (JournalAnswer) -> Void
     ) {
@@ -21,7 +21,7 @@ extension Journal {
         }
     }
 
-    /// What comes of a task; nil for one that has no answer.
+    /// Runs a task and returns its result, or nil if it has none.
     func answer(to task: JournalTask) -> JournalAnswer? {
         do {
             guard !isClosed else { throw StorageError.closed(path: path) }
@@ -45,7 +45,7 @@ extension Journal {
         }
     }
 
-    // MARK: Telling
+    // MARK: Answering peers
 
     private func told(_ question: HistoryMessage) throws -> HistoryMessage? {
         switch question {
@@ -99,7 +99,7 @@ extension Journal {
         UInt64(bitPattern: try Int64.fetchOne(db, sql: "SELECT number FROM journal") ?? 0)
     }
 
-    /// The entries of the newest releases that record saves, oldest first.
+    /// Returns the entries of the newest releases that record saves, oldest first.
     private func saves() throws -> [NewsroomEntry] {
         try queue.read { db in
             try Row.fetchAll(
@@ -155,7 +155,7 @@ extension Journal {
         }
     }
 
-    // MARK: Adopting
+    // MARK: Importing
 
     private func adopt(
         _ changes: [HistoryChange], from witness: MemberID, of members: Set<MemberID>,
@@ -173,7 +173,8 @@ extension Journal {
         return .adopted(new: new, refused: changes.count - entries.count, saves: entries.saves)
     }
 
-    /// Takes an entry for the one that tells the same change, if it tells it better.
+    /// Replaces the stored entry for the same change if `fresh` takes precedence. Returns whether
+    /// it did.
     private func replace(
         _ fresh: JournalEntry, from witness: MemberID, in db: Database
     ) throws -> Bool {

@@ -6,32 +6,32 @@ internal import Replication
 internal import Synchronization
 internal import Wire
 
-/// The local journal of lock changes, `journal.sqlite`: who claimed, released and lost what, each
-/// change once, with the signed entry as evidence.
+/// The local journal of lock changes, `journal.sqlite`. It records each claim, release and loss
+/// once, with the signed entry as evidence.
 ///
-/// It is a file of its own, apart from the promises: no write that something waits for ever waits
-/// for the journal's, a flood of claims fills no room that a promise needs, and its loss costs no
-/// lock. So it is not brought to the disk at each commit (`synchronous=NORMAL`): a power cut may
-/// take the last changes, never the rest.
+/// It is separate from the database of promises, so a critical write never waits for the journal, a
+/// flood of claims cannot use up that database's size limit, and losing the journal loses no lock.
+/// Commits are therefore not synced to disk (`synchronous=NORMAL`). A power failure may lose the
+/// latest changes, but never earlier ones.
 public final class Journal: Sendable {
     let path: String
     let newsroom: NewsroomID
     let days: Int
-    /// The open file; nil until a disk that was full at the start has room for it.
+    /// The open database. Nil if the disk was full at startup, until space is available.
     private let file = Mutex<DatabaseQueue?>(nil)
     private let retrySeconds: Double
     private let onFailure: @Sendable (StorageError) -> Void
     private let state = Mutex(State())
-    /// Where tasks of the exchange with other journals are done.
+    /// The queue for tasks that synchronize with other journals.
     let tasks = DispatchQueue(label: "byline.journal.tasks", qos: .utility)
 
     private struct State {
         var waiting: [JournalEntry] = []
-        /// Changes that found no room among those that wait.
+        /// The number of changes dropped because the write queue was full.
         var dropped: UInt64 = 0
-        /// The disk refused what waits; it is tried again after a while.
+        /// Whether the last write failed and a retry is scheduled.
         var isRefused = false
-        /// The same until the disk takes something.
+        /// Whether a write failure has been reported. Stays set until a write succeeds.
         var isTold = false
         var isClosed = false
         /// The time of the newest change.
@@ -39,13 +39,14 @@ public final class Journal: Sendable {
         var pruning = JournalPruning()
     }
 
-    /// Opens the journal at `path`, or begins one; on a full disk, once there is room.
+    /// Opens or creates the journal at `path`. If the disk is full, opening is retried until there
+    /// is space.
     ///
     /// - Parameters:
-    ///   - days: how long a change is kept.
-    ///   - retrySeconds: before what the disk refused is tried again.
-    ///   - isDiskFull: whether the disk of this file has no room.
-    ///   - onFailure: told when writes begin to fail, on a queue of the journal's.
+    ///   - days: The retention period for changes.
+    ///   - retrySeconds: The delay before a failed write is retried.
+    ///   - isDiskFull: Returns whether the disk that holds the given file is full.
+    ///   - onFailure: Called when writes start to fail, on one of the journal's queues.
     init(
         path: String, newsroom: NewsroomID, days: Int,
         retrySeconds: Double = StorageLimits.journalRetrySeconds,
@@ -90,8 +91,8 @@ public final class Journal: Sendable {
         }
     }
 
-    /// Notes changes; returns at once. They are written in the order of the calls, after a moment
-    /// and together with what has come meanwhile. What the disk refuses waits, and is tried again.
+    /// Queues changes and returns immediately. They are written in call order, in one batch after a
+    /// short delay. If the write fails, they stay queued and are retried.
     public func note(_ entries: [JournalEntry], at now: Time) {
         let isFirst = state.withLock { state in
             let isFirst = state.waiting.isEmpty && !state.isRefused
@@ -107,7 +108,7 @@ public final class Journal: Sendable {
         ) { self.write() }
     }
 
-    /// Has what waits written before whatever the file is asked next.
+    /// Schedules a write of the queued changes, ahead of any later database access.
     func write() {
         guard state.withLock({ !$0.waiting.isEmpty && !$0.isRefused }), let queue = try? queue
         else { return }
@@ -128,7 +129,7 @@ public final class Journal: Sendable {
         }
     }
 
-    /// Keeps what the disk refused for another try; the newest of more than may wait are dropped.
+    /// Requeues a failed batch for a retry. If the queue overflows, the newest changes are dropped.
     private func keep(_ batch: [JournalEntry], refused error: any Error) {
         let isNew = state.withLock { state in
             let all = batch + state.waiting
@@ -148,7 +149,7 @@ public final class Journal: Sendable {
         tryAgain()
     }
 
-    /// Writes what waits after a while, to a file that may have to be opened first.
+    /// Retries the queued changes after a delay, opening the database first if needed.
     private func tryAgain() {
         DispatchQueue.global().asyncAfter(deadline: .now() + retrySeconds) {
             guard !self.state.withLock({ $0.isClosed }) else { return }
@@ -164,22 +165,23 @@ public final class Journal: Sendable {
         }
     }
 
-    /// Tells of a task that failed, unless it is known why.
+    /// Reports a failed task, unless a write failure was already reported or the journal is closed.
     func report(_ error: any Error) {
         guard !state.withLock({ $0.isTold || $0.isClosed }) else { return }
         onFailure(.journal(path: path, reason: Journal.reason(of: error)))
     }
 
-    /// How many changes wait because the disk refused them; nil while it takes what comes.
+    /// The number of changes that are queued because writes fail, or nil while writes succeed.
     public var refused: Int? {
         state.withLock { $0.isTold ? $0.waiting.count : nil }
     }
 
-    /// How many changes were dropped because the disk did not keep up.
+    /// The number of changes dropped because the disk did not keep up.
     public var dropped: UInt64 { state.withLock { $0.dropped } }
 
-    /// The newest changes, at most `StorageLimits.journalRead`, in the order in which this node
-    /// learned of them; those of one article, or of all. Includes all that was noted before.
+    /// Returns the newest changes, at most `StorageLimits.journalRead`, in the order in which this
+    /// node learned of them. A nil `article` selects all articles. Includes changes that were
+    /// queued before the call.
     public func changes(of article: ArticleID?) async throws(StorageError) -> JournalPage {
         write()
         do {
@@ -203,13 +205,13 @@ public final class Journal: Sendable {
         }
     }
 
-    /// Waits for what was noted to be written, and for a task under way, and closes the file.
+    /// Writes the queued changes, waits for a running task, and closes the database.
     public func close() {
         write()
         state.withLock { $0.isClosed = true }
-        // SQLite does not stand that a closed file is read.
+        // Reading from a closed SQLite connection is unsafe.
         tasks.sync {}
-        // The one error is that it was closed before.
+        // Fails only if the database is already closed.
         try? file.withLock { $0 }?.close()
     }
 
@@ -219,20 +221,22 @@ public final class Journal: Sendable {
         let cells = Cells(row: row, table: "changes", path: path)
         let statement = SignedStatement(
             content: try cells.bytes("content"), signature: try cells.bytes("signature"))
-        // Verified before it was noted, and the file is its owner's alone.
+        // The signature was verified before the entry was stored, and only the owner can write the
+        // file.
         let kept = try cells.reading("content", of: "a change") {
             try KeptEntry.read(statement, in: newsroom)
         }
         let entry = JournalEntry(
             kept, isCertified: try cells.number("certified", as: Int.self) == 1,
             learned: WallTime(millisecondsSinceEpoch: try cells.number("learned")))
-        guard let entry else { throw cells.damage("content", "it is about no claim") }
+        guard let entry else { throw cells.damage("content", "it does not contain a claim") }
         return entry
     }
 
-    /// Writes a change, unless it is told already.
+    /// Inserts a change unless it is already recorded. Returns whether it was inserted.
     ///
-    /// - Parameter witness: the member whose journal it comes from; nil if it was learned here.
+    /// - Parameter witness: The member whose journal supplied the change, or nil if this node
+    ///   observed it.
     @discardableResult
     static func insert(
         _ change: JournalEntry, from witness: MemberID?, into db: Database
@@ -255,7 +259,7 @@ public final class Journal: Sendable {
     }
 
     private func pruneIfDue(_ db: Database, written: Int, now: Time) throws {
-        // Due until it is done: what throws here leaves it as it was.
+        // Work on a copy, so that pruning stays due if it throws.
         var pruning = state.withLock { $0.pruning }
         try pruning.run(in: db, written: written, at: now, keeping: days)
         let after = pruning
@@ -289,12 +293,12 @@ public final class Journal: Sendable {
     }
 }
 
-/// What was read of a journal.
+/// The result of a journal query.
 public struct JournalPage: Sendable {
     /// The changes, in the order in which this node learned of them.
     public let entries: [JournalEntry]
-    /// Whether older ones were left out.
+    /// Whether older changes were omitted.
     public let isCut: Bool
-    /// When the oldest change that the journal keeps was learned of; nil for an empty journal.
+    /// When the oldest change in the journal was learned, or nil if the journal is empty.
     public let begins: WallTime?
 }

@@ -2,20 +2,20 @@ internal import Foundation
 internal import GRDB
 internal import Newsroom
 
-/// Has a journal forget what is old, or too much.
+/// Deletes journal changes that are too old or exceed the size limits.
 ///
-/// The wall clock is not trusted: one that is set to the year 2100 would forget everything. So the
-/// journal has a date of its own, on disk, which follows the clock by a day at most in an hour, and
-/// never goes back. A clock that is wrong for an hour costs a day of history; after a month's
-/// holiday changes are kept for a day or two longer.
+/// The wall clock is not trusted, because a clock set to the year 2100 would expire everything. The
+/// journal instead stores its own date, which advances towards the clock by at most one day per
+/// hour and never goes back. A clock that is wrong for an hour costs one day of history. After a
+/// month offline, changes are kept a day or two longer.
 struct JournalPruning {
-    /// Changes written since the last run; nil before the first.
+    /// The number of changes written since the last run, or nil before the first run.
     private var unpruned: Int?
     private var last: Moment?
-    /// When the journal's date last followed the clock.
+    /// When the journal's date last advanced.
     private var followed: Moment?
 
-    /// Forgets what is due, if it is time to look.
+    /// Prunes the journal if enough time has passed or enough changes were written.
     mutating func run(in db: Database, written: Int, at now: Time, keeping days: Int) throws {
         let count = unpruned.map { $0 + written } ?? .max
         let isTime = last.map { now.monotonic - $0 >= StorageLimits.journalPrunePause } ?? true
@@ -31,7 +31,8 @@ struct JournalPruning {
         last = now.monotonic
     }
 
-    /// The journal's date, after it has followed the clock as far as it may.
+    /// Advances the journal's date towards the wall clock as far as allowed. Returns the earlier of
+    /// the two.
     private mutating func followed(_ now: Time, in db: Database) throws -> WallTime {
         let wall = now.wall.millisecondsSinceEpoch
         let stored = try Int64.fetchOne(db, sql: "SELECT date FROM journal")
@@ -47,9 +48,9 @@ struct JournalPruning {
         return WallTime(millisecondsSinceEpoch: min(date, wall))
     }
 
-    /// Forgets what is older than `oldest`. What was noted under a clock that was slow looks older
-    /// than it is: it goes only with all that this node learned of before. What came from a peer
-    /// has its own time.
+    /// Deletes changes older than `oldest`. A change recorded under a slow clock looks older than
+    /// it is, so a local change is deleted only together with all earlier local changes. A change
+    /// imported from a peer expires by its own time.
     private static func forget(before oldest: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
@@ -59,8 +60,8 @@ struct JournalPruning {
                 """, arguments: [oldest])
     }
 
-    /// Whoever filled the journal most loses its own oldest changes first, so nobody's flood pushes
-    /// out another's history.
+    /// Enforces the size limits. The member with the most changes loses its oldest ones first, so
+    /// one member's flood cannot evict another's history.
     private static func keepCaps(_ db: Database) throws {
         let rows = try Row.fetchAll(
             db, sql: "SELECT member, count(*) AS changes FROM changes GROUP BY member")
@@ -85,8 +86,8 @@ struct JournalPruning {
                 """)
     }
 
-    /// How many changes each member may keep, where they have so many: as many as the cap allows
-    /// if whoever has fewer leaves the rest to the others.
+    /// Returns the number of changes that each member may keep, given each member's count. This is
+    /// the max-min fair share of the limit: space that one member does not use goes to the others.
     static func share(of counts: [Int]) -> Int {
         var room = StorageLimits.journalChanges
         for (place, count) in counts.sorted().enumerated() {

@@ -1,5 +1,4 @@
-/// The tables of `journal.sqlite`. A migration that was released is never altered; a change is a
-/// migration of its own.
+/// The tables of `journal.sqlite`. Never edit a released migration; add a new one.
 enum JournalSchema {
     /// Marks the database as Byline's journal (SQLite's `application_id`): "BylJ".
     static let applicationID: Int64 = 0x4279_6C4A
@@ -11,12 +10,13 @@ enum JournalSchema {
             name: "changes by member", sql: "CREATE INDEX changes_by_member ON changes (member)"),
     ]
 
-    // The id of a change rises with each, so it is also the order in which this node learned of
-    // them. A change is told once, however often its claim is written again. Its witness is the
-    // member that told of it long after; it has none if it was learned of as it happened.
+    // Change ids increase, so they give the order in which this node learned of the changes. A
+    // change is stored once, however often its claim is rewritten. `witness` is the member whose
+    // journal supplied it later, or null if this node observed it as it happened.
     //
-    // `journal` tells this journal from one that was begun in its place, and has the date that
-    // pruning goes by; `compared` says how far another member's was compared with it.
+    // `journal` holds a random number that distinguishes this journal from a replacement, and the
+    // date that pruning uses. `compared` holds how far each other member's journal has been
+    // compared.
     private static let tables = """
         CREATE TABLE changes (
             id INTEGER PRIMARY KEY,

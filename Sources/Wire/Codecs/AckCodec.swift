@@ -2,9 +2,9 @@ internal import FoundationEssentials
 internal import Newsroom
 internal import Replication
 
-/// Acks, alone and in certificates.
+/// Encodes and decodes acks, both as single statements and inside certificates.
 enum AckCodec {
-    /// What an ack takes in a certificate: its member's key and its signature.
+    /// The size of one ack in a certificate: the member's key and the signature.
     static let voteBytes = Bytes32.count + WireLimits.signatureBytes
 
     static func kind(
@@ -20,11 +20,12 @@ enum AckCodec {
             })
     }
 
-    /// The ack that a statement says, not verified yet. It must have the very bytes that readers of
-    /// a certificate rebuild, or its claimant would count a majority that nobody else sees.
+    /// Decodes an ack without verifying its signature. The content must equal the bytes that
+    /// readers rebuild from a certificate. Otherwise the claimant would count a majority that no
+    /// other node can verify.
     ///
-    /// - Throws: `unknownVersion` if it has fields of a later version, which no certificate
-    /// carries.
+    /// - Throws: `unknownVersion` if the ack has fields of a later version, which a certificate
+    ///   cannot carry.
     static func value(of parsed: ParsedStatement, in newsroom: NewsroomID) throws(WireError) -> Ack
     {
         guard case .ack(let field) = parsed.kind, field.hasClaim else { throw .malformed }
@@ -45,8 +46,9 @@ enum AckCodec {
         return ack
     }
 
-    /// A claim's certificate; nil if it has none. Acks of another claim, or of another roster than
-    /// the first one's, cannot be written.
+    /// Encodes a claim's certificate, or returns nil if it has none. Omits acks for another claim,
+    /// and acks whose roster differs from the first ack's, because the format cannot represent
+    /// them.
     static func certificate(of claim: Claim) -> Byline_V1_Certificate? {
         guard let acks = claim.certificate?.acks.filter({ $0.acknowledges(claim.certified) }),
             let first = acks.first
@@ -63,7 +65,7 @@ enum AckCodec {
         }
     }
 
-    /// The acks of `claim` that a certificate stands for, not verified yet.
+    /// Rebuilds the acks for `claim` from a certificate, without verifying them.
     static func acks(
         in field: Byline_V1_Certificate, of claim: Claim, in newsroom: NewsroomID
     ) throws(WireError) -> [Ack] {

@@ -2,14 +2,14 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Application actions as bytes, for the disk and inside entries.
+/// Encodes and decodes application actions, for storage and inside entries.
 public enum ActionCodec {
-    /// An action's bytes. They do not name its author.
+    /// Encodes an action. The encoding does not include the author.
     public static func encode(_ action: ApplicationAction) -> [UInt8] {
         field(action).wireBytes
     }
 
-    /// The action that `member` emitted.
+    /// Decodes an action that `member` emitted.
     ///
     /// - Throws: `malformed`, `badText`, `tooLarge`.
     public static func decode(

@@ -2,14 +2,14 @@ internal import FoundationEssentials
 public import Newsroom
 internal import Replication
 
-/// Answers as bytes, for the disk and inside entries.
+/// Encodes and decodes answers to asks, for storage and inside entries.
 public enum AnswerCodec {
-    /// An answer's bytes. They do not name who answers.
+    /// Encodes an answer. The encoding does not include the member who answers.
     public static func encode(_ answer: Answer) -> [UInt8] {
         field(answer).wireBytes
     }
 
-    /// The answer in `bytes`.
+    /// Decodes an answer.
     ///
     /// - Throws: `malformed`, `badText`, `unknownVersion`.
     public static func decode(_ bytes: [UInt8]) throws(WireError) -> Answer {

@@ -2,7 +2,7 @@ internal import Newsroom
 internal import Replication
 
 enum BeaconCodec {
-    /// The beacon that a statement says, not verified yet.
+    /// Decodes a beacon without verifying its signature.
     static func value(of parsed: ParsedStatement) throws(WireError) -> Beacon {
         guard case .beacon(let field) = parsed.kind, field.hasInstance, field.counter > 0 else {
             throw .malformed

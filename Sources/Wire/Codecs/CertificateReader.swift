@@ -1,7 +1,7 @@
 internal import Newsroom
 internal import Replication
 
-/// Reads the certificates inside claims, and remembers which acks it has verified.
+/// Decodes the certificates inside claims, and caches the acks that it has verified.
 struct CertificateReader: Sendable {
     private let newsroom: NewsroomID
     private let verifier: any SignatureVerifier
@@ -12,8 +12,9 @@ struct CertificateReader: Sendable {
         self.verifier = verifier
     }
 
-    /// The valid acks of `claim` in `field`, in their order, the first of each member. Nothing but
-    /// the bytes decides that: so every node reads the same certificate, whatever came before.
+    /// Returns the valid acks for `claim` in their encoded order, keeping each member's first. The
+    /// result depends only on the bytes, not on the cache, so every node reads the same
+    /// certificate.
     mutating func read(_ field: Byline_V1_Certificate, of claim: Claim) -> Certificate? {
         var members: Set<MemberID> = []
         let acks = ((try? AckCodec.acks(in: field, of: claim, in: newsroom)) ?? []).filter { ack in
@@ -22,7 +23,7 @@ struct CertificateReader: Sendable {
         return acks.isEmpty ? nil : Certificate(acks)
     }
 
-    /// Throws unless the member signed this ack. The result is remembered if it did.
+    /// Verifies the ack's signature, and caches a successful result.
     mutating func verify(_ ack: Ack) throws(WireError) {
         let digest = Bytes32(sha256: ack.statement.content + ack.statement.signature)
         guard verified.value(for: digest) == nil else { return }

@@ -2,17 +2,18 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Claims as bytes, for the disk and inside entries.
+/// Encodes and decodes claims, for storage and inside entries.
 public enum ClaimCodec {
-    /// A claim's bytes, its certificate included. They do not name the claimant.
+    /// Encodes a claim with its certificate. The encoding does not include the claimant.
     public static func encode(_ claim: Claim) -> [UInt8] {
         field(claim).wireBytes
     }
 
-    /// The claim that `member` made.
+    /// Decodes a claim made by `member`.
     ///
-    /// The acks of a certificate are not verified: they were when they came, and whoever gets the
-    /// claim verifies them again.
+    /// The certificate's acks are not verified here. They were verified on arrival, and every peer
+    /// that receives the claim verifies them again.
+    ///
     /// - Throws: `malformed`, `badText`, `tooMany`.
     public static func decode(
         _ bytes: [UInt8], member: MemberID, in newsroom: NewsroomID
@@ -59,7 +60,7 @@ public enum ClaimCodec {
         }
     }
 
-    /// The claim in `field`, still without its certificate.
+    /// Decodes a claim without its certificate.
     static func value(
         of field: Byline_V1_Claim, member: MemberID
     ) throws(WireError) -> Claim {
@@ -86,7 +87,8 @@ public enum ClaimCodec {
         return claim
     }
 
-    /// The fields that earlier versions relay unchecked. The claim counts even if one is invalid.
+    /// Decodes the fields that earlier versions relay unchecked. An invalid value does not
+    /// invalidate the claim.
     private static func readDetails(of field: Byline_V1_Claim, into claim: inout Claim) {
         if field.hasChanges { claim.changes = Changes(field: field.changes) }
         if field.yielded > 0 { claim.yielded = LamportStamp(clamping: field.yielded) }
@@ -108,7 +110,8 @@ public enum ClaimCodec {
         }
     }
 
-    /// Only what is given up is left to somebody. Stamps count from 1, so that 0 means none.
+    /// Decodes the offer, which only a released claim may carry. Stamps start at 1, so 0 means
+    /// none.
     private static func offer(of field: Byline_V1_Claim) throws(WireError) -> Offer? {
         guard !field.offeredTo.isEmpty else { return nil }
         guard field.released else { throw .malformed }
@@ -117,7 +120,7 @@ public enum ClaimCodec {
             wish: field.offeredWish == 0 ? nil : try LamportStamp(field: field.offeredWish))
     }
 
-    /// Terms count from 1, so that 0 means none.
+    /// Decodes the past claim. Terms start at 1, so 0 means none.
     private static func past(of field: Byline_V1_Claim) throws(WireError) -> PastClaim? {
         guard field.pastTerm > 0 else { return nil }
         guard field.pastTerm <= field.term, field.pastLamport < field.lamport else {

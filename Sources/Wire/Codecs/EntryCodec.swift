@@ -3,7 +3,7 @@ internal import Newsroom
 internal import Replication
 
 enum EntryCodec {
-    /// The first byte of a key.
+    /// The first byte of an entry key.
     private enum Kind {
         static let presence = UInt8(ascii: "p")
         static let claim = UInt8(ascii: "c")
@@ -53,7 +53,7 @@ enum EntryCodec {
         }
     }
 
-    /// The entry that a statement says, not verified yet, its certificate left out.
+    /// Decodes an entry without its certificate, and without verifying its signature.
     static func value(of parsed: ParsedStatement) throws(WireError) -> NewsroomEntry {
         guard case .entry(let field) = parsed.kind, field.hasInstance, field.version > 0 else {
             throw .malformed
@@ -71,7 +71,7 @@ enum EntryCodec {
             census: Census(count: field.live, sum: field.liveSum))
     }
 
-    /// The certificate of the claim that a statement makes; empty if there is none.
+    /// Returns the certificate of the statement's claim, or an empty certificate if there is none.
     static func certificate(of parsed: ParsedStatement) -> Byline_V1_Certificate {
         guard case .entry(let field) = parsed.kind, case .claim(let claim) = field.body else {
             return Byline_V1_Certificate()
@@ -94,7 +94,7 @@ enum EntryCodec {
         }
     }
 
-    /// The key with these bytes: one of a known kind if it has that form, else `other`.
+    /// Decodes an entry key. Bytes that match no known key format decode as `other`.
     private static func key(of bytes: [UInt8]) throws(WireError) -> EntryKey {
         guard (1...WireLimits.keyBytes).contains(bytes.count) else { throw .malformed }
         func article(from start: Int) -> ArticleID? {
@@ -118,8 +118,9 @@ enum EntryCodec {
         return known ?? .other(bytes)
     }
 
-    /// A body of a later version, or with an enum value of one, is `unknown`. The entry is kept
-    /// under its key and relayed all the same, so that all versions hold the same entries.
+    /// Decodes an entry's key and body. A body or an enum value of a later version decodes as
+    /// `unknown`. Such an entry is still stored under its key and relayed, so that all versions
+    /// hold the same entries.
     private static func keyAndBody(
         of field: Byline_V1_Entry, member: MemberID
     ) throws(WireError) -> (EntryKey, EntryBody) {
@@ -131,7 +132,8 @@ enum EntryCodec {
             (key, body) = (.presence, .presence(try value(of: presence, in: field)))
         case .claim(let claim):
             let claim = try ClaimCodec.value(of: claim, member: member)
-            // Clocks merge the entry's stamp only, so a later claim would be ahead of all of them.
+            // Clocks merge only the entry's stamp, so a higher claim stamp would be ahead of every
+            // clock.
             guard claim.id.lamport.value <= field.lamport else { throw .malformed }
             (key, body) = (.claim(claim.article), .claim(claim))
         case .action(let action):
@@ -157,9 +159,9 @@ enum EntryCodec {
             }
         case nil:
             (key, body) = (try self.key(of: bytes), .unknown)
-            // A known key needs a body, even if only a later version can read it.
+            // A known key requires a body, even one that only a later version can decode.
             if case .other = key { break }
-            // Earlier versions accept this key without one.
+            // Earlier versions accept this key without a body.
             if key == .status { break }
             guard field.hasUnknownFields else { throw .malformed }
         }
@@ -172,7 +174,7 @@ enum EntryCodec {
     ) throws(WireError) -> EntryBody {
         guard !action.isBlank else { return .expiredAction }
         let action = try ActionCodec.value(of: action, member: member)
-        // As with claims: a stamp ahead of the entry's would be ahead of all clocks.
+        // As with claims, a stamp above the entry's would be ahead of every clock.
         guard action.id.lamport.value <= field.lamport else { throw .malformed }
         return .action(action)
     }
@@ -187,18 +189,20 @@ enum EntryCodec {
         return .wish(wish)
     }
 
-    /// A presence speaks of what was written before it, and lives above its own floor.
+    /// Decodes a presence. It may refer only to earlier writes, and its own version must be above
+    /// its floor.
     private static func value(
         of field: Byline_V1_Presence, in entry: Byline_V1_Entry
     ) throws(WireError) -> Presence {
-        // As with claims: a stamp ahead of the entry's would be ahead of all clocks.
+        // As with claims, a stamp above the entry's would be ahead of every clock.
         guard field.base <= entry.version, field.floor < entry.version,
             field.forgotten <= entry.lamport
         else { throw .malformed }
         return Presence(
             base: Version(field.base), floor: Version(field.floor),
             forgotten: try LamportStamp(field: field.forgotten),
-            // Daemons of 0.1.0 relay any text here, so a bad one must not cost the message.
+            // Version 0.1.0 relays this text unchecked, so an invalid value must not invalidate the
+            // message.
             software: try? Text(field: field.software, limit: NewsroomLimits.softwareBytes))
     }
 }

@@ -2,7 +2,7 @@ internal import FoundationEssentials
 internal import Newsroom
 internal import Replication
 
-// The parts of an envelope that nobody signed: a link proves who sends them.
+// The unsigned parts of an envelope. The link authenticates their sender.
 
 extension MessageCodec {
     static func envelope(_ message: Message) -> Byline_V1_Envelope {
@@ -79,7 +79,7 @@ extension NewsroomDelta {
 }
 
 extension Digest {
-    /// By member, so that equal digests have equal bytes.
+    /// The encoded digest, sorted by member so that equal digests have equal bytes.
     fileprivate var field: [Byline_V1_Progress] {
         members.sorted { $0.key < $1.key }.map { member, progress in
             .filled {
@@ -119,7 +119,8 @@ extension Hello {
         }
     }
 
-    /// A greeting may come from another newsroom: the answer to it is a refusal that says so.
+    /// Decodes a hello. Its newsroom is not checked here, because a hello from another newsroom is
+    /// answered with a refusal that gives the reason.
     init(field: Byline_V1_Hello) throws(WireError) {
         guard field.hasInstance else { throw .malformed }
         self.init(
@@ -141,7 +142,8 @@ extension InviteProof {
         }
     }
 
-    /// Reads the proof in a greeting, and verifies it; whose greeting it is, its tag tells.
+    /// Decodes and verifies the invite proof in a hello. The signed tag binds the proof to the
+    /// hello's sender.
     fileprivate init(field: Byline_V1_InviteProof, over tag: Data) throws(WireError) {
         self.init(
             inviteKey: try Bytes32(keyField: field.inviteKey), signature: Array(field.signature))

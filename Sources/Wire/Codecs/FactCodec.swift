@@ -2,13 +2,14 @@ internal import FoundationEssentials
 public import Newsroom
 internal import Replication
 
-/// Facts from and to signed statements.
+/// Converts between facts and signed statements.
 public enum FactCodec {
-    /// Verifies a fact and reads it.
+    /// Decodes and verifies a fact.
     ///
-    /// - Parameter newsroom: where it must belong; nil accepts only a genesis, which founds one.
-    /// - Throws: what is wrong with it. A fact of a kind that this version does not know is no
-    ///   error: its body is `unknown`.
+    /// - Parameter newsroom: The newsroom that the fact must belong to. If nil, only a genesis is
+    ///   accepted.
+    /// - Throws: `WireError` if the fact is invalid. An unknown kind of fact is not an error: its
+    ///   body is `unknown`.
     public static func decode(
         _ statement: SignedStatement, newsroom: NewsroomID?
     ) throws(WireError) -> Fact {
@@ -18,7 +19,7 @@ public enum FactCodec {
         return fact
     }
 
-    /// The fact that a statement says; only its countersignature is verified yet.
+    /// Decodes a fact. Verifies its countersignature, if any, but not its author's signature.
     static func value(
         of parsed: ParsedStatement, newsroom: NewsroomID?
     ) throws(WireError) -> Fact {
@@ -48,7 +49,7 @@ public enum FactCodec {
         return fact
     }
 
-    /// How a fact travels, without a genesis' nonce and a redemption's countersignature.
+    /// Encodes a fact, except for the nonce of a genesis and the countersignature of a redemption.
     static func field(_ body: FactBody, lamport: LamportStamp) -> Byline_V1_Fact {
         .filled {
             $0.lamport = lamport.value
@@ -71,7 +72,7 @@ public enum FactCodec {
         }
     }
 
-    /// What an invite's key signs for a joiner.
+    /// Returns the bytes that the invite key signs to bind a redemption to the joining member.
     static func countersigned(
         newsroom: [UInt8], invite: FactID, member: MemberID
     ) -> [UInt8] {
@@ -79,7 +80,7 @@ public enum FactCodec {
             + member.key.bytes
     }
 
-    /// What an invite's key signs for the admin who makes the invite.
+    /// Returns the bytes that the invite key signs to bind an invite to the admin who creates it.
     static func inviter(_ author: MemberID, in newsroom: NewsroomID) -> [UInt8] {
         Array("byline inviter".utf8) + newsroom.bytes + author.key.bytes
     }
@@ -90,7 +91,7 @@ public enum FactCodec {
     ) throws(WireError) -> FactBody {
         switch field.body {
         case .invite(let invite):
-            // In format 1 an invite's key did not countersign it.
+            // In format 1, the invite key did not countersign the invite.
             try Invite(
                 field: invite, signing: format1ID == nil ? inviter(author, in: newsroom) : nil
             )
@@ -130,7 +131,8 @@ extension Genesis {
         }
     }
 
-    /// A policy that is not known here cannot be followed, so its newsroom cannot be joined.
+    /// Decodes a genesis. Throws for an unknown policy, because this version could not follow it
+    /// and so must not join the newsroom.
     fileprivate init(field: Byline_V1_Genesis) throws(WireError) {
         let policy: LockPolicy =
             switch field.policy {
@@ -165,10 +167,11 @@ extension Invite {
         }
     }
 
-    /// An invite to a role of a later version gives nil: it is kept and relayed like any unknown
-    /// fact.
+    /// Decodes an invite. Returns nil if its role is of a later version: the invite is then stored
+    /// and relayed like any unknown fact.
     ///
-    /// - Parameter inviter: what the invite's key must have signed, if anything.
+    /// - Parameter inviter: The bytes that the invite key must have signed, or nil to skip that
+    ///   check.
     fileprivate init?(field: Byline_V1_Invite, signing inviter: [UInt8]?) throws(WireError) {
         let role: Role
         switch field.role {
@@ -236,7 +239,8 @@ extension Redemption {
 }
 
 extension [FactID] {
-    /// Reads a list of facts, which has one spelling.
+    /// Decodes a list of fact ids, which must be strictly ascending so that it has only one
+    /// encoding.
     fileprivate init(rising field: [Data], atMost limit: Int) throws(WireError) {
         guard field.count <= limit else { throw .tooMany }
         self = []
@@ -280,7 +284,8 @@ extension KeyRotation {
         }
     }
 
-    /// Reads a rotation; the first generation was the founding's.
+    /// Decodes a key rotation. Its generation is at least 2, because the founder creates generation
+    /// 1.
     fileprivate init(field: Byline_V1_KeyRotation) throws(WireError) {
         guard field.boxes.count <= NewsroomLimits.members else { throw .tooMany }
         guard field.generation > 1 else { throw .malformed }
@@ -298,7 +303,7 @@ extension KeyRotation {
 }
 
 extension Fact {
-    /// A fact whose id is the digest of its statement.
+    /// Creates a fact whose id is the digest of its statement's content.
     init(author: MemberID, lamport: LamportStamp, body: FactBody, statement: SignedStatement) {
         self.init(
             id: FactID(Bytes32(sha256: statement.content)), author: author, lamport: lamport,

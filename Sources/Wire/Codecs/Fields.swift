@@ -3,16 +3,19 @@ internal import Newsroom
 internal import Replication
 internal import SwiftProtobuf
 
-// How the single values of the schema travel: each reads itself from a field, or throws.
+// Conversions between basic values and protobuf fields. Each `init(field:)` throws on invalid
+// input.
 
 extension SwiftProtobuf.Message {
-    /// The message's bytes, fields by rising number: the same for the same values.
+    /// The serialized message. Fields are in ascending order of number, so equal values give equal
+    /// bytes.
     var wireBytes: [UInt8] {
-        // Fails only beyond 2 GiB, which the caps exclude; nobody reads an empty message.
+        // Fails only above 2 GiB, which the size limits rule out. Receivers reject an empty
+        // message.
         (try? serializedBytes() as [UInt8]) ?? []
     }
 
-    /// Whether it has fields that a later version added.
+    /// Whether the message has fields that a later version added.
     var hasUnknownFields: Bool { !unknownFields.data.isEmpty }
 
     /// Whether none of the fields that this version knows is set.
@@ -45,7 +48,7 @@ extension Bytes32 {
         self = value
     }
 
-    /// Reads a public key that can be verified against.
+    /// Decodes an Ed25519 public key, and rejects it unless `CanonicalKey` accepts it.
     init(keyField field: Data) throws(WireError) {
         let key = try Bytes32(field: field)
         guard CanonicalKey.accepts(key) else { throw .badKey }
@@ -66,7 +69,7 @@ extension MemberID {
 }
 
 extension LamportStamp {
-    /// Reads a stamp; no clock ever goes beyond the last one.
+    /// Decodes a stamp. No clock ever exceeds `LamportStamp.max`.
     init(field: UInt64) throws(WireError) {
         guard field <= LamportStamp.max.value else { throw .malformed }
         self.init(clamping: field)
@@ -74,7 +77,7 @@ extension LamportStamp {
 }
 
 extension Term {
-    /// Reads a term; terms count from 1, to the same end as stamps.
+    /// Decodes a term. Terms start at 1 and have the same maximum as stamps.
     init(field: UInt64) throws(WireError) {
         guard field >= 1, field <= LamportStamp.max.value else { throw .malformed }
         self.init(clamping: field)
@@ -118,7 +121,8 @@ extension Text {
         }
     }
 
-    /// Reads a text that may be left out: proto3 cannot tell that from an empty one.
+    /// Decodes an optional text. An empty string means nil, because proto3 does not distinguish the
+    /// two.
     static func optional(field: String, limit: Int) throws(WireError) -> Text? {
         field.isEmpty ? nil : try Text(field: field, limit: limit)
     }
@@ -178,7 +182,7 @@ extension Activity {
         }
     }
 
-    /// - Throws: `tooMany` beyond what a beacon may carry, `badText`.
+    /// - Throws: `tooMany` if the viewed articles exceed a beacon's limits, or `badText`.
     init(field: Byline_V1_Activity) throws(WireError) {
         let bytes = field.viewing.reduce(0) { $0 + $1.utf8.count }
         guard field.viewing.count <= NewsroomLimits.viewed, bytes <= NewsroomLimits.viewedBytes

@@ -1,7 +1,8 @@
 internal import Newsroom
 internal import Replication
 
-// Earlier versions relay these fields unchecked, so a bad value is dropped and costs nothing else.
+// Earlier versions relay these fields unchecked, so an invalid value is dropped and the rest of the
+// entry is accepted.
 
 extension Changes {
     var field: Byline_V1_Changes {
@@ -13,7 +14,7 @@ extension Changes {
         }
     }
 
-    /// Nil for a state that this version does not know.
+    /// Returns nil for a state that this version does not know.
     init?(field: Byline_V1_Changes) {
         guard let state = State(rawValue: field.state) else { return nil }
         self.init(
@@ -55,7 +56,7 @@ extension MemberStatus {
         }
     }
 
-    /// - Parameter written: the stamp of its entry, which no request's stamp may exceed.
+    /// - Parameter written: The entry's stamp. Yield requests with a higher stamp are dropped.
     init(field: Byline_V1_Status, written: UInt64) {
         let note = try? Text(field: field.awayNote, limit: NewsroomLimits.noteBytes)
         let requests = field.yieldRequests.prefix(NewsroomLimits.yieldRequests)

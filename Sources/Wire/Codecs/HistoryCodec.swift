@@ -2,7 +2,8 @@ internal import FoundationEssentials
 package import Newsroom
 internal import Replication
 
-// What is said of journals. Whoever keeps its statements verifies them, off the hot path.
+// The messages that synchronize journals. The journal verifies their statements before it stores
+// them, off the hot path.
 
 extension HistoryMessage {
     func fill(_ envelope: inout Byline_V1_Envelope) {
@@ -60,8 +61,8 @@ extension HistoryMessage {
         self = .changes(journal: field.journal, changes)
     }
 
-    /// The answer with as many of these changes as fit, in their order. One that fits no answer is
-    /// left out.
+    /// Returns a response with as many of `changes` as fit, in order. Omits a change that is too
+    /// large for any response.
     package static func changes(
         journal: UInt64, fitting changes: [HistoryChange]
     ) -> HistoryMessage {
@@ -79,9 +80,9 @@ extension HistoryChange {
 }
 
 extension JournalEntry {
-    /// 64 bits by which two journals see that both have a change: of the entry that tells it, and
-    /// of what the journal makes of it. Of a hash that nobody can aim at, or one claim could hide
-    /// another.
+    /// A 64-bit fingerprint with which two journals detect that both have a change. It covers the
+    /// identity of the entry and whether the claim is certified. The hash is cryptographic, because
+    /// otherwise a crafted claim could collide with another claim and hide it.
     package var mark: UInt64 {
         let numbers = [entry.instance.start.value, entry.instance.nonce, entry.version.number]
         return Bytes32(

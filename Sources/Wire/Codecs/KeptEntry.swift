@@ -2,22 +2,23 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Entries that were kept as the bytes that their members signed, such as a journal's evidence.
+/// Decodes entries that were stored as signed statements, such as the evidence in the journal.
 public enum KeptEntry {
-    /// The entry that `statement` says, without its certificate; its signature was verified before
-    /// it was kept.
+    /// Decodes an entry without its certificate. The signature was verified before the entry was
+    /// stored.
     ///
-    /// - Throws: `malformed`, `otherNewsroom` and the like.
+    /// - Throws: `WireError`, such as `malformed` or `otherNewsroom`.
     public static func read(
         _ statement: SignedStatement, in newsroom: NewsroomID
     ) throws(WireError) -> NewsroomEntry {
         try EntryCodec.value(of: ParsedStatement(kept: statement, in: newsroom))
     }
 
-    /// The bytes of an entry's key.
+    /// Returns the encoded key of an entry.
     public static func key(of entry: NewsroomEntry) -> [UInt8] { EntryCodec.bytes(of: entry.key) }
 
-    /// An entry's claim with the acks that were found valid; empty unless it has a certificate.
+    /// Encodes an entry's claim with its verified acks. Returns no bytes unless the claim has a
+    /// certificate.
     public static func certifiedClaim(of entry: NewsroomEntry) -> [UInt8] {
         guard case .claim(let claim) = entry.payload.body, claim.certificate != nil else {
             return []
@@ -25,9 +26,10 @@ public enum KeptEntry {
         return ClaimCodec.encode(claim)
     }
 
-    /// The entry with the certificate of `certifiedClaim(of:)`, which is not verified again.
+    /// Decodes an entry and restores its certificate from the result of `certifiedClaim(of:)`. The
+    /// certificate is not verified again.
     ///
-    /// - Throws: `malformed`, `otherNewsroom` and the like.
+    /// - Throws: `WireError`, such as `malformed` or `otherNewsroom`.
     public static func read(
         _ statement: SignedStatement, certifiedClaim bytes: [UInt8], in newsroom: NewsroomID
     ) throws(WireError) -> NewsroomEntry {
@@ -43,8 +45,9 @@ public enum KeptEntry {
 }
 
 extension JournalEntry {
-    /// What another member's journal told, as this one keeps it: some 0.1 ms for each signature,
-    /// the acks' included. Nil unless it is a claim of one of `members`, who signed it.
+    /// Verifies a change from another member's journal, which takes about 0.1 ms per signature,
+    /// including those of the acks. Returns nil unless the change is a claim signed by one of
+    /// `members`.
     package init?(
         verifying change: HistoryChange, of members: Set<MemberID>, in newsroom: NewsroomID,
         under policy: LockPolicy, by verifier: any SignatureVerifier = Ed25519Verifier()

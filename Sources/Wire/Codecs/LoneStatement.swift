@@ -1,21 +1,21 @@
 internal import Newsroom
 internal import Replication
 
-/// The envelope of one entry, beacon or ack: nine of ten messages.
+/// A fast path for envelopes that hold a single entry, beacon or ack, as nine in ten messages do.
 ///
-/// SwiftProtobuf takes a third of a message's way to wrap and unwrap these three levels. Their
-/// bytes follow from the statement's length alone, so nothing is parsed here: an envelope that
-/// differs from them in any byte is left to the library.
+/// With SwiftProtobuf, wrapping and unwrapping the three nested levels takes a third of a message's
+/// processing time. Those bytes depend only on the statement's length, so this type compares them
+/// instead of parsing them. An envelope that differs in any byte falls back to SwiftProtobuf.
 struct LoneStatement {
-    /// The envelope's field (byline.proto).
+    /// The envelope's field number (byline.proto).
     enum Kind: UInt8 { case entry = 1, beacon, ack }
 
     let kind: Kind
     let statement: SignedStatement
 
-    /// Bytes of content for which no length takes more than two.
+    /// The content sizes for which every length prefix fits in two bytes.
     private static let sizes = 1...16_000
-    /// The signature's tag, length and bytes.
+    /// The size of the signature field: tag, length and signature.
     private static let tail = 2 + WireLimits.signatureBytes
 
     init?(_ message: Message) {
@@ -61,7 +61,8 @@ struct LoneStatement {
         return bytes
     }
 
-    /// Tag and length of the list, of its one statement, and of that one's content.
+    /// Writes the tag and length of the list, of its single statement, and of the statement's
+    /// content.
     private static func writeHead(_ kind: Kind, size: Int, _ write: (UInt8) -> Void) {
         func wrapped(_ length: Int) -> Int { length + (length < 0x80 ? 2 : 3) }
         func field(_ number: UInt8, _ length: Int) {
@@ -74,6 +75,6 @@ struct LoneStatement {
         field(1, size)
     }
 
-    /// Of a field with a length (Protocol Buffers, "Encoding").
+    /// Returns the tag of a length-delimited field (Protocol Buffers, "Encoding").
     private static func tag(_ number: UInt8) -> UInt8 { number << 3 | 2 }
 }

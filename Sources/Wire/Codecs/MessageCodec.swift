@@ -1,31 +1,35 @@
 public import Newsroom
 internal import Replication
 
-/// Who a message is from, as far as was shown before it is read.
+/// How far a message's sender was authenticated before decoding.
 public enum Sender: Hashable, Sendable {
-    /// A member: its link is greeted, or its datagram was sealed with the newsroom's key.
+    /// A member: its link has completed the hello exchange, or its datagram was sealed with the
+    /// newsroom key.
     case member
-    /// Whoever else proved a key; a member, too, until its facts have come in.
+    /// Any other peer that has proven ownership of a key. This includes a member whose facts have
+    /// not arrived yet.
     case stranger
 }
 
-/// Messages as envelopes: what is inside a sealed datagram, and inside a link's frame.
+/// Converts between messages and envelopes, the payloads of sealed datagrams and of link frames.
 ///
-/// One per node: it remembers the statements and the acks that it verified lately, so that a claim
-/// that comes by multicast and again over every link is read once, and a certificate of acks that
-/// came before costs no verification. What it accepts never depends on what it remembers.
+/// Each node has one codec, which caches recently verified statements and acks. A claim that
+/// arrives by multicast and again over every link is therefore decoded once, and a certificate of
+/// known acks needs no verification. The cache never affects which messages are accepted.
 public struct MessageCodec: Sendable {
     private let newsroom: NewsroomID
     private let verifier: any SignatureVerifier
     private var certificates: CertificateReader
     private let memory: VerifiedStatements
-    /// Statements of a later version that could be neither read nor kept, and were left out.
+    /// The number of statements of a later version that were skipped because they could be neither
+    /// decoded nor stored.
     public private(set) var skipped: UInt64 = 0
 
-    /// Reads and writes the messages of one newsroom, whose statements `verifier` verifies; facts
-    /// are always under Ed25519.
+    /// Creates a codec for one newsroom. `verifier` verifies all statements except facts, which
+    /// always use Ed25519.
     ///
-    /// - Parameter memory: of codecs of this newsroom with this verifier only.
+    /// - Parameter memory: The cache. Share it only among codecs with the same newsroom and
+    ///   verifier.
     package init(
         newsroom: NewsroomID, verifier: any SignatureVerifier = Ed25519Verifier(),
         memory: VerifiedStatements = VerifiedStatements()
@@ -36,21 +40,24 @@ public struct MessageCodec: Sendable {
         certificates = CertificateReader(newsroom: newsroom, verifier: verifier)
     }
 
-    /// The envelope of a message. Statements travel exactly as they were signed.
+    /// Encodes a message as an envelope. Statements are sent exactly as they were signed.
     public static func encode(_ message: Message) -> [UInt8] {
         LoneStatement(message)?.envelope ?? envelope(message).wireBytes
     }
 
-    /// Whether a statement is known, so that it is left out before its signature is verified.
+    /// Returns whether a statement is already known, so that it can be dropped without verifying
+    /// its signature.
     public typealias IsKnown = (UnverifiedStatement) -> Bool
 
-    /// Reads an envelope, leaves out what is known, and verifies everything else. Of a stranger
-    /// only what may come before a greeting is read, so that nobody on the network can keep a node
-    /// busy with verifying.
+    /// Decodes an envelope, drops known statements and verifies the rest. A stranger may send only
+    /// the messages that set up a link, so that an arbitrary host cannot keep the node busy
+    /// verifying signatures.
     ///
-    /// One bad statement condemns the message: an honest sender verified what it relays. A
-    /// statement of a later version is not bad, and costs only itself.
-    /// - Throws: what is wrong, to be counted; nothing of the message may then be used.
+    /// One invalid statement invalidates the whole message, because an honest sender verifies what
+    /// it relays. A statement of a later version is not invalid: only that statement is skipped.
+    ///
+    /// - Throws: The reason for the rejection, which the caller counts. No part of the message may
+    ///   then be used.
     public mutating func decode(
         _ bytes: [UInt8], from sender: Sender, _ isKnown: IsKnown
     ) throws(WireError) -> Message {
@@ -113,13 +120,14 @@ public struct MessageCodec: Sendable {
 }
 
 extension MessageCodec {
-    /// A greeting, the credential that makes a member, or their refusal. The newsroom's key, which
-    /// costs no verification, proves that its sender was let in by somebody else.
+    /// Returns whether a stranger may send the envelope: a hello, the facts that prove membership,
+    /// a refusal, or the newsroom key. The key needs no signature check, and proves that another
+    /// member admitted the sender.
     private static func isForStrangers(_ envelope: Byline_V1_Envelope) -> Bool {
         switch envelope.message {
         case .hello, .refused, .newsroomKey: true
         case .facts(let field): field.facts.count <= WireLimits.strangersFacts
-        // That it is of a later version is said by the reader.
+        // `decode` reports this as a message of a later version.
         case nil: true
         case .entries, .beacons, .plainAcks, .acks, .ackRefusal, .deltas, .digest, .beaconRequest,
             .historyMarksRequest, .historyMarks, .historyChangesRequest, .historyChanges:
@@ -145,7 +153,7 @@ extension MessageCodec {
         }
     }
 
-    /// An entry, and once more if it is not known yet and its signature holds.
+    /// Decodes an entry. `fresh` is the verified entry, or nil if the entry is already known.
     private mutating func entry(
         _ statement: SignedStatement, _ isKnown: IsKnown
     ) throws(WireError) -> (said: NewsroomEntry, fresh: NewsroomEntry?) {
@@ -200,7 +208,8 @@ extension MessageCodec {
         }
     }
 
-    /// What `read` makes of a message's statements, without those that it leaves out.
+    /// Applies `read` to each statement of a message. Omits nil results and statements of a later
+    /// version.
     private mutating func each<Value>(
         of fields: [Byline_V1_Signed],
         _ read: (inout MessageCodec, SignedStatement) throws(WireError) -> Value?
@@ -250,7 +259,7 @@ extension MessageCodec {
         let instance = try Instance(field: field.instance)
         guard field.hasInstance, field.from <= field.upTo else { throw .malformed }
         var fresh: [NewsroomEntry] = []
-        // A member that signed two writes of one version is shown with both.
+        // If a member signed two entries with the same version, the delta carries both.
         var last = (version: Version(field.from), mark: UInt64.max)
         let all = try each(of: field.entries) { codec, statement throws(WireError) in
             try codec.entry(statement, isKnown)
@@ -267,8 +276,8 @@ extension MessageCodec {
             upTo: Version(field.upTo), entries: fresh)
     }
 
-    /// The entry once its signature holds, with what holds of its certificate: that is only looked
-    /// at under a good signature, so that no stranger makes this node verify hundreds of acks.
+    /// Verifies an entry and attaches the valid acks of its certificate. The entry's signature is
+    /// checked first, so that a stranger cannot make this node verify hundreds of acks.
     private mutating func verified(
         _ entry: NewsroomEntry, _ parsed: ParsedStatement
     ) throws(WireError) -> NewsroomEntry {

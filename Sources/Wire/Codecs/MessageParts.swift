@@ -1,18 +1,19 @@
 public import Newsroom
 internal import Replication
 
-// Messages cut to what a datagram or a frame carries.
+// Splits messages to fit datagrams and frames.
 
 extension MessageCodec {
-    /// The envelopes that carry `message` in as few sealed datagrams as its order allows. What does
-    /// not fit into any, such as a claim with a large certificate, is left to the links.
+    /// Splits `message` into the fewest datagram payloads that preserve its order. Omits an item
+    /// that is too large for a datagram, such as a claim with a large certificate; the links
+    /// deliver it.
     public static func datagrams(for message: Message) -> [[UInt8]] {
         envelopes(for: message, limit: WireLimits.datagramPayloadBytes)
             .filter { $0.count <= WireLimits.datagramPayloadBytes }
     }
 
-    /// The envelopes that carry `message` over a link, to be sent in this order. A delta is cut
-    /// into ranges of versions that join on to each other.
+    /// Splits `message` into frame payloads, which must be sent in order. A delta is split into
+    /// contiguous ranges of versions.
     public static func frames(for message: Message) -> [[UInt8]] {
         envelopes(for: message, limit: NewsroomLimits.frameBytes)
     }
@@ -45,11 +46,11 @@ extension MessageCodec {
             groups(of: deltas.flatMap { slices(of: $0, limit: limit) }, limit: limit, Cost.of)
                 .map(Message.deltas)
         case .ackRefusal(let refusal):
-            // What the entries say comes by sync as well; the refusal itself comes only here.
+            // Entries that do not fit also arrive by sync, but the refusal is sent only here.
             [fitted(refusal, limit: limit)]
         case .hello, .digest, .beaconRequest, .newsroomKey, .refused:
-            [message]  // capped by the number of members, far below a frame
-        case .history: [message]  // its answers are made to fit
+            [message]  // bounded by the number of members, far below the frame limit
+        case .history: [message]  // responses are already sized to fit
         }
     }
 
@@ -62,8 +63,9 @@ extension MessageCodec {
         return .ackRefusal(refusal.keeping(fitting.count))
     }
 
-    /// The delta cut so that each slice fits. Every slice reaches up to its last entry, the last
-    /// one as far as the whole; a sender may add entries beyond that, held ahead of a gap.
+    /// Splits a delta into slices that fit `limit`. Each slice's range ends at its last entry, and
+    /// the final slice's at the delta's `upTo`. The sender may include entries above `upTo`, which
+    /// it holds beyond a gap.
     private static func slices(of delta: NewsroomDelta, limit: Int) -> [NewsroomDelta] {
         let groups = groups(of: delta.entries, limit: limit - Cost.deltaHead) {
             Cost.of($0.payload.statement)
@@ -83,7 +85,8 @@ extension MessageCodec {
         return slices
     }
 
-    /// Consecutive items in groups whose cost stays within `limit`; an item beyond it is alone.
+    /// Groups consecutive items so that each group's cost is at most `limit`. A larger item forms
+    /// its own group.
     private static func groups<Item>(
         of items: [Item], limit: Int, _ cost: (Item) -> Int
     ) -> [[Item]] {
@@ -102,17 +105,17 @@ extension MessageCodec {
     }
 }
 
-/// Bytes in an envelope, from above: tags and lengths count with the most that they may take.
+/// Upper bounds on encoded sizes, in bytes. Tags and lengths count at their maximum size.
 private enum Cost {
-    /// Around the whole message.
+    /// The overhead of the envelope.
     static let envelope = 5
-    /// Around a delta's entries: two ids, an instance, two versions.
+    /// The overhead of a delta: two ids, an instance and two versions.
     static let deltaHead = 96
 
-    /// Around a member's acks: its id.
+    /// The overhead of a member's acks: the member's id.
     static let ackHead = 34
 
-    /// The claim's id and stamp, and two lengths, beside the article.
+    /// Returns the size of the article id plus the claim's member and stamp and two lengths.
     static func of(_ ack: PlainAck) -> Int { ack.article.text.utf8.count + 56 }
 
     static func of(_ statement: SignedStatement) -> Int {

@@ -2,24 +2,24 @@ internal import FoundationEssentials
 internal import Newsroom
 internal import Replication
 
-/// A signed statement that was parsed, but not yet verified: enough to see whether it is known
-/// already, which spares the verification.
+/// A signed statement that is parsed but not yet verified. Parsing is enough to recognize a known
+/// statement, which needs no verification.
 struct ParsedStatement {
     let statement: SignedStatement
-    /// Who is said to have signed them.
+    /// The claimed signer.
     let member: MemberID
-    /// What they say.
+    /// The statement's body.
     var kind: Byline_V1_Statement.OneOf_Kind
     /// Whether the statement itself has fields of a later version.
     let hasUnknownFields: Bool
-    /// The newsroom's id as it was signed.
+    /// The newsroom id in the signed content.
     let newsroom: Data
-    /// By how much the content may exceed a statement's size because it is of format 1.
+    /// The bytes by which a format 1 statement may exceed the size limit.
     var extraBytes = 0
 
     /// Parses a statement.
     ///
-    /// - Throws: `unknownVersion` if it is of a kind of a later version.
+    /// - Throws: `unknownVersion` if its kind was added by a later version.
     init(_ statement: SignedStatement) throws(WireError) {
         guard statement.signature.count == WireLimits.signatureBytes else { throw .malformed }
         let parsed = try Byline_V1_Statement(wireBytes: statement.content)
@@ -42,10 +42,10 @@ struct ParsedStatement {
         guard self.newsroom == newsroom.field else { throw .otherNewsroom }
     }
 
-    /// Whether the statement names no newsroom, as only a genesis does.
+    /// Whether the statement has no newsroom id, which is valid only for a genesis.
     var isOutsideNewsrooms: Bool { newsroom.isEmpty }
 
-    /// Throws `tooLarge` if the content, without a certificate's votes, exceeds a statement's size.
+    /// Throws `tooLarge` if the content, excluding a certificate's votes, exceeds the size limit.
     func requirePlainSize(besides voteBytes: Int = 0) throws(WireError) {
         try requireSize(WireLimits.plainStatementBytes + voteBytes + extraBytes)
     }
@@ -54,13 +54,13 @@ struct ParsedStatement {
         guard statement.content.count <= limit else { throw .tooLarge }
     }
 
-    /// Throws `badKey` or `badSignature` unless the member signed these bytes.
+    /// Throws `badKey` or `badSignature` unless `member` signed the content.
     func verify(by verifier: some SignatureVerifier = Ed25519Verifier()) throws(WireError) {
         try verifier.verify(statement.signature, over: statement.content, by: member)
     }
 }
 
-/// The content of a statement, ready to be signed.
+/// Returns the encoded content of a statement, ready to be signed.
 func statementContent(
     newsroom: NewsroomID?, member: MemberID, kind: Byline_V1_Statement.OneOf_Kind,
     format1ID: Bytes32? = nil

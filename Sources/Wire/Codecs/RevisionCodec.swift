@@ -2,12 +2,12 @@ internal import FoundationEssentials
 public import Newsroom
 internal import Replication
 
-/// Revisions as bytes, for the disk.
+/// Encodes and decodes revisions for storage.
 public enum RevisionCodec {
-    /// A revision's bytes.
+    /// Encodes a revision.
     public static func encode(_ revision: Revision) -> [UInt8] { revision.field.wireBytes }
 
-    /// The revision in `bytes`.
+    /// Decodes a revision.
     ///
     /// - Throws: `malformed`, `badText`.
     public static func decode(_ bytes: [UInt8]) throws(WireError) -> Revision {
@@ -28,7 +28,8 @@ extension Revision {
         }
     }
 
-    /// Earlier versions relay position and base unchecked, so a bad one must not cost the message.
+    /// Earlier versions relay the position and base unchecked, so an invalid value must not
+    /// invalidate the message.
     init(field: Byline_V1_Revision) throws(WireError) {
         let limit = NewsroomLimits.revisionBytes
         let position = Position(

@@ -1,11 +1,11 @@
 internal import Newsroom
 internal import Synchronization
 
-/// The statements that were verified lately, and what they say: what comes by multicast and again
-/// over every link is read once. Whether a statement is accepted follows from its bytes alone, so
-/// nothing depends on what is remembered; the nodes of a simulation share one.
+/// A cache of recently verified statements and their decoded values. A statement that arrives by
+/// multicast and again over every link is decoded once. Acceptance depends only on a statement's
+/// bytes, so the cache never changes a result, and all nodes of a simulation can share one.
 package final class VerifiedStatements: Sendable {
-    /// What a statement says.
+    /// A decoded statement.
     enum Value {
         indirect case entry(NewsroomEntry)
         case beacon(Beacon)
@@ -18,7 +18,7 @@ package final class VerifiedStatements: Sendable {
 
     package init() {}
 
-    /// What a statement says whose signature was found to hold.
+    /// Returns the decoded value of a verified statement, or nil if it is not cached.
     func recall(_ statement: SignedStatement) -> Value? {
         recent.withLock { $0.value(for: statement) }
     }

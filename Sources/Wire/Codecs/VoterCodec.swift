@@ -1,7 +1,7 @@
 internal import Newsroom
 internal import Replication
 
-// What facts say of who votes. Every list has one spelling.
+// The facts that change the set of voters. Every list is sorted, so it has only one encoding.
 
 extension Configuration {
     var field: Byline_V1_Configuration {
@@ -13,7 +13,7 @@ extension Configuration {
         }
     }
 
-    /// Reads a configuration that follows another; the founder's is in the genesis.
+    /// Decodes a configuration that has a predecessor. The genesis defines the first configuration.
     init(field: Byline_V1_Configuration) throws(WireError) {
         guard field.voters.count <= NewsroomLimits.members else { throw .tooMany }
         let voters = try field.voters.map(MemberID.init(field:))

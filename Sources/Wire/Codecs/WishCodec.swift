@@ -2,14 +2,14 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Wishes as bytes, for the disk and inside entries.
+/// Encodes and decodes wait requests, for storage and inside entries.
 public enum WishCodec {
-    /// A wish's bytes. They do not name whose it is.
+    /// Encodes a wait request. The encoding does not include the waiting member.
     public static func encode(_ wish: Wish) -> [UInt8] {
         field(wish).wireBytes
     }
 
-    /// The wish of `member`.
+    /// Decodes a wait request made by `member`.
     ///
     /// - Throws: `malformed`, `badText`.
     public static func decode(_ bytes: [UInt8], member: MemberID) throws(WireError) -> Wish {
@@ -32,7 +32,7 @@ public enum WishCodec {
     static func value(
         of field: Byline_V1_Wish, member: MemberID
     ) throws(WireError) -> Wish {
-        // The offer that meets it has no other word for "none" than 0.
+        // An offer refers to the request by this stamp, and uses 0 for "none".
         guard field.lamport > 0 else { throw .malformed }
         return Wish(
             article: try ArticleID(field: field.article),
@@ -43,7 +43,8 @@ public enum WishCodec {
             ask: try ask(of: field))
     }
 
-    /// A question is part of its wish, and so no older.
+    /// Decodes the ask. It is part of its wait request, so its stamp cannot be lower than the
+    /// request's.
     private static func ask(of field: Byline_V1_Wish) throws(WireError) -> Ask? {
         guard field.asked > 0 else { return nil }
         let within = Span.milliseconds(Int64(field.within))

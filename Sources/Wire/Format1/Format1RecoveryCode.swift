@@ -1,16 +1,16 @@
 internal import Newsroom
 internal import Replication
 
-/// The recovery code that format 1 printed, and that founders keep on paper: 60 letters of base 32
-/// (RFC 4648) for a version byte, the key's 32 bytes, and four bytes of their SHA-256 digest.
+/// The recovery code of format 1, which founders may still have on paper. Its 60 base 32 characters
+/// (RFC 4648) encode a version byte, the 32-byte key, and four bytes of their SHA-256 digest.
 enum Format1RecoveryCode {
     private static let alphabet = Array("abcdefghijklmnopqrstuvwxyz234567")
     private static let letterCount = 60
     private static let version: UInt8 = 1
 
-    /// The key's seed; nil if the text does not have the length of such a code.
+    /// Returns the key's seed, or nil if the text does not have the length of such a code.
     ///
-    /// - Throws: `checksum` if it has, and was not copied correctly.
+    /// - Throws: `checksum` if the length is right but the code was mistyped.
     static func seed(of text: String) throws(CodeError) -> [UInt8]? {
         let letters = text.lowercased().filter { !$0.isWhitespace && $0 != "-" }
         guard letters.count == letterCount else { return nil }

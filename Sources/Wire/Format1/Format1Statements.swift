@@ -2,14 +2,15 @@ internal import FoundationEssentials
 package import Newsroom
 package import Replication
 
-// Statements of format 1 sign all 32 bytes of the genesis digest, where later ones sign the first
-// 16. They cannot be signed again, so facts and journals keep them as they are.
+// Format 1 statements sign all 32 bytes of the genesis digest, and later formats sign the first 16.
+// The statements cannot be signed again, so facts and journals store them unchanged.
 
 extension ParsedStatement {
-    /// The id that a statement of format 1 in this newsroom signs; nil for any other statement.
+    /// Returns the 32-byte newsroom id if this is a format 1 statement of `newsroom`, otherwise
+    /// nil.
     func format1ID(in newsroom: NewsroomID) -> Bytes32? { newsroom.format1ID(self.newsroom) }
 
-    /// Parses a journal's entry of any format. A claim of format 1 is read as today's.
+    /// Parses a stored entry of any format, and converts a format 1 claim to the current format.
     init(kept statement: SignedStatement, in newsroom: NewsroomID) throws(WireError) {
         try self.init(statement)
         guard format1ID(in: newsroom) != nil else {
@@ -25,7 +26,7 @@ extension ParsedStatement {
 }
 
 extension NewsroomID {
-    /// `field` as this newsroom's id of format 1; nil if it is not that.
+    /// Returns `field` if it is this newsroom's format 1 id, otherwise nil.
     func format1ID(_ field: Data) -> Bytes32? {
         guard field.count == Bytes32.count, field.starts(with: bytes) else { return nil }
         return Bytes32(field)
@@ -33,8 +34,8 @@ extension NewsroomID {
 }
 
 extension Byline_V1_Fact {
-    /// Whether daemons of format 1 made facts of this kind. They had no command to promote or
-    /// remove.
+    /// Whether format 1 daemons created facts of this kind. They had no command to promote or
+    /// remove a member.
     var isKindOfFormat1: Bool {
         switch body {
         case .invite, .member: true
@@ -44,7 +45,7 @@ extension Byline_V1_Fact {
 }
 
 extension ClaimCodec {
-    /// Today's bytes of a claim of `member` that format 1 stored.
+    /// Converts a stored format 1 claim of `member` to the current encoding.
     ///
     /// - Throws: `malformed`, `tooMany`.
     package static func upgradingFormat1(
@@ -61,14 +62,14 @@ extension ClaimCodec {
 }
 
 extension Byline_V1_Claim {
-    /// This claim of format 1 with the fields that stand for its acks today.
+    /// Returns this format 1 claim with its acks converted to the current fields.
     fileprivate func upgraded(
         acks: [Byline_V1_Signed], of member: MemberID
     ) throws(WireError) -> Byline_V1_Claim {
         guard acks.count <= NewsroomLimits.certificateAcks else { throw .tooMany }
         var claim = self
         claim.clearCertificate()
-        // In format 1 a claim that named another member's always prevailed, as take-overs do now.
+        // In format 1, a claim that superseded another member's claim always won, like a take-over.
         claim.takeover = supersedes.contains { $0.member != member.field }
         var certificate = Byline_V1_Certificate()
         for signed in acks {

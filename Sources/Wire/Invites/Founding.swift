@@ -2,22 +2,22 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// A newsroom that was just founded.
+/// The result of founding a newsroom.
 public struct Founded: Sendable {
-    /// The newsroom.
+    /// The newsroom's id.
     public let newsroom: NewsroomID
-    /// Its first fact.
+    /// The newsroom's first fact.
     public let genesis: Fact
-    /// The private half of the recovery key as a code, to be shown once and kept on paper: it can
-    /// grant an admin when the last one is lost.
+    /// The recovery code, which encodes the private recovery key. It is shown once and should be
+    /// kept on paper, because it can appoint an admin after the last one is lost.
     public let recovery: String
-    /// The first key of its multicast.
+    /// The first key for encrypting multicast.
     public let newsroomKey: NewsroomKey
 }
 
-/// The founding of newsrooms.
+/// Creates newsrooms, and signs facts with the recovery key.
 public enum Founding {
-    /// Founds a newsroom, with the system's randomness.
+    /// Founds a newsroom using the system's random number generator.
     public static func found(
         name: Text, policy: LockPolicy, names: Names, identity: Identity
     ) -> Founded {
@@ -26,7 +26,7 @@ public enum Founding {
             name: name, policy: policy, names: names, identity: identity, using: &system)
     }
 
-    /// Founds a newsroom. Outside of simulations, nobody may guess what `random` gives.
+    /// Founds a newsroom. Outside simulations, `random` must be cryptographically secure.
     public static func found(
         name: Text, policy: LockPolicy, names: Names, identity: Identity,
         using random: inout some RandomNumberGenerator
@@ -45,13 +45,13 @@ public enum Founding {
             newsroomKey: newsroomKey)
     }
 
-    /// A fact of the recovery key. By its grant a member, which has redeemed an invite, is an admin
-    /// senior to all others; by its configuration others vote.
+    /// Signs a fact with the recovery key. A grant makes a member that has redeemed an invite an
+    /// admin, senior to all others. A configuration replaces the voters.
     ///
     /// - Parameters:
-    ///   - code: a text that contains `Founded.recovery`. The roster checks that it is this
-    ///     newsroom's.
-    ///   - lamport: above all stamps known: of two such facts the later one goes before.
+    ///   - code: Text that contains the recovery code. The roster checks that the key belongs to
+    ///     this newsroom.
+    ///   - lamport: A stamp above all known stamps. Of two recovery facts, the later one wins.
     public static func recovery(
         code: String, _ body: FactBody, in newsroom: NewsroomID, lamport: LamportStamp
     ) throws(CodeError) -> Fact {
@@ -66,7 +66,8 @@ public enum Founding {
         return Signer(identity: recovery, newsroom: newsroom).sign(body, lamport: lamport)
     }
 
-    /// The founder's word that these members vote, which needs nobody else's.
+    /// Returns the facts that make `members` the voters. The founder is the only voter so far, so
+    /// its own acceptance is enough.
     package static func voters(
         _ members: [MemberID], by founder: Signer, after first: FactID, lamport: LamportStamp
     ) -> [Fact] {
@@ -79,7 +80,8 @@ public enum Founding {
         return [next, founder.sign(.acceptance(acceptance), lamport: lamport.advanced())]
     }
 
-    /// The first fact of a newsroom; it names no newsroom, for its digest will be the name.
+    /// Signs a newsroom's first fact. It has no newsroom id, because the id is derived from its
+    /// digest.
     private static func genesis(
         _ genesis: Genesis, nonce: [UInt8], identity: Identity
     ) -> Fact {

@@ -2,39 +2,39 @@ internal import Crypto
 public import Newsroom
 public import Replication
 
-/// An invite as it is handed over: the newsroom's id, and the secret half of the invite's key.
-/// Whoever has its text may join, so it is shown only to who should. All else is fetched from a
-/// member, and checked against these two.
+/// An invite code: the newsroom's id and the invite's secret. Anyone who has the code can join, so
+/// only the invitee should see it. The joining node fetches everything else from a member, and
+/// verifies it against these two values.
 public struct JoinCode: Sendable {
     /// The newsroom to join.
     public let newsroom: NewsroomID
-    /// Of which the invite's key is made.
+    /// The secret from which the invite key is derived.
     public let secret: InviteSecret
 
-    /// The code of an invite whose key is made of `secret`.
+    /// Creates the code for the invite whose key is derived from `secret`.
     public init(newsroom: NewsroomID, secret: InviteSecret) {
         self.newsroom = newsroom
         self.secret = secret
     }
 
-    /// Reads a code. White space, hyphens and case do not matter.
+    /// Parses a code, ignoring white space, hyphens and case.
     public init(parsing text: String) throws(CodeError) {
         let content = try CodeText.decode(text, as: .join)
         guard let newsroom = NewsroomID(content.prefix(NewsroomID.byteCount)) else {
-            preconditionFailure("a code has 32 bytes")
+            preconditionFailure("a decoded join code has 32 bytes")
         }
         self.newsroom = newsroom
         secret = InviteSecret(seed: Array(content.dropFirst(NewsroomID.byteCount)))
     }
 
-    /// The code's letters and digits, in groups: secret, and one word.
+    /// The code as one word of grouped letters and digits. It must be kept secret.
     public var text: String { CodeText.encode(newsroom.bytes + secret.seed, as: .join) }
 
-    /// What an admin says to the newsroom, so that this code is good there.
+    /// Returns the invite that an admin publishes to make this code valid.
     ///
     /// - Parameters:
-    ///   - author: the admin, who alone can say it.
-    ///   - removals: those that it rests on; the admin's own daemon fills them in.
+    ///   - author: The admin. The invite is valid only if this member signs it.
+    ///   - removals: The removals that precede the invite. The admin's daemon fills them in.
     public func invite(
         by author: MemberID, as role: Role = .editor, until expires: WallTime, uses: Int = 1,
         after removals: [FactID] = []
@@ -46,34 +46,34 @@ public struct JoinCode: Sendable {
             signature: key.signature(over: FactCodec.inviter(author, in: newsroom)))
     }
 
-    /// What a newcomer's daemon begins with.
+    /// Returns the invite state with which a joining daemon starts.
     public func invitation(of identity: Identity, names: Names) -> HeldInvite {
         HeldInvite(
             inviteKey: secret.key(in: newsroom), names: names, sealingKey: identity.sealingKey)
     }
 }
 
-/// What only an invite's code holds: whoever knows it can sign as the invite's key.
+/// The secret part of an invite code. Anyone who knows it can sign with the invite key.
 public struct InviteSecret: Sendable {
     let seed: [UInt8]
 
-    /// A new secret, of the system's randomness.
+    /// Creates a secret using the system's random number generator.
     public init() {
         var system = SystemRandomNumberGenerator()
         self.init(using: &system)
     }
 
-    /// A new secret. Outside of simulations, nobody may guess what `random` gives.
+    /// Creates a secret. Outside simulations, `random` must be cryptographically secure.
     public init(using random: inout some RandomNumberGenerator) {
         seed = randomBytes(WireLimits.inviteSeedBytes, using: &random)
     }
 
     init(seed: [UInt8]) { self.seed = seed }
 
-    /// The invite's public key, for `Invite.inviteKey`.
+    /// Returns the invite's public key, for `Invite.inviteKey`.
     public func key(in newsroom: NewsroomID) -> Bytes32 { identity(in: newsroom).member.key }
 
-    /// The key pair: HKDF-SHA256 (RFC 5869) of the seed.
+    /// Derives the invite's key pair from the seed with HKDF-SHA256 (RFC 5869).
     func identity(in newsroom: NewsroomID) -> Identity {
         let derived = HKDF<SHA256>.deriveKey(
             inputKeyMaterial: SymmetricKey(data: seed),
@@ -81,6 +81,6 @@ public struct InviteSecret: Sendable {
         return Identity(checkedSeed: derived.withUnsafeBytes { Array($0) })
     }
 
-    /// What the invite's key signs for a greeting with this tag.
+    /// Returns the bytes that the invite key signs for a hello with this tag.
     static func proven(by tag: [UInt8]) -> [UInt8] { Array("byline invite".utf8) + tag }
 }

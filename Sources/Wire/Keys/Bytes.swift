@@ -11,7 +11,7 @@ extension Bytes32 {
 
     static func random(using random: inout some RandomNumberGenerator) -> Bytes32 {
         guard let bytes = Bytes32(randomBytes(Bytes32.count, using: &random)) else {
-            preconditionFailure("as many bytes as asked for")
+            preconditionFailure("randomBytes returns the requested number of bytes")
         }
         return bytes
     }
@@ -22,10 +22,10 @@ func randomBytes(_ count: Int, using random: inout some RandomNumberGenerator) -
 }
 
 extension FixedWidthInteger {
-    /// The bytes of this number, the most significant first.
+    /// The bytes of this number, most significant first.
     var bigEndianBytes: [UInt8] { withUnsafeBytes(of: bigEndian, Array.init) }
 
-    /// The number that these bytes are, the most significant first.
+    /// Creates a number from its bytes, most significant first.
     init(bigEndianBytes bytes: some Sequence<UInt8>) {
         self = bytes.reduce(0) { $0 << 8 | Self(truncatingIfNeeded: $1) }
     }

@@ -1,14 +1,14 @@
 internal import Replication
 
-/// Which 32 bytes may be an Ed25519 public key here.
+/// Validates Ed25519 public keys more strictly than BoringSSL does.
 ///
-/// RFC 8032 section 5.1.3 asks for the canonical encoding, y < p; BoringSSL's verification reduces
-/// y instead, so that one key had two spellings and one editor two ids. It also takes points of
-/// small order, for which one signature fits many messages (Chalkias, Garillot and Nikolaenko,
+/// RFC 8032 section 5.1.3 requires the canonical encoding, y < p. BoringSSL reduces y instead, so
+/// one key could have two encodings and one editor two ids. BoringSSL also accepts points of small
+/// order, for which one signature is valid for many messages (Chalkias, Garillot and Nikolaenko,
 /// "Taming the many EdDSAs", SSR 2020).
 enum CanonicalKey {
-    /// Whether `key` is the canonical encoding of a number below p that belongs to no point of
-    /// small order. That the point is on the curve is left to the verification of a signature.
+    /// Returns whether `key` encodes a y below p that is not that of a small-order point. Signature
+    /// verification checks that the point is on the curve.
     static func accepts(_ key: Bytes32) -> Bool {
         var littleEndian = key.bytes
         littleEndian[31] &= 0x7f  // the sign of x
@@ -16,11 +16,11 @@ enum CanonicalKey {
         return y.lexicographicallyPrecedes(prime) && !smallOrder.contains(y)
     }
 
-    /// p = 2^255 - 19, the most significant byte first.
+    /// p = 2^255 - 19, most significant byte first.
     private static let prime: [UInt8] = [0x7f] + Array(repeating: 0xff, count: 30) + [0xed]
 
-    /// The y of the eight points whose order divides the cofactor: 1 (the identity), -1 (order 2),
-    /// 0 (order 4) and two of order 8; each stands for both signs of x.
+    /// The y coordinates of the eight points whose order divides the cofactor: 1 (the identity), -1
+    /// (order 2), 0 (order 4) and two of order 8. Each value covers both signs of x.
     private static let smallOrder: Set<[UInt8]> = [
         Array(repeating: 0, count: 31) + [1],
         [0x7f] + Array(repeating: 0xff, count: 30) + [0xec],

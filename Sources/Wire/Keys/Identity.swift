@@ -2,33 +2,34 @@ internal import Crypto
 internal import FoundationEssentials
 public import Replication
 
-/// A machine's Ed25519 key pair (RFC 8032): who it is in its newsroom. The private half leaves it
-/// only as `seed`, for the key file and for TLS.
+/// The Ed25519 key pair (RFC 8032) that identifies a machine in its newsroom. The private key is
+/// exposed only as `seed`, for the key file and for TLS.
 public struct Identity: Sendable {
     private let key: Curve25519.Signing.PrivateKey
-    /// The public key, by which others know this machine.
+    /// The public key, which is the machine's member id.
     public let member: MemberID
 
-    /// A new key of the system's randomness.
+    /// Generates a key using the system's random number generator.
     public init() {
         var system = SystemRandomNumberGenerator()
         self.init(using: &system)
     }
 
-    /// A new key of 32 bytes of `random`, which must not be guessable outside of simulations.
+    /// Generates a key from 32 bytes of `random`, which must be cryptographically secure outside
+    /// simulations.
     public init(using random: inout some RandomNumberGenerator) {
         self.init(checkedSeed: Bytes32.random(using: &random).bytes)
     }
 
-    /// The key whose private half is `seed`.
+    /// Creates the key pair for the private key `seed`.
     ///
-    /// - Throws: `WireError.badKey` unless there are exactly 32 bytes.
+    /// - Throws: `WireError.badKey` unless `seed` has exactly 32 bytes.
     public init(seed: [UInt8]) throws(WireError) {
         guard seed.count == Bytes32.count else { throw .badKey }
         self.init(checkedSeed: seed)
     }
 
-    /// The key whose private half is `seed`, which has 32 bytes.
+    /// Creates the key pair for the private key `seed`, which must have 32 bytes.
     init(checkedSeed seed: [UInt8]) {
         guard let key = try? Curve25519.Signing.PrivateKey(rawRepresentation: seed),
             let publicKey = Bytes32(Array(key.publicKey.rawRepresentation))
@@ -37,7 +38,7 @@ public struct Identity: Sendable {
         member = MemberID(publicKey)
     }
 
-    /// The 32 secret bytes that make this key.
+    /// The 32-byte private key.
     public var seed: [UInt8] { Array(key.rawRepresentation) }
 
     /// The X25519 public key (RFC 7748) to which newsroom keys are sealed for this member.
@@ -48,8 +49,8 @@ public struct Identity: Sendable {
         return key
     }
 
-    /// The private half of `sealingKey`: HKDF-SHA256 (RFC 5869) of the seed, under a label of its
-    /// own, so that no key serves two ends.
+    /// The private key for `sealingKey`. It is derived from the seed with HKDF-SHA256 (RFC 5869)
+    /// and a separate label, so that no key is used for two purposes.
     var agreementKey: Curve25519.KeyAgreement.PrivateKey {
         let derived = HKDF<SHA256>.deriveKey(
             inputKeyMaterial: SymmetricKey(data: seed), info: Array("byline sealing key".utf8),
@@ -61,12 +62,13 @@ public struct Identity: Sendable {
         return key
     }
 
-    /// The Ed25519 signature over `bytes`, 64 bytes. The same bytes always get the same signature.
+    /// Returns the 64-byte Ed25519 signature of `bytes`. Signing is deterministic.
     func signature(over bytes: [UInt8]) -> [UInt8] {
-        // Fails only when memory runs out; a statement that nobody accepts is then like a lost one.
+        // Fails only if memory runs out. Peers then reject the statement, which is equivalent to
+        // losing it.
         (try? key.signature(for: bytes)).map { Array($0) } ?? Identity.noSignature
     }
 
-    /// Stands where a signature would be; never valid.
+    /// A placeholder signature that is never valid.
     static let noSignature = [UInt8](repeating: 0, count: WireLimits.signatureBytes)
 }

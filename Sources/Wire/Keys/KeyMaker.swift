@@ -3,25 +3,26 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Seals a newsroom key to one member. A simulator puts a seal of its own here, for HPKE draws the
-/// system's randomness.
+/// Encrypts a newsroom key for one member. The simulator substitutes its own implementation,
+/// because HPKE uses the system's random number generator.
 public protocol KeySealing: Sendable {
-    /// The sealed secret, or nil if nothing can be sealed to this X25519 public key.
+    /// Returns the encrypted secret, or nil if the X25519 public key is unusable.
     ///
-    /// - Parameter context: what the seal is bound to; whoever opens it must name the same.
+    /// - Parameter context: The data to which the ciphertext is bound. Decryption requires the same
+    ///   context.
     func seal(_ secret: Bytes32, context: [UInt8], to sealingKey: Bytes32) -> [UInt8]?
 }
 
-/// HPKE (RFC 9180) in base mode: X25519, HKDF-SHA256 and ChaCha20-Poly1305. The author is proven
-/// by the signature over the fact that carries the box.
+/// HPKE (RFC 9180) in base mode, with X25519, HKDF-SHA256 and ChaCha20-Poly1305. The signature of
+/// the enclosing fact authenticates the sender.
 public struct HPKESealing: KeySealing {
     private static let suite = HPKE.Ciphersuite.Curve25519_SHA256_ChachaPoly
     private static let encapsulatedBytes = 32
 
-    /// The seal that daemons use.
+    /// Creates the implementation that daemons use.
     public init() {}
 
-    /// The encapsulated key, then the ciphertext: 80 bytes.
+    /// Returns the encapsulated key followed by the ciphertext, 80 bytes in total.
     public func seal(_ secret: Bytes32, context: [UInt8], to sealingKey: Bytes32) -> [UInt8]? {
         guard
             let key = try? Curve25519.KeyAgreement.PublicKey(rawRepresentation: sealingKey.bytes),
@@ -32,8 +33,9 @@ public struct HPKESealing: KeySealing {
         return Array(sender.encapsulatedKey) + Array(sealed)
     }
 
-    /// Reads a public key. One of small order is refused, as RFC 9180 section 7.1.4 asks: anybody
-    /// could open what is sealed to it. Any private key tells, for with those all give zero.
+    /// Decodes an X25519 public key. Rejects a key of small order, as RFC 9180 section 7.1.4
+    /// requires, because anyone could decrypt a message sealed to it. Such a key gives an all-zero
+    /// shared secret with every private key, so a fixed one detects it.
     static func key(field: Data) throws(WireError) -> Bytes32 {
         let value = try Bytes32(field: field)
         guard let probe = try? Curve25519.KeyAgreement.PrivateKey(rawRepresentation: probeScalar),
@@ -57,21 +59,21 @@ public struct HPKESealing: KeySealing {
     }
 }
 
-/// Makes newsroom keys as the core orders them (`Effect.rotateKey`).
+/// Generates newsroom keys when the core requests a rotation (`Effect.rotateKey`).
 public struct KeyMaker: Sendable {
     private let member: MemberID
     private let newsroom: NewsroomID
     private let signing: any Signing
     private let sealing: any KeySealing
 
-    /// Makes keys as `identity`, an admin of `newsroom`.
+    /// Creates a key maker for `identity`, an admin of `newsroom`.
     public init(identity: Identity, newsroom: NewsroomID) {
         self.init(
             member: identity.member, newsroom: newsroom,
             signing: Signer(identity: identity, newsroom: newsroom), sealing: HPKESealing())
     }
 
-    /// Makes keys as `member`, which signs with `signing` and seals with `sealing`.
+    /// Creates a key maker for `member` that signs with `signing` and encrypts with `sealing`.
     public init(
         member: MemberID, newsroom: NewsroomID, signing: any Signing, sealing: any KeySealing
     ) {
@@ -81,15 +83,16 @@ public struct KeyMaker: Sendable {
         self.sealing = sealing
     }
 
-    /// The fact that brings a fresh key, of the system's randomness; it is handed to the core
-    /// with `Command.adopt`.
+    /// Returns the fact that distributes a new key from the system's random number generator. Pass
+    /// it to the core with `Command.adopt`.
     public func rotation(_ order: KeyOrder) -> Fact {
         var system = SystemRandomNumberGenerator()
         return rotation(order, using: &system)
     }
 
-    /// The fact that brings a fresh key. Outside of simulations, nobody may guess what `random`
-    /// gives. A member to whose key nothing can be sealed gets no box, and holds nobody else up.
+    /// Returns the fact that distributes a new key. Outside simulations, `random` must be
+    /// cryptographically secure. A recipient with an unusable public key is skipped, so it cannot
+    /// block the rotation.
     public func rotation(
         _ order: KeyOrder, using random: inout some RandomNumberGenerator
     ) -> Fact {
@@ -110,14 +113,15 @@ public struct KeyMaker: Sendable {
 }
 
 extension NewsroomKey {
-    /// The key that has this secret.
+    /// Creates a key from its secret, and computes the commitment.
     public init(generation: UInt32, secret: Bytes32) {
         self.init(
             generation: generation, commitment: Bytes32(sha256: secret.bytes), secret: secret)
     }
 }
 
-/// What a sealed newsroom key is bound to, so that no box is good in another place.
+/// Returns the context to which a sealed newsroom key is bound, so that the box is not valid
+/// anywhere else.
 func keyContext(
     newsroom: NewsroomID, author: MemberID, generation: UInt32, recipient: MemberID
 ) -> [UInt8] {

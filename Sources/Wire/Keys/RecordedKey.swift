@@ -1,16 +1,16 @@
 public import Newsroom
 internal import Synchronization
 
-/// What a member's private key gave while an action was taken in. A recorded run keeps it, as it
-/// keeps the time and the random numbers that actions carry.
+/// The result of a private-key operation during an action. A recording stores it, like the time and
+/// the random numbers that actions carry.
 public enum KeyUse: Hashable, Sendable, Codable {
-    /// It signed this.
+    /// The key signed this statement.
     case signed(SignedStatement)
-    /// It opened a newsroom key, whose secret is not written down; nil if the box did not open.
+    /// The key decrypted a newsroom key, whose secret is not recorded. Nil if decryption failed.
     case opened(NewsroomKey?)
 }
 
-/// Stands in for a private key in the replay of a recorded run: it gives back what the key gave.
+/// A substitute for the private key during a replay. It returns the recorded results.
 public final class RecordedKey: Sendable {
     private struct Rest {
         var uses: ArraySlice<KeyUse> = []
@@ -19,12 +19,12 @@ public final class RecordedKey: Sendable {
 
     private let rest = Mutex(Rest())
 
-    /// A key of which nothing is recorded yet.
+    /// Creates a key with no recorded results.
     public init() {}
 
-    /// Takes one action in by `step`, which is to make exactly these uses of the key.
+    /// Runs `step`, which processes one action and must use the key exactly as `uses` records.
     ///
-    /// - Throws: `Divergence` when it made others.
+    /// - Throws: `Divergence` if it uses the key differently.
     public func giving(_ uses: [KeyUse], _ step: () -> Void) throws(Divergence) {
         rest.withLock { $0 = Rest(uses: uses[...]) }
         step()
@@ -49,11 +49,11 @@ public final class RecordedKey: Sendable {
         }
     }
 
-    /// A replay does something else than the recorded run did.
+    /// The replay behaved differently from the recorded run.
     public struct Divergence: Error, CustomStringConvertible {
-        /// What is wrong, and what to do.
+        /// The problem and the next step.
         public let description =
-            "the replay signs something else than the recorded run did; replay it with the bylined "
+            "the replay signs different data from the recorded run; replay it with the bylined "
             + "that recorded it"
     }
 }

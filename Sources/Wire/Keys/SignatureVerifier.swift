@@ -1,16 +1,16 @@
 internal import Crypto
 package import Replication
 
-/// Whether a statement is its member's: Ed25519, or what stands in for it in most simulations,
-/// where verifying takes nine tenths of the time.
+/// Verifies that a member signed a statement. Daemons use Ed25519. Most simulations use a
+/// substitute, because Ed25519 verification would take 90% of their time.
 package protocol SignatureVerifier: Sendable {
-    /// Throws unless `signature` is one of `member` over `content`.
+    /// Throws unless `signature` is a valid signature of `content` by `member`.
     func verify(
         _ signature: [UInt8], over content: [UInt8], by member: MemberID
     ) throws(WireError)
 }
 
-/// Verifies Ed25519 (RFC 8032), over what BoringSSL leaves open.
+/// Verifies Ed25519 signatures (RFC 8032), with the key checks that BoringSSL omits.
 package struct Ed25519Verifier: SignatureVerifier {
     package init() {}
 

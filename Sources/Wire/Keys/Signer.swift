@@ -2,30 +2,31 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Makes the signed bytes of what one member says in one newsroom.
+/// Encodes and signs one member's statements in one newsroom.
 ///
-/// A genesis is made by `Founding`, and a redemption by a signer that holds the invite's secret;
-/// what others sign of them is refused by every reader.
+/// Only `Founding` creates a valid genesis, and only a signer with the invite's secret creates a
+/// valid redemption. Receivers reject these facts from any other signer.
 public struct Signer: Signing {
     private let member: MemberID
     private let newsroom: NewsroomID
     private let signature: @Sendable (_ content: [UInt8]) -> [UInt8]
     private let factSignature: @Sendable (_ content: [UInt8]) -> [UInt8]
-    /// The key of the invite that a newcomer holds.
+    /// The invite key, if this member is joining with an invite.
     private let invite: Identity?
     private let opening:
         @Sendable (_ sealed: [UInt8], _ context: [UInt8], _ generation: UInt32) -> NewsroomKey?
 
-    /// Signs as `identity` in `newsroom`; with the secret of an invite also as whoever redeems it.
+    /// Creates a signer for `identity` in `newsroom`. With an invite's secret, it can also redeem
+    /// that invite.
     public init(identity: Identity, newsroom: NewsroomID, redeeming secret: InviteSecret? = nil) {
         self.init(
             identity: identity, newsroom: newsroom, redeeming: secret,
             opening: { HPKESealing.open($0, context: $1, by: identity) })
     }
 
-    /// Signs facts as `identity`, and all else so, too, or with `signature`, 64 bytes that readers
-    /// must be able to verify: see `SignatureVerifier`. Opens newsroom keys with `opening`: see
-    /// `KeySealing`.
+    /// Creates a signer with substitute cryptography. Facts are always signed by `identity`. Other
+    /// statements use `signature` if it is given, which must return 64 bytes that the receivers'
+    /// `SignatureVerifier` accepts. `opening` decrypts newsroom keys; see `KeySealing`.
     package init(
         identity: Identity, newsroom: NewsroomID, redeeming secret: InviteSecret? = nil,
         signature: (@Sendable (_ content: [UInt8]) -> [UInt8])? = nil,
@@ -41,7 +42,7 @@ public struct Signer: Signing {
         }
     }
 
-    /// Signs as `member` did in a recorded run, without its private key.
+    /// Creates a signer that replays the recorded signatures of `member`, without its private key.
     public init(replaying key: RecordedKey, member: MemberID, newsroom: NewsroomID) {
         self.member = member
         self.newsroom = newsroom
@@ -51,7 +52,7 @@ public struct Signer: Signing {
         opening = { _, _, _ in key.openedKey() }
     }
 
-    /// Signs as `signer`, and tells `note` of every use of the private key.
+    /// Wraps `signer` and reports every use of the private key to `note`.
     public init(recording signer: Signer, _ note: @escaping @Sendable (KeyUse) -> Void) {
         func noting(
             _ signature: @escaping @Sendable ([UInt8]) -> [UInt8]
@@ -74,10 +75,10 @@ public struct Signer: Signing {
         }
     }
 
-    /// Signs one write of this member.
+    /// Signs an entry of this member.
     ///
-    /// - Parameter census: what counts of the run after this write; by default nothing is said of
-    ///   that, and the entry shows nothing but itself.
+    /// - Parameter census: The count and version sum of the instance's live entries after this
+    ///   write. The default states nothing about other entries.
     public func sign(
         _ body: EntryBody, key: EntryKey, instance: Instance, version: Version,
         lamport: LamportStamp, census: Census = Census()
@@ -129,13 +130,14 @@ public struct Signer: Signing {
             rosterDigest: rosterDigest, rosterSize: rosterSize, statement: statement(kind))
     }
 
-    /// Signs a fact of this member: a grant, a removal, a rotation of the newsroom's key. An
-    /// invite's key countersigns its redemption.
+    /// Signs a fact of this member, such as a grant, a removal or a key rotation. The invite key
+    /// countersigns a redemption.
     public func sign(_ body: FactBody, lamport: LamportStamp) -> Fact {
         sign(body, lamport: lamport, format1ID: nil)
     }
 
-    /// The same; with the newsroom's 32-byte id, as a daemon of format 1 did. For simulations.
+    /// Signs a fact. With `format1ID`, signs the 32-byte newsroom id as a format 1 daemon did. For
+    /// simulations.
     package func sign(_ body: FactBody, lamport: LamportStamp, format1ID: Bytes32?) -> Fact {
         var field = FactCodec.field(body, lamport: lamport)
         if case .member(let redemption) = body, let invite {
@@ -154,7 +156,8 @@ public struct Signer: Signing {
         return fact
     }
 
-    /// Shows by a greeting's tag that this newcomer holds an invite; nil if it holds none.
+    /// Signs a hello's tag with the invite key, to prove that this node holds an invite. Returns
+    /// nil if it holds none.
     public func proveInvite(over tag: Bytes32) -> InviteProof? {
         invite.map {
             InviteProof(
@@ -163,14 +166,14 @@ public struct Signer: Signing {
         }
     }
 
-    /// The newsroom key that was sealed to this member; nil if it does not open.
+    /// Decrypts a newsroom key that was sealed to this member. Returns nil if decryption fails.
     public func openKey(_ box: KeyBox, generation: UInt32, by author: MemberID) -> NewsroomKey? {
         let context = keyContext(
             newsroom: newsroom, author: author, generation: generation, recipient: member)
         return opening(box.sealed, context, generation)
     }
 
-    /// The SHA-256 digest of `bytes`.
+    /// Returns the SHA-256 digest of `bytes`.
     public func hash(_ bytes: [UInt8]) -> Bytes32 {
         Bytes32(sha256: bytes)
     }

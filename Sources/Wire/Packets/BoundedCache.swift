@@ -1,6 +1,6 @@
-/// Remembers what was put in or asked for lately, in bounded memory: two generations, of which the
-/// older is dropped whole when the younger is full. Every step is O(1), and what a cache forgets is
-/// only worked out again.
+/// A bounded cache of recently inserted or read values. It has two generations, and drops the older
+/// one when the younger one is full. Every operation is O(1). An evicted value only has to be
+/// computed again.
 struct BoundedCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let capacity: Int
     private var young: [Key: Value] = [:]
@@ -12,7 +12,7 @@ struct BoundedCache<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
     var count: Int { young.count + old.count }
 
-    /// The value last put in, if it is still held; that keeps it longer.
+    /// Returns the cached value, if any, and promotes it to the younger generation.
     mutating func value(for key: Key) -> Value? {
         if let value = young[key] { return value }
         guard let value = old.removeValue(forKey: key) else { return nil }

@@ -3,25 +3,25 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// A datagram that opened: a member of the newsroom sealed it, in that run. Only the signatures
-/// inside say who speaks; any member could have derived the key.
+/// A decrypted datagram. It proves only that some member of the newsroom sealed it, because every
+/// member can derive the sender's key. The signatures inside identify the author.
 public struct OpenedPacket: Hashable, Sendable {
-    /// Whose key sealed it.
+    /// The member whose derived key sealed the datagram.
     public let member: MemberID
-    /// Of which run.
+    /// The sender's instance.
     public let instance: Instance
     /// The envelope.
     public let payload: [UInt8]
 }
 
-/// Opens the sealed multicast of a newsroom. It remembers derived keys, in bounded memory.
+/// Decrypts a newsroom's multicast datagrams, and keeps derived keys in a bounded cache.
 public struct Opener: Sendable {
     private struct Sender: Hashable {
         let member: MemberID
         let instance: Instance
     }
 
-    /// One generation's key, and what was derived from it.
+    /// One generation of the newsroom key, and the sender keys derived from it.
     private struct Ring {
         let key: NewsroomKey
         var derived = BoundedCache<Sender, SymmetricKey>(capacity: WireLimits.senderKeys)
@@ -40,7 +40,8 @@ public struct Opener: Sendable {
                 let payload = try? ChaChaPoly.open(
                     box, using: key, authenticating: packet.prefix(PacketHeader.byteCount))
             else { throw .unsealable }
-            // Remembered only now: whoever holds no key cannot push others' keys out.
+            // Cache only after authentication, so that a host without the key cannot evict members'
+            // keys.
             if known == nil { derived.insert(key, for: sender) }
             return Array(payload)
         }
@@ -50,28 +51,28 @@ public struct Opener: Sendable {
     private var current: Ring
     private var previous: Ring?
 
-    /// Opens what is sealed under `key`.
+    /// Creates an opener for datagrams sealed under `key`.
     public init(newsroom: NewsroomID, key: NewsroomKey) {
         self.newsroom = newsroom
         current = Ring(key: key)
     }
 
-    /// Opens what is sealed under another generation of the newsroom's key from now on, and, until
-    /// it is forgotten, what is still on its way under the one before.
+    /// Switches to another generation of the newsroom key. Datagrams still in flight under the
+    /// previous generation are accepted until `forgetPrevious()`.
     public mutating func use(_ key: NewsroomKey) {
         guard key != current.key else { return }
         previous = current
         current = Ring(key: key)
     }
 
-    /// Opens only what is sealed under the newest key from now on.
+    /// Stops accepting datagrams sealed under the previous key.
     public mutating func forgetPrevious() {
         previous = nil
     }
 
-    /// Opens a datagram.
+    /// Decrypts and authenticates a datagram.
     ///
-    /// - Parameter sender: the member whose tag this is, if it is in the roster.
+    /// - Parameter sender: Returns the roster member with the given tag, if any.
     /// - Throws: `tooLarge`, `malformed`, `unknownVersion`, `otherKey`, `unknownSender`,
     ///   `unsealable`.
     public mutating func open(

@@ -1,7 +1,7 @@
 public import Newsroom
 public import Replication
 
-/// Seals and opens datagrams, reads and writes messages: bytes on one side, values on the other.
+/// Encrypts and decrypts datagrams, and decodes their envelopes into messages.
 public struct PacketCodec: ~Copyable, Sendable {
     private let newsroom: NewsroomID
     private let member: MemberID
@@ -15,9 +15,10 @@ public struct PacketCodec: ~Copyable, Sendable {
     private var rosterDigest: Bytes32?
     private var tags: [MemberTag: MemberID] = [:]
 
-    /// The packets of one member's daemon, whose statements `verifier` verifies.
+    /// Creates the codec of one member's daemon, which verifies statements with `verifier`.
     ///
-    /// - Parameter memory: of daemons of this newsroom with this verifier only.
+    /// - Parameter memory: The cache. Share it only among daemons with the same newsroom and
+    ///   verifier.
     package init(
         newsroom: NewsroomID, member: MemberID,
         verifier: any SignatureVerifier = Ed25519Verifier(),
@@ -28,9 +29,9 @@ public struct PacketCodec: ~Copyable, Sendable {
         codec = MessageCodec(newsroom: newsroom, verifier: verifier, memory: memory)
     }
 
-    /// Takes up a new instance, a new newsroom key or a changed roster.
+    /// Applies a new instance, a new newsroom key or a changed roster.
     ///
-    /// - Parameter members: those of the roster with this digest.
+    /// - Parameter members: The members of the roster with this digest.
     public mutating func follow(
         roster digest: Bytes32, _ members: @autoclosure () -> [MemberID],
         instance running: Instance, key newsroomKey: NewsroomKey?, at moment: Moment
@@ -60,37 +61,38 @@ public struct PacketCodec: ~Copyable, Sendable {
                 keyChanged = moment
             }
         }
-        // Others, and what is on its way, follow a rotation within moments.
+        // Peers and packets in flight switch to the new key soon after a rotation.
         if let since = keyChanged, moment - since > NewsroomLimits.keyOverlap {
             keyChanged = nil
             opener?.forgetPrevious()
         }
     }
 
-    /// Statements of a later version that were left out of their messages.
+    /// The number of statements of a later version that were skipped.
     public var skipped: UInt64 { codec.skipped }
 
-    /// The member with this tag, if it is in the roster.
+    /// Returns the roster member with this tag, if any.
     public func member(of tag: MemberTag) -> MemberID? { tags[tag] }
 
-    /// The datagram for an envelope, or nil before the newsroom's key is known.
+    /// Encrypts an envelope as a datagram. Returns nil until the newsroom key is known.
     public mutating func seal(_ envelope: [UInt8]) throws(WireError) -> [UInt8]? {
         lastSealed = try sealer?.seal(envelope)
         return lastSealed
     }
 
-    /// The envelope in a datagram; nil for this run's own, and before the newsroom's key is known.
+    /// Decrypts a datagram and returns its envelope. Returns nil for this instance's own datagrams,
+    /// and until the newsroom key is known.
     public mutating func open(
         _ packet: [UInt8], ownInstance: Instance
     ) throws(WireError) -> [UInt8]? {
-        // The kernel loops each one back, once for each interface.
+        // The kernel loops each sent datagram back, once per interface.
         guard packet != lastSealed else { return nil }
         let tags = tags
         guard let opened = try opener?.open(packet, sender: { tags[$0] }) else { return nil }
         return opened.member == member && opened.instance == ownInstance ? nil : opened.payload
     }
 
-    /// Reads an envelope, leaving out what is known.
+    /// Decodes an envelope, omitting known statements.
     public mutating func decode(
         _ envelope: [UInt8], from sender: Sender, _ isKnown: MessageCodec.IsKnown
     ) throws(WireError) -> Message {

@@ -1,13 +1,13 @@
 internal import Replication
 
-/// What is in clear at the head of a sealed datagram, and authenticated with it: enough to find the
-/// key that opens it. 41 bytes, numbers with the most significant byte first: version (1),
-/// generation (4), member tag (8), instance start (8) and nonce (8), the packet's nonce (12).
+/// The authenticated cleartext header of a sealed datagram, which identifies the decryption key. It
+/// has 41 bytes, with big-endian numbers: version (1), generation (4), member tag (8), instance
+/// start (8), instance nonce (8) and packet nonce (12).
 struct PacketHeader: Hashable {
     let generation: UInt32
     let sender: MemberTag
     let instance: Instance
-    /// ChaCha20-Poly1305's nonce (RFC 8439, section 2.8), see ``Sealer``.
+    /// The ChaCha20-Poly1305 nonce (RFC 8439, section 2.8). See ``Sealer``.
     let nonce: [UInt8]
 
     static let version: UInt8 = 1
@@ -28,7 +28,7 @@ struct PacketHeader: Hashable {
 }
 
 extension PacketHeader {
-    /// Reads a packet's head.
+    /// Parses the header of a packet.
     init(_ packet: [UInt8]) throws(WireError) {
         guard let version = packet.first else { throw .malformed }
         guard version == PacketHeader.version else { throw .unknownVersion }

@@ -3,11 +3,12 @@ internal import FoundationEssentials
 public import Newsroom
 public import Replication
 
-/// Seals this run's multicast with ChaCha20-Poly1305 (RFC 8439).
+/// Encrypts this instance's multicast datagrams with ChaCha20-Poly1305 (RFC 8439).
 ///
-/// A packet's nonce is a keyed hash of what is in it: a synthetic IV (Rogaway and Shrimpton, 2006).
-/// A counter or a random number would come again where a virtual machine's memory is restored, and
-/// then two packets under one nonce would give both away. So, one nonce is one packet.
+/// The nonce is a keyed hash of the payload: a synthetic IV (Rogaway and Shrimpton, 2006). A
+/// counter or random nonce would repeat after a virtual machine's memory is restored, and two
+/// packets with the same nonce would expose both. With a synthetic IV, only identical packets share
+/// a nonce.
 public struct Sealer: Sendable {
     private let newsroom: NewsroomID
     private let member: MemberID
@@ -15,10 +16,10 @@ public struct Sealer: Sendable {
     private let tag: MemberTag
     private var generation: UInt32
     private var key: SymmetricKey
-    /// Keyed, and given nothing yet.
+    /// The keyed HMAC state before any input. Each packet uses a copy.
     private var nonces: HMAC<SHA256>
 
-    /// Seals for one run of a member.
+    /// Creates a sealer for one instance of a member.
     public init(newsroom: NewsroomID, member: MemberID, instance: Instance, key: NewsroomKey) {
         self.newsroom = newsroom
         self.member = member
@@ -31,14 +32,14 @@ public struct Sealer: Sendable {
                 key, newsroom: newsroom, member: member, instance: instance, use: "byline nonce"))
     }
 
-    /// Seals under another generation of the newsroom's key from now on.
+    /// Switches to another generation of the newsroom key.
     public mutating func use(_ key: NewsroomKey) {
         self = Sealer(newsroom: newsroom, member: member, instance: instance, key: key)
     }
 
-    /// The datagram that carries `payload`, an envelope.
+    /// Encrypts the envelope `payload` and returns the datagram.
     ///
-    /// - Throws: `tooLarge` beyond `WireLimits.datagramPayloadBytes`.
+    /// - Throws: `tooLarge` if it exceeds `WireLimits.datagramPayloadBytes`.
     public func seal(_ payload: [UInt8]) throws(WireError) -> [UInt8] {
         guard payload.count <= WireLimits.datagramPayloadBytes else { throw .tooLarge }
         var mac = nonces
@@ -58,8 +59,8 @@ public struct Sealer: Sendable {
     }
 }
 
-/// A key of one run's multicast: HKDF-SHA256 (RFC 5869) of the newsroom's secret, another for each
-/// use.
+/// Derives a multicast key for one instance from the newsroom's secret, with HKDF-SHA256 (RFC
+/// 5869). Each `use` label gives a different key.
 func multicastKey(
     _ key: NewsroomKey, newsroom: NewsroomID, member: MemberID, instance: Instance,
     use: String = "byline multicast"

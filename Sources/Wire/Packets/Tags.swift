@@ -1,8 +1,8 @@
 public import Newsroom
 public import Replication
 
-/// How a member or a newsroom is called in clear, on multicast and in mDNS: tells members of the
-/// newsroom who it is, and strangers nothing.
+/// An opaque id for a member or a newsroom, sent in cleartext in multicast and mDNS. Members of the
+/// newsroom can resolve it, and it reveals nothing to strangers.
 public struct Tag<Subject>: Hashable, Sendable, CustomStringConvertible {
     /// 64 bits of a digest.
     public let number: UInt64
@@ -14,7 +14,7 @@ public struct Tag<Subject>: Hashable, Sendable, CustomStringConvertible {
         number = digest.words.0
     }
 
-    /// The tag with these 16 hexadecimal digits, or nil if they are not.
+    /// Parses 16 hexadecimal digits. Returns nil for any other text.
     public init?(hex: String) {
         guard hex.utf8.count == 16, !hex.utf8.contains(UInt8(ascii: "+")),
             let number = UInt64(hex, radix: 16)
@@ -26,21 +26,21 @@ public struct Tag<Subject>: Hashable, Sendable, CustomStringConvertible {
     public var description: String { number.hex }
 }
 
-/// How a member is called.
+/// The tag of a member.
 public typealias MemberTag = Tag<MemberID>
 
-/// How a newsroom is called.
+/// The tag of a newsroom.
 public typealias NewsroomTag = Tag<NewsroomID>
 
 extension Tag<MemberID> {
-    /// The tag of a member of a newsroom.
+    /// Derives the tag of a member in a newsroom.
     public init(_ member: MemberID, in newsroom: NewsroomID) {
         self.init("byline member tag", newsroom.bytes + member.key.bytes)
     }
 }
 
 extension Tag<NewsroomID> {
-    /// The tag of a newsroom.
+    /// Derives the tag of a newsroom.
     public init(_ newsroom: NewsroomID) {
         self.init("byline newsroom tag", newsroom.bytes)
     }

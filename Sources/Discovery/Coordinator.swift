@@ -1,9 +1,9 @@
 internal import Logging
 
-/// Chooses between the backends, and turns what they see into events. Runs on the loop's thread.
+/// Selects the backend, and converts the backends' reports into events. Runs on the loop's thread.
 ///
-/// In mode `auto` the avahi-daemon backend is always there, waiting or running; the embedded one
-/// stands in while the other waits.
+/// In mode `auto`, the avahi-daemon backend always exists, either running or waiting. The embedded
+/// backend is the fallback while it waits.
 final class Coordinator {
     let settings: DiscoverySettings
     let loop: PollLoop
@@ -60,16 +60,16 @@ final class Coordinator {
         backend.start()
     }
 
-    // MARK: What backends tell
+    // MARK: Reports from backends
 
-    /// Gives a session with a backend a number of its own.
+    /// Returns a unique number for a new session with a backend.
     func nextSession(_ kind: DiscoveryState.Backend) -> Int {
         sessionCount += 1
         sessions[kind] = sessionCount
         return sessionCount
     }
 
-    /// A backend browses and announces.
+    /// Records that a backend is browsing and announcing.
     func runs(_ kind: DiscoveryState.Backend) {
         if kind == .avahi {
             hasReachedDaemon = true
@@ -81,13 +81,13 @@ final class Coordinator {
         enter(.running(kind))
     }
 
-    /// A backend does not, for this reason, and tries again.
+    /// Records that a backend is unavailable for `reason` and is retrying.
     func waits(_ kind: DiscoveryState.Backend, _ reason: String) {
         if kind == .avahi { daemonWaits() }
         if kind == .embedded || embedded == nil { enter(.waiting(reason)) }
     }
 
-    /// A sighting is new or changed.
+    /// Records a new or changed sighting.
     func saw(_ resolved: ResolvedService, at key: SightingKey) {
         emit(table.saw(resolved, at: key))
     }
@@ -96,7 +96,7 @@ final class Coordinator {
 
     private func daemonWaits() {
         guard settings.mode == .auto, embedded == nil, fallback == nil else { return }
-        // A daemon that was never there is not about to come back.
+        // Skip the grace period if avahi-daemon was never reached, because it is not restarting.
         let grace = hasReachedDaemon ? DiscoveryLimits.fallbackGrace : .zero
         fallback = PollTimer(loop, after: grace) { [unowned self] in
             fallback = nil
@@ -104,7 +104,8 @@ final class Coordinator {
         }
     }
 
-    /// The session broke off; what it saw is no longer kept up to date.
+    /// Expires the sightings of an ended session after `DiscoveryLimits.sightingLinger`. They are
+    /// no longer updated.
     func linger(_ session: Int) {
         lingering[session] = PollTimer(loop, after: DiscoveryLimits.sightingLinger) {
             [unowned self] in
@@ -119,9 +120,9 @@ final class Coordinator {
         switch newState {
         case .off: settings.logger.info("discovery is switched off")
         case .running(let backend):
-            settings.logger.info("discovery runs", metadata: ["by": "\(backend)"])
+            settings.logger.info("discovery is running", metadata: ["by": "\(backend)"])
         case .waiting(let reason):
-            settings.logger.notice("discovery waits", metadata: ["why": "\(reason)"])
+            settings.logger.notice("discovery is waiting", metadata: ["why": "\(reason)"])
         }
         settings.handler(.stateChanged(newState))
     }

@@ -1,11 +1,12 @@
 public import Logging
 internal import Synchronization
 
-/// Announces this daemon on the LAN and finds others: DNS-SD over mDNS (RFC 6763, RFC 6762),
-/// service `_byline._tcp`, through the system's avahi-daemon or an embedded responder.
+/// Announces this daemon on the LAN and finds others, using DNS-SD over mDNS (RFC 6763, RFC 6762)
+/// with the service type `_byline._tcp`. It uses the system's avahi-daemon or an embedded
+/// responder.
 ///
-/// Services of all newsrooms are reported, except our own. What is found is a hint where to dial,
-/// no more: anyone on the LAN can announce anything.
+/// Services of all newsrooms are reported, except this daemon's own service. A result is only a
+/// hint for dialling, because any host on the LAN can announce anything.
 public final class Discovery: Sendable {
     private enum Stage {
         case idle
@@ -16,17 +17,17 @@ public final class Discovery: Sendable {
     private let settings: DiscoverySettings
     private let stage = Mutex(Stage.idle)
 
-    /// A discovery that does nothing yet.
+    /// Creates a discovery without starting it.
     ///
     /// - Parameters:
-    ///   - mode: Which responder to use.
-    ///   - advertisement: What to announce.
-    ///   - interfaces: Names of the interfaces to use; empty for all.
-    ///   - run: The random part of the names to use, so that a test can make two daemons want the
-    ///     same ones.
-    ///   - logger: Where to report; services that are ignored go there at level debug.
-    ///   - handler: Gets the events in order, on a thread of this object's own. It must return
-    ///     soon, and must not call `start` or `stop`.
+    ///   - mode: The responder to use.
+    ///   - advertisement: The service to announce.
+    ///   - interfaces: The names of the interfaces to use, or empty for all.
+    ///   - run: The random part of the announced names. A test can set it to cause a name
+    ///     collision.
+    ///   - logger: The logger. Ignored services are logged at debug level.
+    ///   - handler: Receives the events in order, on this object's own thread. It must return
+    ///     quickly, and must not call `start` or `stop`.
     public init(
         mode: DiscoveryMode, advertisement: Advertisement, interfaces: [String] = [],
         run: UInt32 = .random(in: .min ... .max), logger: Logger,
@@ -37,8 +38,8 @@ public final class Discovery: Sendable {
             logger: logger, handler: handler)
     }
 
-    /// Starts, in the network namespace of the calling thread. Does not wait for anything: the
-    /// handler hears how it goes. Only the first call has an effect.
+    /// Starts discovery in the network namespace of the calling thread. Does not block: the handler
+    /// receives the outcome. Only the first call has an effect.
     public func start() {
         stage.withLock { stage in
             guard case .idle = stage else { return }
@@ -51,8 +52,8 @@ public final class Discovery: Sendable {
         }
     }
 
-    /// Withdraws our service, so that others see us leave at once, and ends. No events follow.
-    /// It waits for the handler to return, and for avahi-daemon to answer if that is amid a call.
+    /// Withdraws the service, so that peers see it leave immediately, and stops. No events follow.
+    /// Blocks until a running handler returns and any pending call to avahi-daemon completes.
     public func stop() {
         stage.withLock { stage in
             if case .running(let loop, let coordinator) = stage {
@@ -74,11 +75,11 @@ public final class Discovery: Sendable {
     }
 }
 
-/// What a discovery was made with.
+/// The settings of a `Discovery`.
 struct DiscoverySettings: Sendable {
     let mode: DiscoveryMode
     let advertisement: Advertisement
-    /// Empty for all.
+    /// The names of the interfaces to use, or empty for all.
     let interfaces: Set<String>
     let run: UInt32
     let logger: Logger

@@ -1,9 +1,9 @@
-/// What `Discovery` tells its owner.
+/// An event that `Discovery` reports to its owner.
 public enum DiscoveryEvent: Hashable, Sendable {
-    /// A service was found, or one found before has changed its addresses, port or tags.
+    /// A service was found, or a known service changed its addresses, port or tags.
     case found(DiscoveredService)
-    /// Nothing sees the service of this instance name any more.
+    /// The service with this instance name is no longer visible.
     case lost(name: String)
-    /// Another backend is in use, or none.
+    /// The backend in use has changed, or none is available.
     case stateChanged(DiscoveryState)
 }

@@ -1,11 +1,11 @@
-/// Which responder finds and announces services.
+/// The choice of mDNS responder.
 public enum DiscoveryMode: String, Sendable, CaseIterable {
-    /// avahi-daemon while it runs, else the embedded responder.
+    /// Uses avahi-daemon while it is running, and the embedded responder otherwise.
     case auto
-    /// Only avahi-daemon, however long it is away.
+    /// Uses only avahi-daemon, and waits while it is unavailable.
     case avahi
-    /// Only the embedded responder, even beside an avahi-daemon.
+    /// Uses only the embedded responder, even if avahi-daemon is running.
     case embedded
-    /// None: peers are found by other means.
+    /// Disables mDNS. Peers are found by other means.
     case off
 }

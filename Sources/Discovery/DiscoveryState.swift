@@ -1,6 +1,6 @@
-/// What runs the discovery at the moment.
+/// The current state of discovery.
 public enum DiscoveryState: Hashable, Sendable {
-    /// One of the two ways to speak mDNS.
+    /// An mDNS implementation.
     public enum Backend: String, Hashable, Sendable {
         /// The system's avahi-daemon, through libavahi-client.
         case avahi
@@ -9,8 +9,8 @@ public enum DiscoveryState: Hashable, Sendable {
     }
 
     case off
-    /// This backend browses, and announces our service.
+    /// This backend is browsing and announcing the service.
     case running(Backend)
-    /// Nothing runs; the text says why, and attempts go on.
+    /// No backend is running, for the given reason. Retries continue.
     case waiting(String)
 }

@@ -1,4 +1,4 @@
-/// A pause that doubles with every attempt, up to a longest one.
+/// Exponential backoff: a delay that doubles with every attempt, up to a maximum.
 struct RetryDelay {
     let longest: Duration
     private(set) var upcoming = DiscoveryLimits.firstRetry
@@ -8,7 +8,7 @@ struct RetryDelay {
         return upcoming
     }
 
-    /// After a success: begins with the shortest pause again.
+    /// Restores the initial delay, after a success.
     mutating func reset() {
         upcoming = DiscoveryLimits.firstRetry
     }

@@ -1,21 +1,21 @@
 internal import Glibc
 
-/// Why a file or directory is not used: another user of this machine can read or change it, or may
-/// have put it there.
+/// An error for an unsafe file or directory: another user of this machine can read or modify it, or
+/// may have created it.
 public struct ExposedFile: Error, Hashable, Sendable {
-    /// What is wrong with it; modes are permission bits.
+    /// The kind of problem. Modes are permission bits.
     enum Fault: Hashable {
         case link
         case notAFile
         case foreign(uid_t)
         case readable(mode_t)
         case writable(mode_t)
-        /// The same of a directory above the one that matters.
+        /// Like `foreign` and `writable`, but for an ancestor directory.
         case foreignAbove(uid_t)
         case writableAbove(mode_t)
     }
 
-    /// What it is about.
+    /// The path of the unsafe file or directory.
     public let path: String
     let fault: Fault
 
@@ -26,18 +26,20 @@ public struct ExposedFile: Error, Hashable, Sendable {
 }
 
 extension ExposedFile: CustomStringConvertible {
-    /// The file, the fault, and the command that mends it.
+    /// The file, the problem and the command that fixes it.
     public var description: String {
         let file = path.quotedForShell
-        let elsewhere = "or name a home elsewhere with --home"
+        let elsewhere = "or choose another home with --home"
         switch fault {
         case .link:
-            return "\(path) is a symbolic link, which may lead anywhere: run `rm \(file)`, which "
-                + "removes the link alone, and put the file itself there"
+            return
+                "\(path) is a symbolic link, which could point anywhere: run `rm \(file)`, which "
+                + "removes only the link, and put the file itself there"
         case .notAFile:
-            return "\(path) is no regular file: run `mv \(file) \((path + ".old").quotedForShell)`"
+            return
+                "\(path) is not a regular file: run `mv \(file) \((path + ".old").quotedForShell)`"
         case .foreign(let user):
-            return "\(path) belongs to user \(user), not to you: if you trust what is in it, run "
+            return "\(path) belongs to user \(user), not to you: if you trust its contents, run "
                 + "`sudo chown \(geteuid()) \(file)`"
         case .readable(let mode):
             return "others may read \(path) (mode \(Self.octal(mode))), which holds a secret: if "
@@ -46,11 +48,11 @@ extension ExposedFile: CustomStringConvertible {
             return "others may write to \(path) (mode \(Self.octal(mode))): if nobody did, run "
                 + "`chmod go-w \(file)`"
         case .foreignAbove(let user):
-            return "\(path) belongs to user \(user), who can exchange all that is in it: run "
+            return "\(path) belongs to user \(user), who can replace its contents: run "
                 + "`sudo chown root \(file)`, \(elsewhere)"
         case .writableAbove(let mode):
-            return "others may write to \(path) (mode \(Self.octal(mode))), and so exchange what "
-                + "is in it: run `sudo chmod +t \(file)`, \(elsewhere)"
+            return "others may write to \(path) (mode \(Self.octal(mode))), and so replace its "
+                + "contents: run `sudo chmod +t \(file)`, \(elsewhere)"
         }
     }
 
@@ -58,7 +60,7 @@ extension ExposedFile: CustomStringConvertible {
 }
 
 extension String {
-    /// This text as one word of a shell's command.
+    /// This string, quoted if necessary to form one shell word.
     public var quotedForShell: String {
         let isPlain = allSatisfy {
             $0.isASCII && ($0.isLetter || $0.isNumber) || "/._-+:@%".contains($0)

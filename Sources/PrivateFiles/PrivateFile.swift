@@ -1,26 +1,26 @@
 internal import Glibc
 
-/// Checks that no other user of this machine has a hand in a file, as OpenSSH does before it trusts
-/// one (`StrictModes` in sshd_config(5)).
+/// Checks that no other user of this machine can tamper with a file, as OpenSSH does before it
+/// trusts one (`StrictModes` in sshd_config(5)).
 ///
-/// Check a file's directory first: where nobody else may write, nobody can exchange the file
-/// between its check and its use.
+/// Check a file's directory first. If no other user can write to the directory, none can replace
+/// the file between its check and its use.
 public enum PrivateFile {
-    /// Checks a directory, and that nobody can put another in its place.
+    /// Checks a directory's owner and mode, and that no other user can replace it.
     ///
-    /// - Parameter path: from the root.
-    /// - Throws: ``ExposedFile``; a directory that is not there is none.
+    /// - Parameter path: An absolute path.
+    /// - Throws: ``ExposedFile``. A missing directory is not an error.
     public static func checkDirectory(_ path: String) throws(ExposedFile) {
         guard let resolved = realpath(path, nil) else { return }
         defer { free(resolved) }
-        // A link on the way can be exchanged as well as what it leads to.
+        // Check both paths, because a symbolic link can be replaced as well as its target.
         for route in [path, String(cString: resolved)] {
             for above in directories(above: route) {
                 guard let status = status(at: above, stat) else { continue }
                 guard isTrusted(status.st_uid) || status.st_uid == rootsUser else {
                     throw ExposedFile(above, .foreignAbove(status.st_uid))
                 }
-                // In a sticky directory, such as /tmp, each user moves only what is its own.
+                // In a sticky directory, such as /tmp, users can rename only their own files.
                 let others = isPrivate(status.st_gid) ? S_IWOTH : writing
                 guard !isOpen(status, to: others) || status.st_mode & S_ISVTX != 0 else {
                     throw ExposedFile(above, .writableAbove(status.st_mode & 0o7777))
@@ -31,10 +31,10 @@ public enum PrivateFile {
         try check(status, at: path, against: writing)
     }
 
-    /// Checks a file of its user's; symbolic links are none.
+    /// Checks the owner and mode of a regular file. Symbolic links are rejected.
     ///
-    /// - Parameter isSecret: whether others may not even read it.
-    /// - Returns: whether there is a file.
+    /// - Parameter isSecret: Whether other users must also be unable to read it.
+    /// - Returns: Whether the file exists.
     public static func check(_ path: String, isSecret: Bool) throws(ExposedFile) -> Bool {
         guard let status = status(at: path, lstat) else { return false }
         guard status.st_mode & S_IFMT != S_IFLNK else { throw ExposedFile(path, .link) }
@@ -62,13 +62,14 @@ public enum PrivateFile {
     /// Root can do anything anyway.
     private static func isTrusted(_ user: uid_t) -> Bool { user == geteuid() || user == 0 }
 
-    /// Whose root's files seem to be: nobody's in a user namespace without root, as that of the
-    /// systemd unit of `bylined`. Other users' seem so there, too; but whoever could exchange the
-    /// user's home directory would have the user's programs anyway.
+    /// The apparent owner of root's files. It is `nobody` in a user namespace that does not map
+    /// root, such as that of the `bylined` systemd unit. Other users' files appear to have the same
+    /// owner there, but an attacker who could replace the user's home directory would control the
+    /// user's programs anyway.
     private static var rootsUser: uid_t { status(at: "/proc", stat)?.st_uid ?? 0 }
 
-    /// Whether a group is this user alone, as many systems make one for each (`usergroups` in
-    /// pam_umask(8)): there `~/.local` may be the group's, too.
+    /// Returns whether a group is this user's private group, which many systems create
+    /// (`usergroups` in pam_umask(8)). On those systems `~/.local` may be group-writable.
     private static func isPrivate(_ group: gid_t) -> Bool {
         group == getegid() && group == geteuid()
     }
@@ -80,8 +81,8 @@ public enum PrivateFile {
         return look(path, &status) == 0 ? status : nil
     }
 
-    /// From the root down. By bytes: a combining accent after a slash would hide it among the
-    /// characters.
+    /// Returns the ancestors of `path`, from the root down. Searches bytes, because a slash and a
+    /// following combining accent form one `Character`.
     private static func directories(above path: String) -> [String] {
         let bytes = Array(path.utf8)
         return bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }

@@ -1,28 +1,30 @@
 internal import Glibc
 
-/// What a program prints to. A failure to write is an error of the program's, never its end.
+/// Standard output or standard error. A failed write throws an error, and never terminates the
+/// program.
 public enum StandardStream: Int32, Sendable {
     /// Standard output.
     case output = 1
     /// Standard error.
     case error = 2
 
-    /// Makes the streams safe to use; to be called before anything is opened.
+    /// Makes the standard streams safe to use. Call it before opening any file.
     ///
-    /// One that the caller closed would be the number of the next file or connection, and what is
-    /// printed would end up there: its place is taken by something that refuses. A reader that goes
-    /// away makes writing fail, and ends nothing.
+    /// If the parent process closed a stream, the next file or connection would reuse its
+    /// descriptor and receive the output. A closed stream is therefore replaced with a descriptor
+    /// on which I/O fails. SIGPIPE is ignored, so a closed pipe makes the write fail instead of
+    /// terminating the program.
     public static func prepare() {
         signal(SIGPIPE, SIG_IGN)
         for number: Int32 in 0...2 where fcntl(number, F_GETFD) < 0 && errno == EBADF {
-            // The lowest free number is taken, and those below are open by now.
+            // `open` returns the lowest free descriptor, and all lower ones are open by now.
             _ = open("/dev/null", number == 0 ? O_WRONLY : O_RDONLY)
         }
     }
 
     /// Writes the whole text, unbuffered.
     ///
-    /// - Throws: ``StreamFailure`` unless all of it was taken.
+    /// - Throws: ``StreamFailure`` unless all of it was written.
     public func write(_ text: String) throws(StreamFailure) {
         var bytes = Array(text.utf8)[...]
         while !bytes.isEmpty {
@@ -33,17 +35,17 @@ public enum StandardStream: Int32, Sendable {
             guard written > 0 else { throw StreamFailure(self, errno) }
             bytes = bytes.dropFirst(written)
         }
-        // Some file systems, such as NFS, tell only now that there was no room.
+        // Some file systems, such as NFS, report a full disk only on close.
         let copy = dup(rawValue)
         if copy >= 0, close(copy) < 0, errno != EINTR { throw StreamFailure(self, errno) }
     }
 }
 
-/// Text that a standard stream did not take, or not whole.
+/// A failed or incomplete write to a standard stream.
 public struct StreamFailure: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Where it was to go.
+    /// The stream that failed.
     public let stream: StandardStream
-    /// What the system said, such as `ENOSPC`.
+    /// The `errno` value, such as `ENOSPC`.
     public let code: Int32
 
     init(_ stream: StandardStream, _ code: Int32) {
@@ -54,7 +56,7 @@ public struct StreamFailure: Error, Hashable, Sendable, CustomStringConvertible 
     /// Whether the reader closed the stream, as `head` does.
     public var isReaderGone: Bool { code == EPIPE }
 
-    /// "standard output cannot be written: No space left on device".
+    /// The message, such as "standard output cannot be written: No space left on device".
     public var description: String {
         let name = stream == .output ? "standard output" : "standard error"
         return "\(name) cannot be written: \(String(cString: strerror(code)))"

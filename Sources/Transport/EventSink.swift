@@ -1,11 +1,11 @@
 internal import NIOCore
 internal import Synchronization
 
-/// Hands events to the transport's owner, on the owner's loop, and counts.
+/// Delivers events to the transport's owner on the owner's event loop, and maintains the counters.
 ///
-/// The owner calls the transport from inside its own dispatch. An event that such a call causes
-/// waits for the loop's next turn, so that no dispatch starts within another. All other events of
-/// the owner's loop are handed over at once, those of another loop in their order.
+/// The owner calls the transport from inside its own dispatch. An event caused by such a call is
+/// deferred to the loop's next iteration, so that dispatches never nest. Other events from the
+/// owner's loop are delivered immediately, and events from another loop are delivered in order.
 final class EventSink: Sendable {
     private struct Owner {
         var handler: ((TransportEvent) -> Void)?
@@ -29,7 +29,7 @@ final class EventSink: Sendable {
         body()
     }
 
-    /// Hands `event` over, now or on the loop's next turn.
+    /// Delivers `event` immediately if possible, otherwise on the loop's next iteration.
     func emit(_ event: TransportEvent) {
         if eventLoop.inEventLoop, owner.value.callDepth == 0 {
             hand(event)
@@ -38,8 +38,8 @@ final class EventSink: Sendable {
         }
     }
 
-    /// Hands `event` over after all that was passed before, and calls `taken` on the owner's loop
-    /// once it was taken in.
+    /// Queues `event` behind the events queued earlier, and calls `taken` on the owner's loop after
+    /// the owner has handled it.
     func pass(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
         eventLoop.execute {
             self.hand(event)
@@ -56,7 +56,7 @@ final class EventSink: Sendable {
         tallies.withLock { change(&$0) }
     }
 
-    /// From now on nothing is handed over.
+    /// Stops delivering events permanently.
     func silence() {
         owner.value.handler = nil
     }

@@ -4,21 +4,21 @@ public import NIOCore
 public import Newsroom
 public import Replication
 
-/// Moves bytes between daemons and decides nothing: datagrams over multicast, frames over TCP links
-/// with TLS 1.3 on which both sides have proven their member keys.
+/// Carries bytes between daemons without interpreting them: datagrams over multicast, and frames
+/// over TCP links with TLS 1.3, on which both sides authenticate with their member keys.
 ///
-/// It has two event loops. Its owner lives on the first, makes all calls but `start` and `stop`
-/// there, and gets every event there, one at a time. An event never comes while the owner is inside
-/// a call of the transport's: what a call causes is told afterwards. The links have the other, so
-/// that no stranger's handshake keeps the owner from its work.
+/// It uses two event loops. The owner runs on the first, makes all calls except `start` and `stop`
+/// there, and receives events there one at a time. Events are never delivered during a call to the
+/// transport; an event that a call causes is delivered afterwards. Links run on the second loop, so
+/// that strangers' handshakes cannot delay the owner.
 public final class NetworkTransport: Sendable {
     private let eventLoop: any EventLoop
     private let sink: EventSink
     private let core: NIOLoopBoundBox<TransportCore>
     private let links: NIOLoopBoundBox<LinkCore>
 
-    /// A transport that is not started. `handler` is called on `eventLoop`, until `stop`. Throws
-    /// `TransportError.unusableIdentity`.
+    /// Creates a transport without starting it. `handler` is called on `eventLoop` until `stop`.
+    /// Throws `TransportError.unusableIdentity`.
     public init(
         configuration: TransportConfiguration, eventLoop: any EventLoop,
         linksOn linkLoop: any EventLoop, logger: Logger,
@@ -37,8 +37,9 @@ public final class NetworkTransport: Sendable {
             eventLoop: eventLoop)
     }
 
-    /// Starts to listen and to multicast; gives the TCP port bound. The first `interfacesChanged`
-    /// may come before this returns. Throws if the port cannot be bound, or on a second start.
+    /// Starts listening and multicasting, and returns the bound TCP port. The first
+    /// `interfacesChanged` may arrive before this returns. Throws if the port cannot be bound, or
+    /// if the transport was already started.
     public func start() async throws(TransportError) -> UInt16 {
         do {
             return try await eventLoop.flatSubmit { [core] in core.value.start() }.get()
@@ -49,38 +50,39 @@ public final class NetworkTransport: Sendable {
         }
     }
 
-    /// Stops: no event comes any more. Frames already sent get 200 ms to leave.
-    /// Returns when every socket is closed; may be called again.
+    /// Stops the transport and its events. Frames already sent have 200 ms to be flushed. Returns
+    /// when every socket is closed. Safe to call repeatedly.
     public func stop() async {
-        // The future never fails: it waits for closings, however they end.
+        // The future never fails: it waits for the sockets to close, and ignores their errors.
         try? await eventLoop.flatSubmit { [core] in core.value.stop() }.get()
     }
 
-    /// What was sent, received and dropped.
+    /// The counts of sent, received and dropped traffic.
     public var counters: TransportCounters { sink.counters }
 
-    /// Takes up who is in the roster: everybody else is a stranger, whose links are few and whose
-    /// frames cost little. Call it on the event loop.
+    /// Updates the set of members. Every other peer is a stranger, whose links and frames are
+    /// strictly limited. Call it on the event loop.
     public func follow(members: Set<MemberID>) {
         onLinks { $0.links.follow(members) }
     }
 
-    /// Keeps back what comes next on a link, while its last frame is worked on. Call it on the
-    /// event loop, while that frame is handed over.
+    /// Pauses a link's events while its last frame is being processed. Call it on the event loop,
+    /// from the handler for that frame.
     public func hold(_ link: LinkID) {
         onLinks { $0.links.hold(link) }
     }
 
-    /// Goes on after `hold`. Call it on the event loop.
+    /// Resumes a link's events after `hold`. Call it on the event loop.
     ///
-    /// - Parameter verifications: the signatures that were verified; a stranger's count against
-    ///   `TransportLimits.strangersVerifications`.
+    /// - Parameter verifications: The number of signatures verified. For a stranger, they count
+    ///   against `TransportLimits.strangersVerifications`.
     public func release(_ link: LinkID, after verifications: Int) {
         onLinks { $0.links.release(link, after: verifications) }
     }
 
-    /// Multicasts up to `NewsroomLimits.datagramBytes` on every usable interface, over IPv4 and
-    /// IPv6; more is dropped and counted. It comes back to us too. Call it on the event loop.
+    /// Multicasts a datagram on every usable interface, over IPv4 or IPv6. A datagram above
+    /// `NewsroomLimits.datagramBytes` is dropped and counted. This node receives its own datagrams
+    /// too. Call it on the event loop.
     public func multicast(_ bytes: [UInt8]) {
         sink.duringCall { core.value.multicast.send(bytes) }
     }
@@ -92,21 +94,21 @@ public final class NetworkTransport: Sendable {
         sink.duringCall { core.value.multicast.follow() }
     }
 
-    /// Sends a frame of 1 to `NewsroomLimits.frameBytes` bytes; others, and those for links that
-    /// are not up, are dropped and counted. A link with more than
-    /// `TransportLimits.unsentBytesPerLink` unsent is closed. Call it on the event loop.
+    /// Sends a frame of 1 to `NewsroomLimits.frameBytes` bytes. A frame of another size, or for a
+    /// link that is not up, is dropped and counted. A link with more than
+    /// `TransportLimits.unsentBytesPerLink` unsent bytes is closed. Call it on the event loop.
     public func send(_ bytes: [UInt8], to link: LinkID) {
         onLinks { $0.links.send(bytes, to: link) }
     }
 
-    /// Dials; ends in one `linkUp` with this endpoint or one `dialFailed`. Of more than
-    /// `TransportLimits.dialsAtOnce` dials the later ones wait. Call it on the event loop.
+    /// Dials `endpoint`, which results in exactly one `linkUp` or `dialFailed`. Dials beyond
+    /// `TransportLimits.dialsAtOnce` are queued. Call it on the event loop.
     public func dial(_ endpoint: Endpoint) {
         onLinks { $0.dialler.dial(endpoint) }
     }
 
-    /// Closes a link after what was sent on it; its `linkDown` carries the reason. Nothing happens
-    /// if it is not up. Call it on the event loop.
+    /// Closes a link after flushing its frames, and reports `linkDown` with `reason`. Does nothing
+    /// if the link is not up. Call it on the event loop.
     public func close(_ link: LinkID, reason: String) {
         onLinks { $0.links.close(link, reason: reason) }
     }

@@ -1,18 +1,18 @@
 public import Crypto
 
-/// What a transport is made from.
+/// The settings of a transport.
 public struct TransportConfiguration: Sendable {
-    /// The group of the IPv4 multicast (administratively scoped, RFC 2365).
+    /// The IPv4 multicast group (administratively scoped, RFC 2365).
     public static let ipv4Group = "239.255.66.76"
 
-    /// The group of the IPv6 multicast (link-local scope, RFC 4291).
+    /// The IPv6 multicast group (link-local scope, RFC 4291).
     public static let ipv6Group = "ff02::42:4c"
 
-    /// The port of the multicast groups, and of links where it is free, so that firewalls can know
-    /// it.
+    /// The default multicast port. Links use it too if it is free, so that firewall rules can name
+    /// one port.
     public static let usualPort: UInt16 = 7947
 
-    /// The member's key: its public half is what peers see as our `MemberID`.
+    /// The member's private key. Its public key is this node's `MemberID`.
     public var identity: Curve25519.Signing.PrivateKey
 
     /// The TCP port to listen on; 0 lets the system choose.
@@ -21,13 +21,14 @@ public struct TransportConfiguration: Sendable {
     /// The UDP port of the multicast groups.
     public var multicastPort: UInt16
 
-    /// The interfaces to listen and to multicast on, by name; empty means every one that is up.
+    /// The names of the interfaces to listen and multicast on. Empty means all interfaces that are
+    /// up.
     public var interfaces: [String]
 
-    /// Whether to multicast at all. Everything still works over TCP without it, slower.
+    /// Whether multicast is enabled. Without it, everything still works over TCP, but more slowly.
     public var multicastEnabled: Bool
 
-    /// A transport for the member with the key `identity`.
+    /// Creates the configuration for the member with the key `identity`.
     public init(
         identity: Curve25519.Signing.PrivateKey,
         port: UInt16 = 0,

@@ -1,8 +1,8 @@
 internal import Logging
 internal import NIOCore
 
-/// The parts of a transport, put together; lives on the owner's event loop, and the links on their
-/// own.
+/// Composes the parts of a transport. Confined to the owner's event loop; the links run on their
+/// own loop.
 final class TransportCore {
     let multicast: Multicast
 
@@ -26,7 +26,8 @@ final class TransportCore {
         }
     }
 
-    /// Listens, then joins; gives the TCP port, or fails with a `TransportError`.
+    /// Starts listening, then joins the multicast groups. Returns the TCP port, or fails with a
+    /// `TransportError`.
     func start() -> EventLoopFuture<UInt16> {
         guard !started, stopped == nil else {
             return eventLoop.makeFailedFuture(TransportError.alreadyStarted)
@@ -39,7 +40,7 @@ final class TransportCore {
         }.nonisolated()
     }
 
-    /// Closes everything; the future is done when all is closed.
+    /// Closes all sockets. The future completes when they have closed.
     func stop() -> EventLoopFuture<Void> {
         if let stopped { return stopped }
         sink.silence()

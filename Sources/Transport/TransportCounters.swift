@@ -1,10 +1,10 @@
-/// What was sent, received and dropped since the start.
+/// The counts of sent, received and dropped traffic since the transport started.
 public struct TransportCounters: Equatable, Sendable {
-    /// Packets and the bytes in them.
+    /// A count of packets and their bytes.
     public struct Traffic: Equatable, Sendable {
         /// The number of packets.
         public private(set) var packets: UInt64 = 0
-        /// Their bytes, without the headers of lower layers.
+        /// The number of bytes, excluding the headers of lower layers.
         public private(set) var bytes: UInt64 = 0
 
         mutating func count(bytes size: Int) {
@@ -15,12 +15,12 @@ public struct TransportCounters: Equatable, Sendable {
 
     /// Datagrams sent: one for each interface and address family.
     public internal(set) var multicastSent = Traffic()
-    /// Datagrams taken in, our own that came back included.
+    /// Datagrams received, including this node's own looped-back datagrams.
     public internal(set) var multicastReceived = Traffic()
     /// Frames sent over links, their length prefixes included, before encryption.
     public internal(set) var tcpSent = Traffic()
-    /// Frames taken in over links, counted the same way.
+    /// Frames received over links, counted like `tcpSent`.
     public internal(set) var tcpReceived = Traffic()
-    /// The drops of each kind; kinds without a drop are absent.
+    /// The number of drops by reason. A reason that has not occurred is absent.
     public internal(set) var drops: [TransportDrop: UInt64] = [:]
 }

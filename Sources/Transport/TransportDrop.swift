@@ -1,30 +1,30 @@
-/// What the transport drops and counts.
+/// A reason why the transport dropped a connection, frame or datagram. Each reason is counted.
 public enum TransportDrop: String, CaseIterable, Hashable, Sendable {
-    /// An inbound connection did not become a link: it spoke no TLS 1.3, proved no Ed25519 key, did
-    /// not offer `byline/1`, or took too long.
+    /// An inbound handshake failed: the peer did not use TLS 1.3, prove an Ed25519 key or offer
+    /// `byline/1`, or it timed out.
     case handshakeFailed
-    /// A connection came in above `TransportLimits.inboundHandshakes`, or from a host whose
-    /// handshakes brought no member: it was closed, or one of the machine that has the most.
+    /// An inbound connection exceeded `TransportLimits.inboundHandshakes`, or its host exceeded the
+    /// rate limit for non-members. That connection was closed, or one from the host with the most.
     case tooManyHandshakes
-    /// A link to a stranger above `NewsroomLimits.strangersLinks`: it was closed, or one of the
-    /// machine that has the most.
+    /// A stranger's link exceeded `NewsroomLimits.strangersLinks`. That link was closed, or one
+    /// from the host with the most.
     case tooManyStrangers
-    /// A member opened a link above `TransportLimits.linksPerMember`; its oldest was closed.
+    /// A member exceeded `TransportLimits.linksPerMember`. Its oldest link was closed.
     case tooManyLinksOfMember
     /// A peer announced a frame above `NewsroomLimits.frameBytes`; its link was closed.
     case oversizedFrame
-    /// A peer sent a frame of no bytes; its link was closed.
+    /// A peer sent an empty frame; its link was closed.
     case emptyFrame
-    /// A datagram above `NewsroomLimits.datagramBytes` came in.
+    /// A received datagram exceeded `NewsroomLimits.datagramBytes`.
     case oversizedDatagram
     /// A link had more than `TransportLimits.unsentBytesPerLink` to send; it was closed.
     case slowReader
-    /// Our own side asked to send a frame of no bytes or above `NewsroomLimits.frameBytes`.
+    /// This node tried to send a frame that was empty or exceeded `NewsroomLimits.frameBytes`.
     case unsendableFrame
-    /// Our own side asked to multicast more than `NewsroomLimits.datagramBytes`.
+    /// This node tried to multicast more than `NewsroomLimits.datagramBytes`.
     case unsendableDatagram
-    /// A frame for a link that is not up (any more).
+    /// This node tried to send a frame on a link that is not up.
     case unknownLink
-    /// The kernel did not take a datagram for one interface.
+    /// The kernel rejected a datagram on one interface.
     case datagramUnsent
 }

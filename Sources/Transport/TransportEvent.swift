@@ -1,41 +1,41 @@
 public import Newsroom
 public import Replication
 
-/// What the transport tells its owner, one event at a time, on its event loop.
+/// An event that the transport delivers to its owner, one at a time, on the owner's event loop.
 public enum TransportEvent: Equatable, Sendable {
-    /// A datagram of at most `NewsroomLimits.datagramBytes` came to the multicast group. The
-    /// endpoint is the sender's address and UDP port; anyone may have sent it, ourselves included.
+    /// A multicast datagram of at most `NewsroomLimits.datagramBytes` arrived. The endpoint is the
+    /// sender's address and UDP port. Any host may have sent it, including this one.
     case datagram([UInt8], from: Endpoint)
 
-    /// A link is up, and the other side has proven that it owns the key `peer` (whether it is a
-    /// member is for the owner to judge). The endpoint is the one that was dialled, as it was
-    /// written, or else the address that the peer came from. The dialler is done first: if the
-    /// other side then turns it away, a `linkDown` follows.
+    /// A link is up, and the other side has proven that it owns the key `peer`. The owner decides
+    /// whether that key is a member's. The endpoint is the dialled one as it was given, or the
+    /// remote address of an inbound link. The dialling side completes the handshake first, so a
+    /// `linkDown` follows if the other side then rejects it.
     case linkUp(LinkID, peer: MemberID, endpoint: Endpoint, dialled: Bool)
 
-    /// A frame of 1 to `NewsroomLimits.frameBytes` bytes came over a link that is up.
+    /// A frame of 1 to `NewsroomLimits.frameBytes` bytes arrived on a link that is up.
     case frame(LinkID, [UInt8])
 
-    /// A link that was up is no more; the reason is for people to read.
+    /// A link that was up has ended. The reason is human-readable.
     case linkDown(LinkID, reason: String)
 
-    /// A dial failed. Each dial ends in one `linkUp` or one of these.
+    /// A dial failed. Each dial ends in exactly one `linkUp` or `dialFailed`.
     case dialFailed(Endpoint, DialFailure)
 
-    /// Something was dropped; `TransportCounters.drops` counts it too.
+    /// A connection, frame or datagram was dropped. `TransportCounters.drops` also counts it.
     case dropped(TransportDrop)
 
-    /// The interfaces in use, or their addresses, are others now; the names are sorted.
+    /// The interfaces in use or their addresses have changed. The names are sorted.
     case interfacesChanged([String])
 
     /// The machine may be on another network: a carrier was lost, or an address, a default route
     /// or a gateway's link-layer address changed.
     case networkChanged
 
-    /// There are more interfaces than `TransportLimits.interfaces`: these are not used, the
-    /// likeliest way to colleagues first. Empty once all are.
+    /// These interfaces are unused because there are more than `TransportLimits.interfaces`. Those
+    /// most likely to reach peers come first. Empty once all are in use.
     case interfacesLeftOut([String])
 
-    /// These interfaces were named, and are not there, or not up. Empty once all are.
+    /// These configured interfaces do not exist or are down. Empty once all are up.
     case interfacesMissing([String])
 }

@@ -1,105 +1,110 @@
 internal import NIOCore
 internal import Newsroom
 
-/// Every cap of the transport, with its reason.
+/// The transport's limits and timeouts, with their reasons.
 public enum TransportLimits {
-    /// The bytes that may wait unsent on one link: sixteen of the largest frames. A peer that reads
-    /// slower than that for long is better off with a fresh link and a fresh sync.
+    /// The maximum unsent bytes per link: 16 frames of the maximum size. A peer that falls this far
+    /// behind is better served by a new link and a new sync.
     public static let unsentBytesPerLink = 4 * 1024 * 1024
 
-    /// The dials that run at once; from mDNS and beacons anyone on the LAN can name endpoints.
+    /// The maximum number of concurrent dials. Any host on the LAN can supply endpoints through
+    /// mDNS and beacons.
     public static let dialsAtOnce = 32
 
-    /// The dials that wait for a slot: twice the members of a large newsroom.
+    /// The maximum number of queued dials: twice the members of a large newsroom.
     public static let dialsQueued = 512
 
-    /// The inbound links in handshake: each costs a signature, and nothing is known of the other
-    /// side yet.
+    /// The maximum number of concurrent inbound handshakes. Each costs a signature before the peer
+    /// is authenticated.
     public static let inboundHandshakes = 16
 
-    /// The links to one member, dialled or not: each side dials, the last run's may linger, and a
-    /// clone has the same key.
+    /// The maximum number of links to one member, in both directions. Both sides dial, links of a
+    /// previous instance may linger, and a cloned machine has the same key.
     public static let linksPerMember = 8
 
-    /// The signatures verified for strangers in a second, all together: some 5 ms of work. A
-    /// newcomer brings three, and twenty may come at once. The handshakes of one host are as many.
+    /// The signatures verified per second for all strangers together, about 5 ms of work. A joining
+    /// member needs three, and 20 may join at once. The same rate limits each host's handshakes.
     public static let strangersVerifications = 50
 
-    /// The hosts whose useless handshakes are counted, each against as many a second: a busy LAN's.
+    /// The maximum number of hosts tracked for the handshake rate limit: enough for a busy LAN.
     static let chargedHosts = 256
 
-    /// The frames read from a stranger before it is a member: a greeting, its credential, its facts
-    /// in a few frames, and the newsroom's key.
+    /// The maximum number of frames accepted from a stranger: a hello, its credential, a few frames
+    /// of facts, and the newsroom key.
     public static let strangersFrames = 8
 
-    /// The bytes of a link that may wait for the owner before nothing more is read from its socket:
-    /// one of the largest frames, so that there is always work.
+    /// The undelivered bytes per link above which reading from its socket pauses. One frame of the
+    /// maximum size keeps the owner supplied with work.
     static let untoldBytesPerLink = NewsroomLimits.frameBytes
 
-    /// The connections that the kernel may hold for us before we accept them.
+    /// The maximum number of connections that the kernel queues before they are accepted.
     static let acceptBacklog: Int32 = 128
 
-    /// The interfaces followed at once: a host of many containers has hundreds of virtual ones, and
-    /// every multicast goes out on each.
+    /// The maximum number of interfaces in use. A host with many containers has hundreds of virtual
+    /// ones, and every datagram is sent on each.
     public static let interfaces = 32
 
-    /// The time for TCP to connect, host name look-up included: on a LAN a live host answers in
-    /// milliseconds; 3 s lets one SYN be lost twice.
+    /// The TCP connect timeout, including the host name lookup. A live host on a LAN answers in
+    /// milliseconds, and 3 s allows for two lost SYNs.
     static let dialTimeout: TimeAmount = .seconds(3)
 
-    /// The time for the TLS handshake from the first byte on: generous for a busy laptop, and still
-    /// short enough that silent connections cannot hold the handshake slots for long.
+    /// The TLS handshake timeout. It is long enough for a busy laptop, and short enough that idle
+    /// connections cannot occupy the handshake slots for long.
     static let handshakeTimeout: TimeAmount = .seconds(5)
 
-    /// The time that a closing link has to get its last frames out and to hear the other side's
-    /// goodbye: a LAN round trip many times over, and no shutdown is felt.
+    /// The time for a closing link to flush its frames and receive the peer's TLS shutdown. It is
+    /// many LAN round trips, but does not noticeably delay a shutdown.
     static let closeGrace: TimeAmount = .milliseconds(200)
 
-    /// From what the kernel tells of the network to the look at the interfaces.
+    /// The delay between a kernel notification and the interface scan.
     static let interfaceScanPause: TimeAmount = .milliseconds(100)
-    /// The time between two looks at the interfaces for which there is no cause: for joins that
-    /// failed, and for kernels that tell nothing.
+    /// The interval of periodic interface scans, which retry failed joins and cover kernels that
+    /// send no notifications.
     static let interfaceScanPeriod: TimeAmount = .seconds(10)
 
     /// The UDP port of the gateway probe: traceroute's first, which routers keep closed.
     static let probePort: UInt16 = 33_434
-    /// How long a gateway has to answer: enough for Wi-Fi that saves power.
+    /// The time to wait for a gateway's answer: enough for Wi-Fi in power-saving mode.
     public static let probeTimeout = Duration.seconds(1)
-    /// The probes in a row that a gateway may miss: Wi-Fi loses one now and then.
+    /// The consecutive missed probes after which a gateway has failed. Wi-Fi occasionally loses
+    /// one.
     static let missedProbes = 3
-    /// The gateways probed at once: a laptop has one or two.
+    /// The maximum number of gateways probed at once. A laptop has one or two.
     static let gateways = 8
-    /// The networks of which earlier probes are remembered.
+    /// The maximum number of networks in the probe history.
     static let probedNetworks = 64
-    /// A smaller step between the two system clocks comes from reading them one after the other.
+    /// The shortest detected sleep. A smaller difference comes from reading the two system clocks
+    /// one after the other.
     static let shortestSleep = Duration.seconds(1)
     /// The largest message of a netlink dump (netlink(7)).
     static let netlinkBufferBytes = 32 * 1_024
-    /// The routes or neighbours read from the kernel: only a router has more.
+    /// The maximum number of routes or neighbours read from the kernel. Only a router has more.
     static let tableEntries = 8_192
 
-    /// The time, in milliseconds, that sent bytes may stay unacknowledged before the kernel gives
-    /// the link up: the same 5 s after which a silent member is gone (TCP_USER_TIMEOUT, RFC 5482).
+    /// The milliseconds that sent data may stay unacknowledged before the kernel closes the link
+    /// (TCP_USER_TIMEOUT, RFC 5482). It equals the 5 s after which a silent member is gone.
     static let tcpUserTimeoutMilliseconds: Int32 = 5_000
 
-    /// The idle time, in seconds, before the kernel probes a link, so that a link on which nobody
-    /// speaks dies too when its cable is pulled. Nobody waits for that: beacons tell who is there,
-    /// and more probes would cost an idle laptop more than its beacons do.
+    /// The idle seconds before the kernel sends keepalive probes, so that an idle link also closes
+    /// when its cable is pulled. Failure detection uses beacons and does not wait for this. More
+    /// frequent probes would cost an idle laptop more than its beacons do.
     static let keepAliveIdleSeconds: Int32 = 10
 
-    /// The time, in seconds, between two such probes.
+    /// The seconds between two keepalive probes.
     static let keepAliveIntervalSeconds: Int32 = 1
 
-    /// The probes without an answer that end a link.
+    /// The number of unanswered keepalive probes that closes a link.
     static let keepAliveProbes: Int32 = 3
 
-    /// The receive buffer of a datagram, in bytes: over `NewsroomLimits.datagramBytes`, so that a
-    /// longer datagram is seen to be longer instead of being cut to a size that passes.
+    /// The size of the datagram receive buffer, in bytes. It exceeds
+    /// `NewsroomLimits.datagramBytes`, so that an oversized datagram is detected instead of being
+    /// truncated to a valid size.
     static let datagramBufferBytes = 2_048
-    /// Datagrams read in one turn of the loop, which answers one request of each program. With too
-    /// few, members claim faster than they hear each other, and links must bring what was lost.
+    /// The maximum number of datagrams read per loop iteration, in which each local client gets one
+    /// request answered. If it is too low, members claim faster than they receive each other's
+    /// claims, and links must resend the lost ones.
     static let datagramsAtOnce: UInt = 32
-    /// Room in the kernel for datagrams that are not read yet, if it grants so much: a thousand
-    /// claims, as of a program that takes a whole edition.
+    /// The requested size of the kernel's receive buffer. It holds 1,000 claims, as when a program
+    /// claims a whole edition. The kernel may grant less.
     static let unreadDatagramBytes: CInt = 1_024 * 1_024
 }

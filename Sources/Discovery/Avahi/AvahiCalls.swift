@@ -3,9 +3,9 @@ internal import CAvahi
 /// The DNS-SD type under which daemons find each other.
 let serviceType = "_byline._tcp"
 
-/// The calls in which libavahi-client and libavahi-core differ; the types of their callbacks are
-/// the same. Each `open` gives nil on failure, with the reason in `lastError`. A context is handed
-/// to the callbacks and must outlive what was opened with it.
+/// The calls that differ between libavahi-client and libavahi-core. Their callback types are the
+/// same. Each `open` call returns nil on failure, with the reason in `lastError`. A context is
+/// passed to the callbacks, and must outlive the object opened with it.
 struct AvahiCalls {
     typealias Context = UnsafeMutableRawPointer
 
@@ -18,7 +18,7 @@ struct AvahiCalls {
     /// The context is a `Publication`.
     let openGroup: (Context) -> OpaquePointer?
     let closeGroup: (OpaquePointer) -> Void
-    /// Adds a service; `host` is nil for the backend's own host name.
+    /// Adds a service. If `host` is nil, the backend's own host name is used.
     let add:
         (
             _ group: OpaquePointer, _ interface: Int32, _ name: String, _ host: String?,
@@ -33,7 +33,7 @@ private let anyFamily = AvahiProtocol(AVAHI_PROTO_UNSPEC)
 private let noFlags = AvahiLookupFlags(0)
 
 extension AvahiCalls {
-    /// By libavahi-client, over D-Bus.
+    /// Uses libavahi-client, over D-Bus.
     init(client: OpaquePointer) {
         lastError = { avahiText(avahi_client_errno(client)) }
         openBrowser = {
@@ -60,7 +60,7 @@ extension AvahiCalls {
         reset = { avahi_entry_group_reset($0) }
     }
 
-    /// By libavahi-core, within this process.
+    /// Uses libavahi-core, in this process.
     init(server: OpaquePointer) {
         lastError = { avahiText(avahi_server_errno(server)) }
         openBrowser = {

@@ -2,12 +2,12 @@ internal import CAvahi
 internal import Logging
 internal import Synchronization
 
-/// Where libavahi-core's own messages go: without this, to standard error. The library has one log
-/// function for the whole process, so the latest logger gets them all.
+/// Redirects libavahi-core's log messages, which go to standard error by default. The library has
+/// one log function per process, so the most recent logger receives all messages.
 enum AvahiCoreLog {
     private static let logger = Mutex<Logger?>(nil)
 
-    /// Sends what the library says to `logger`.
+    /// Sends the library's messages to `newLogger`.
     static func use(_ newLogger: Logger) {
         logger.withLock { $0 = newLogger }
         avahi_set_log_function { level, text in
@@ -16,7 +16,8 @@ enum AvahiCoreLog {
         }
     }
 
-    /// A step below Avahi's own: every address that comes or goes is news to it.
+    /// Maps Avahi's log levels. Notice and info are lowered by one level, because Avahi logs every
+    /// address change.
     private static func level(_ level: AvahiLogLevel) -> Logger.Level {
         switch level {
         case AVAHI_LOG_ERROR: .error

@@ -1,7 +1,7 @@
 internal import CAvahi
 
-/// Speaks mDNS through the system's avahi-daemon. A client that loses D-Bus or the daemon is of no
-/// more use to Avahi, so it is replaced, again and again, until one connects.
+/// The mDNS backend that uses the system's avahi-daemon. An Avahi client is unusable once it loses
+/// D-Bus or the daemon, so the backend creates new clients until one connects.
 final class AvahiDaemonBackend {
     private struct Session {
         let number: Int
@@ -23,18 +23,18 @@ final class AvahiDaemonBackend {
     func stop() {
         retry = nil
         session?.browser.close()
-        // Before the client: freeing that cuts the connection first, and the goodbye would be left
-        // to the daemon's noticing it.
+        // Withdraw before freeing the client, which disconnects first. Otherwise the goodbye is
+        // sent only when avahi-daemon notices the disconnect.
         session?.publication.close()
         session = nil
         if let client { avahi_client_free(client) }
         client = nil
     }
 
-    /// Begins to browse and to announce. Reports follow, the first perhaps before this returns.
+    /// Starts browsing and announcing. The first report may arrive before this returns.
     func start() {
         var code: CInt = 0
-        // NO_FAIL waits for the daemon as long as D-Bus is there.
+        // With NO_FAIL, the client waits for avahi-daemon as long as D-Bus is available.
         let opened = avahi_client_new(
             coordinator.loop.api, AVAHI_CLIENT_NO_FAIL,
             { client, state, context in
@@ -46,7 +46,7 @@ final class AvahiDaemonBackend {
                 backend.changed(to: state)
             }, Unmanaged.passUnretained(self).toOpaque(), &code)
         guard let opened else {
-            return fail("cannot reach avahi-daemon by D-Bus: \(avahiText(code))")
+            return fail("cannot reach avahi-daemon over D-Bus: \(avahiText(code))")
         }
         client = opened
         changed(to: avahi_client_get_state(opened))
@@ -58,8 +58,8 @@ final class AvahiDaemonBackend {
             open()
             if let session, !session.publication.isPublished { session.publication.publish() }
         case AVAHI_CLIENT_S_REGISTERING:
-            // The host name is new, and our SRV record holds it. We need not wait for RUNNING:
-            // should the name collide, the state changes again.
+            // The host name has changed, and our SRV record contains it. There is no need to wait
+            // for RUNNING: if the name collides, the state changes again.
             open()
             session?.publication.publish()
         case AVAHI_CLIENT_S_COLLISION:
@@ -67,10 +67,10 @@ final class AvahiDaemonBackend {
             open()
             session?.publication.withdraw()
         case AVAHI_CLIENT_CONNECTING:
-            coordinator.waits(.avahi, "avahi-daemon does not run")
+            coordinator.waits(.avahi, "avahi-daemon is not running")
         default:
             let reason = client.map { avahiText(avahi_client_errno($0)) } ?? "no client"
-            fail("avahi-daemon has gone: \(reason)")
+            fail("lost the connection to avahi-daemon: \(reason)")
         }
     }
 
@@ -89,7 +89,8 @@ final class AvahiDaemonBackend {
         coordinator.runs(.avahi)
     }
 
-    /// Called from within callbacks of the client, so it is freed only later.
+    /// Reports a failure and schedules a restart. It is called from the client's callbacks, so the
+    /// client is freed later.
     private func fail(_ reason: String) {
         coordinator.waits(.avahi, reason)
         retry = PollTimer(coordinator.loop, after: retryDelay.next()) { [unowned self] in

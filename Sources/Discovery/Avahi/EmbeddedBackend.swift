@@ -1,8 +1,8 @@
 internal import CAvahi
 internal import Logging
 
-/// Speaks mDNS with libavahi-core inside this process, for machines without avahi-daemon. It
-/// shares port 5353 with other responders of the host.
+/// The mDNS backend that runs libavahi-core in this process, for machines without avahi-daemon. It
+/// shares port 5353 with the host's other responders.
 final class EmbeddedBackend {
     private struct Session {
         let number: Int
@@ -45,7 +45,7 @@ final class EmbeddedBackend {
         var config = AvahiServerConfig()
         avahi_server_config_init(&config)
         defer { avahi_server_config_free(&config) }
-        // Never published: HostRecords has the name that is.
+        // This name is never published. HostRecords publishes the real one.
         config.host_name = avahi_strdup("byline")
         config.publish_hinfo = 0
         config.publish_workstation = 0
@@ -63,7 +63,7 @@ final class EmbeddedBackend {
                 let backend = Unmanaged<EmbeddedBackend>.fromOpaque(context).takeUnretainedValue()
                 // The first calls come from within avahi_server_new, which may still fail.
                 guard backend.server == server else { return }
-                // The server publishes nothing of its own, so the other states tell us nothing.
+                // The server publishes no records of its own, so the other states are irrelevant.
                 if state == AVAHI_SERVER_FAILURE {
                     backend.fail("the embedded mDNS responder failed")
                 }
@@ -83,7 +83,7 @@ final class EmbeddedBackend {
             fail("the embedded mDNS responder stopped browsing: \(calls.lastError())")
         }
         let host = HostRecords(on: server, coordinator) { [unowned self] in renameLater() }
-        // The server itself keeps to the allowed interfaces.
+        // The server already restricts itself to the allowed interfaces.
         session = Session(
             number: number, browser: browser, host: host,
             publication: Publication(calls, interfaces: [], coordinator))
@@ -98,7 +98,8 @@ final class EmbeddedBackend {
         session.publication.publish()
     }
 
-    /// Called from within callbacks of the host's groups, so these are freed only later.
+    /// Schedules a change of host name. It is called from the entry groups' callbacks, so the
+    /// groups are freed later.
     private func renameLater() {
         coordinator.settings.logger.info("another machine has our host name; taking the next one")
         renaming = PollTimer(coordinator.loop, after: .zero) { [unowned self] in
@@ -107,7 +108,8 @@ final class EmbeddedBackend {
         }
     }
 
-    /// May be called from within callbacks of the server, so it is freed only later.
+    /// Reports a failure and schedules a restart. It may be called from the server's callbacks, so
+    /// the server is freed later.
     private func fail(_ reason: String) {
         coordinator.waits(.embedded, reason)
         retry = PollTimer(coordinator.loop, after: retryDelay.next()) { [unowned self] in

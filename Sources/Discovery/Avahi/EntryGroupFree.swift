@@ -1,16 +1,17 @@
 internal import Glibc
 internal import Synchronization
 
-/// libavahi-client and libavahi-core both export `avahi_entry_group_free`, the first with one
-/// parameter, the second (where it is internal, but not hidden) with two. In a process that links
-/// both, the dynamic linker gives one of the two to both libraries, and the other one's objects
-/// are freed by the wrong function. So this module defines the symbol itself: the executable comes
-/// first in the linker's search, and each call is sent to where it belongs.
+/// Works around a symbol conflict. libavahi-client exports `avahi_entry_group_free` with one
+/// parameter, and libavahi-core exports an internal function of that name with two. In a process
+/// that links both, the dynamic linker binds both libraries to the same function, so one library's
+/// objects are freed by the wrong code. This module therefore defines the symbol itself. The linker
+/// searches the executable first, and each call is forwarded to the right library.
 enum EntryGroupFree {
     private typealias ClientFunction = @convention(c) (OpaquePointer?) -> CInt
     private typealias CoreFunction = @convention(c) (OpaquePointer?, OpaquePointer?) -> Void
 
-    /// Where the embedded responders are. Core passes one of them first; a client never does.
+    /// The addresses of the embedded responders. libavahi-core passes one as the first argument,
+    /// and libavahi-client never does.
     private static let servers = Mutex<Set<UInt>>([])
 
     private static let client = unsafeBitCast(
@@ -18,13 +19,13 @@ enum EntryGroupFree {
     private static let core = unsafeBitCast(
         symbol(in: "libavahi-core.so.7"), to: CoreFunction.self)
 
-    /// To be called once a responder exists.
+    /// Registers a responder. Call it after creating the responder.
     static func register(server: OpaquePointer) {
         let address = UInt(bitPattern: server)
         servers.withLock { _ = $0.insert(address) }
     }
 
-    /// To be called after a responder was freed, which frees its groups.
+    /// Unregisters a responder. Call it only after freeing the responder, which frees its groups.
     static func unregister(server: OpaquePointer) {
         let address = UInt(bitPattern: server)
         servers.withLock { _ = $0.remove(address) }
@@ -48,13 +49,14 @@ enum EntryGroupFree {
             let symbol = dlsym(handle, "avahi_entry_group_free")
         else {
             preconditionFailure(
-                "\(library) lacks avahi_entry_group_free; install the Avahi of the build")
+                "\(library) lacks avahi_entry_group_free; install the Avahi version of this build")
         }
         return symbol
     }
 }
 
-/// What both libraries call; not for Swift code. Public, or it would be hidden from them.
+/// The function that both libraries call. Do not call it from Swift. It is public so that the
+/// libraries can see the symbol.
 @_cdecl("avahi_entry_group_free")
 public func avahiEntryGroupFree(_ first: OpaquePointer?, _ second: OpaquePointer?) -> CInt {
     EntryGroupFree.dispatch(first, second)

@@ -1,11 +1,11 @@
 internal import CAvahi
 internal import Logging
 
-/// The address records of the embedded responder's host name, kept up to date.
+/// Publishes and updates the address records for the embedded responder's host name.
 ///
-/// libavahi-core would publish them by itself, but with reverse records (address to name), and
-/// claims these as its own. A second responder on the machine (avahi-daemon, another user's
-/// daemon) claims the same ones, and both would rename their hosts for ever.
+/// libavahi-core can publish them itself, but it then also claims the reverse (address to name)
+/// records as unique. A second responder on the machine, such as avahi-daemon or another user's
+/// daemon, claims the same records, and both would rename their hosts forever.
 final class HostRecords {
     private let server: OpaquePointer
     private unowned let coordinator: Coordinator
@@ -16,7 +16,8 @@ final class HostRecords {
     /// The name that SRV records point to.
     private(set) var host: String
 
-    /// Nothing is published yet. `collided` is called when another machine has the host name.
+    /// Publishes nothing until `publish`. `collided` is called if another machine has the host
+    /// name.
     init(on server: OpaquePointer, _ coordinator: Coordinator, collided: @escaping () -> Void) {
         self.server = server
         self.coordinator = coordinator
@@ -24,7 +25,7 @@ final class HostRecords {
         host = coordinator.names.next() + ".local"
     }
 
-    /// Publishes the addresses that the machine has, and follows them.
+    /// Publishes the machine's current addresses, and refreshes them periodically.
     func publish() {
         let current = LocalAddress.current(on: coordinator.settings.interfaces)
         for (address, group) in groups where !current.contains(address) {
@@ -39,20 +40,20 @@ final class HostRecords {
         }
     }
 
-    /// Withdraws all, and takes another name.
+    /// Withdraws all records and picks a new host name.
     func rename() {
         close()
         host = coordinator.names.next() + ".local"
     }
 
-    /// Withdraws all.
+    /// Withdraws all records.
     func close() {
         check = nil
         for group in groups.values { avahi_s_entry_group_free(group) }
         groups = [:]
     }
 
-    /// The group of one address's record, or nil if it cannot be published now.
+    /// Publishes one address, and returns its entry group or nil on failure.
     private func publish(_ address: LocalAddress) -> OpaquePointer? {
         let opened = avahi_s_entry_group_new(
             server,
@@ -64,7 +65,7 @@ final class HostRecords {
         var record = AvahiAddress()
         record.proto = AvahiProtocol(address.isIPv6 ? AVAHI_PROTO_INET6 : AVAHI_PROTO_INET)
         withUnsafeMutableBytes(of: &record.data) { $0.copyBytes(from: address.bytes) }
-        // As libavahi-core does it: AAAA records are of use to those who ask by IPv4, too.
+        // Like libavahi-core, serve AAAA records to IPv4 queries too.
         let transport = address.isIPv6 ? AVAHI_PROTO_UNSPEC : AVAHI_PROTO_INET
         var code = avahi_server_add_address(
             server, opened, address.interface, AvahiProtocol(transport),

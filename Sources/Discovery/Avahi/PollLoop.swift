@@ -1,16 +1,16 @@
 internal import CAvahi
 
-/// The one thread on which everything of a `Discovery` runs: Avahi's sockets and timers, its
-/// callbacks, ours, and the event handler. Avahi's objects are not thread safe, so callers
-/// on other threads hold the loop's lock.
+/// The single thread of a `Discovery`. It runs Avahi's sockets and timers, all callbacks, and the
+/// event handler. Avahi's objects are not thread-safe, so callers on other threads must hold the
+/// loop's lock.
 ///
 /// The thread starts in the network namespace of the thread that calls `run`.
 final class PollLoop {
     private let poll: OpaquePointer
-    /// What Avahi's constructors take.
+    /// The poll API to pass to Avahi's constructors.
     let api: UnsafePointer<AvahiPoll>
 
-    /// A loop that does not run yet, or nil when memory or file descriptors are used up.
+    /// Creates a loop without starting it. Returns nil if memory or file descriptors are exhausted.
     init?() {
         guard let poll = avahi_threaded_poll_new() else { return nil }
         guard let api = avahi_threaded_poll_get(poll) else {
@@ -21,12 +21,12 @@ final class PollLoop {
         self.api = api
     }
 
-    /// Starts the thread. False if the system has none left.
+    /// Starts the thread. Returns false if no thread can be created.
     func run() -> Bool {
         avahi_threaded_poll_start(poll) == 0
     }
 
-    /// Runs `body` while the thread is held. Avahi aborts the process if the loop's own thread
+    /// Runs `body` with the loop's lock held. Avahi aborts the process if the loop's own thread
     /// calls this.
     func locked<Result>(_ body: () -> Result) -> Result {
         avahi_threaded_poll_lock(poll)
@@ -34,7 +34,7 @@ final class PollLoop {
         return body()
     }
 
-    /// Ends the thread and waits for it. Not to be called on the loop's own thread.
+    /// Stops the thread and waits for it to exit. Do not call it on the loop's own thread.
     func stop() {
         avahi_threaded_poll_stop(poll)
     }

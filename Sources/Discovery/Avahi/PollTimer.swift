@@ -1,7 +1,7 @@
 internal import CAvahi
 
-/// A one-shot timer on a `PollLoop`. It fires unless it is cancelled or let go before. To be made,
-/// cancelled and let go on the loop's thread, or under its lock.
+/// A one-shot timer on a `PollLoop`. It fires unless it is cancelled or deallocated first. Create,
+/// cancel and release it on the loop's thread or with the loop's lock held.
 final class PollTimer {
     // Keeps the loop alive: freeing a timeout of a freed loop would write to freed memory.
     private let loop: PollLoop

@@ -11,7 +11,8 @@ enum DNSMessage {
         [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0] + serviceName.flatMap { [UInt8($0.count)] + $0 }
         + [0, 0, UInt8(pointerType), 0, 1]
 
-    /// The service instances that a response announces. A malformed record ends the message.
+    /// Returns the service instances that a response announces. Parsing stops at a malformed
+    /// record.
     static func instances(in message: [UInt8]) -> [String] {
         var reader = Reader(message: message, offset: 2)
         // A response (QR) to a standard query, without an error.
@@ -49,7 +50,8 @@ enum DNSMessage {
             return message[offset..<offset + count].reduce(0) { $0 << 8 | Int($1) }
         }
 
-        /// A name's labels in lower case. Follows compression pointers, but not in circles.
+        /// Reads a name and returns its labels in lower case. Follows compression pointers, with a
+        /// limit that stops loops.
         mutating func name() -> [[UInt8]]? {
             var labels: [[UInt8]] = []
             var cursor = self

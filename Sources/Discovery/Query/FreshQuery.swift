@@ -1,18 +1,18 @@
 internal import CAvahi
 internal import Glibc
 
-/// Asks the LAN which daemons are there now. A browser's cache cannot tell: it keeps a machine
-/// that was switched off for more than an hour.
+/// Queries the LAN for the daemons that are running now. A browser's cache cannot answer that,
+/// because it keeps a machine's records for more than an hour after the machine is switched off.
 ///
-/// The query goes out in two forms, because each fails on some networks. A one-shot query (RFC
-/// 6762, section 5.1) is answered by unicast, which client isolation and firewalls drop. An
-/// ordinary one is answered by multicast, which Wi-Fi loses more often.
+/// The query is sent in two forms, because each fails on some networks. A one-shot query (RFC 6762,
+/// section 5.1) is answered by unicast, which client isolation and firewalls drop. An ordinary
+/// query is answered by multicast, which Wi-Fi loses more often.
 public enum FreshQuery {
-    /// Returns those of `memberTags` whose service answers. Blocks for `DiscoveryLimits.queryTime`,
-    /// and works in the network namespace of the calling thread. Anyone on the LAN can forge an
-    /// answer.
+    /// Returns the `memberTags` whose services answer. Blocks for `DiscoveryLimits.queryTime`, and
+    /// works in the network namespace of the calling thread. Anyone on the LAN can forge an answer.
     ///
-    /// - Parameter interfaces: where to ask: over IPv4, or over IPv6 where that has no address.
+    /// - Parameter interfaces: The interfaces to query. Each uses IPv4, or IPv6 if it has no IPv4
+    ///   address.
     public static func responders(among memberTags: [String], on interfaces: [String]) -> [String] {
         guard !memberTags.isEmpty else { return [] }
         let sources = interfaces.compactMap { name in

@@ -49,7 +49,8 @@ final class QuerySocket {
                 return nil
             }
         }
-        // Bound to the group's address, it takes no unicast away from this machine's responder.
+        // Bind to the group's address, so that the socket does not intercept unicast for this
+        // machine's responder.
         guard !joinsGroup || withGroup({ bind(descriptor, $0, $1) }) == 0 else { return nil }
     }
 
@@ -57,12 +58,12 @@ final class QuerySocket {
         if descriptor >= 0 { close(descriptor) }
     }
 
-    /// A message that cannot be sent counts as lost.
+    /// Sends a message. A failure is ignored, like packet loss.
     func send(_ message: [UInt8]) {
         _ = withGroup { sendto(descriptor, message, message.count, 0, $0, $1) }
     }
 
-    /// The next datagram, if one is waiting.
+    /// Returns the next datagram, or nil if none is waiting.
     func receive() -> [UInt8]? {
         var buffer = [UInt8](repeating: 0, count: DiscoveryLimits.messageBytes)
         let count = recv(descriptor, &buffer, buffer.count, 0)

@@ -8,7 +8,8 @@ public struct Advertisement: Hashable, Sendable {
     /// The TCP port that the daemon listens on.
     public let port: UInt16
 
-    /// An advertisement. Tags and port are our own, so a wrong one is a programmer's error.
+    /// Creates an advertisement. The values come from this daemon, so an invalid one is a
+    /// programmer error.
     public init(newsroomTag: String, memberTag: String, port: UInt16) {
         precondition(
             TXTRecord.isTag(newsroomTag) && TXTRecord.isTag(memberTag),

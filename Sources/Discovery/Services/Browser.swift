@@ -1,7 +1,8 @@
 internal import CAvahi
 internal import Logging
 
-/// Browses for `_byline._tcp` in one session with a backend, and resolves what shows up.
+/// Browses for `_byline._tcp` in one session with a backend, and resolves the services that it
+/// finds.
 final class Browser {
     private let session: Int
     private let calls: AvahiCalls
@@ -11,7 +12,8 @@ final class Browser {
     private var failing: PollTimer?
     private var resolutions: [SightingKey: Resolution] = [:]
 
-    /// Begins to browse. `failed` is called when Avahi gives up; then the session is of no use.
+    /// Starts browsing. `failed` is called if Avahi reports a failure, after which the session is
+    /// unusable.
     init(
         session: Int, _ calls: AvahiCalls, _ coordinator: Coordinator,
         failed: @escaping () -> Void
@@ -27,7 +29,7 @@ final class Browser {
                 let name = name.flatMap { String(validatingCString: $0) }
                 browser.browsed(event, interface: interface, family: family, name: name)
             }, Unmanaged.passUnretained(self).toOpaque())
-        // The owner does not have us yet, so it hears of it a moment later.
+        // Defer the failure, because the owner has not stored this browser yet.
         if browser == nil { failing = PollTimer(coordinator.loop, after: .zero, failed) }
     }
 

@@ -1,13 +1,13 @@
-/// A service that another daemon announces. All of it is hearsay: anyone on the LAN can announce
-/// anything, so it is only a hint where to dial.
+/// A service that another daemon announces. It is unauthenticated, because any host on the LAN can
+/// announce anything, so it is only a hint for dialling.
 public struct DiscoveredService: Hashable, Sendable {
     /// The DNS-SD instance name, unique on the LAN.
     public let name: String
-    /// The tag of the newsroom whose daemon this claims to be.
+    /// The announced newsroom tag.
     public let newsroomTag: String
-    /// The tag of the member whose daemon this claims to be.
+    /// The announced member tag.
     public let memberTag: String
-    /// Numeric addresses, sorted, at least one; link-local IPv6 with `%interface`.
+    /// One or more numeric addresses, sorted. A link-local IPv6 address ends in `%interface`.
     public let addresses: [String]
     /// The TCP port.
     public let port: UInt16

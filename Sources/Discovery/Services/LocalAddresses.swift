@@ -7,7 +7,7 @@ struct LocalAddress: Hashable, Comparable, Sendable {
 
     var isIPv6: Bool { bytes.count == 16 }
 
-    /// Whether it means something on its own link only (RFC 3927, RFC 4291 section 2.5.6).
+    /// Whether the address is link-local (RFC 3927, RFC 4291 section 2.5.6).
     var isLinkLocal: Bool {
         isIPv6 ? bytes[0] == 0xfe && bytes[1] & 0xc0 == 0x80 : bytes[0] == 169 && bytes[1] == 254
     }
@@ -17,8 +17,9 @@ struct LocalAddress: Hashable, Comparable, Sendable {
             ? left.bytes.lexicographicallyPrecedes(right.bytes) : left.interface < right.interface
     }
 
-    /// The addresses to publish: of the interfaces that are up and allowed, link-local ones only
-    /// where an interface has no others of the family. `interfaces` is empty for all.
+    /// Returns the addresses to publish, from the allowed interfaces that are up. A link-local
+    /// address is included only if its interface has no other address of that family. An empty
+    /// `interfaces` allows all.
     static func current(on interfaces: Set<String>) -> Set<LocalAddress> {
         let all = all(on: interfaces)
         let routable = all.filter { !$0.isLinkLocal }
@@ -31,8 +32,8 @@ struct LocalAddress: Hashable, Comparable, Sendable {
         return Set(preferred.sorted().prefix(DiscoveryLimits.localAddresses))
     }
 
-    /// Whether no router is between this machine and the address: it is link-local, or of a network
-    /// of its interface.
+    /// Whether the address is reachable without a router: it is link-local, or in a subnet of its
+    /// interface.
     var isOnLink: Bool {
         if isLinkLocal { return true }
         return LocalAddress.entries { entry in
@@ -55,7 +56,8 @@ struct LocalAddress: Hashable, Comparable, Sendable {
         }
     }
 
-    /// What `read` makes of the kernel's list of addresses on interfaces that are up.
+    /// Applies `read` to each address of the interfaces that are up, and returns the non-nil
+    /// results.
     private static func entries<Value>(_ read: (ifaddrs) -> Value?) -> [Value] {
         var first: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&first) == 0, let first else { return [] }

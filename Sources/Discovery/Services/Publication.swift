@@ -2,7 +2,8 @@ internal import CAvahi
 internal import Glibc
 internal import Logging
 
-/// Our service in one session with a backend: an entry group, and what is in it.
+/// This daemon's published service in one session with a backend: an Avahi entry group and its
+/// records.
 final class Publication {
     private let calls: AvahiCalls
     private unowned let coordinator: Coordinator
@@ -12,17 +13,17 @@ final class Publication {
     private var retry: PollTimer?
     private var retryDelay = RetryDelay(longest: DiscoveryLimits.longestPublish)
 
-    /// The host that the service is on, or nil for the backend's own. Counts from `publish` on.
+    /// The service's host name, or nil for the backend's own. Takes effect at the next `publish`.
     var host: String?
 
-    /// Nothing is published yet. `interfaces` is empty for all that the backend uses.
+    /// Publishes nothing until `publish`. An empty `interfaces` means all that the backend uses.
     init(_ calls: AvahiCalls, interfaces: Set<String>, _ coordinator: Coordinator) {
         self.calls = calls
         self.interfaces = interfaces
         self.coordinator = coordinator
     }
 
-    /// Publishes anew, under a name not used before, whatever is published now.
+    /// Withdraws any current records, and publishes the service under a new name.
     func publish() {
         retry = nil
         withdraw()
@@ -34,14 +35,14 @@ final class Publication {
         }
     }
 
-    /// Takes the service off the network; other hosts get a goodbye.
+    /// Withdraws the service, which sends an mDNS goodbye to other hosts.
     func withdraw() {
         retry = nil
         published = []
         if let group { calls.reset(group) }
     }
 
-    /// Whether there is something on the network, or about to be.
+    /// Whether the service is published or being published.
     var isPublished: Bool { !published.isEmpty }
 
     /// Frees the group, which withdraws the service too.
@@ -52,7 +53,7 @@ final class Publication {
         group = nil
     }
 
-    /// Called by Avahi with the context that `openGroup` got.
+    /// Handles Avahi's entry group callback. `context` is the one passed to `openGroup`.
     static func changed(_ context: UnsafeMutableRawPointer?, to state: AvahiEntryGroupState) {
         guard let context else { return }
         Unmanaged<Publication>.fromOpaque(context).takeUnretainedValue().changed(to: state)
@@ -76,7 +77,8 @@ final class Publication {
         }
     }
 
-    /// False if something is in the way that another name does not remove.
+    /// Publishes the service, trying new names after collisions. Returns false on any other error,
+    /// or if all attempts collide.
     private func tryNames(on targets: Set<Int32>) -> Bool {
         if group == nil {
             group = calls.openGroup(Unmanaged.passUnretained(self).toOpaque())
@@ -107,7 +109,7 @@ final class Publication {
         let record = TXTRecord(
             newsroomTag: advertisement.newsroomTag, memberTag: advertisement.memberTag)
         var txt: UnsafeMutablePointer<AvahiStringList>?
-        // The list grows at its head.
+        // Avahi prepends to the list.
         for string in record.strings.reversed() { txt = avahi_string_list_add(txt, string) }
         defer { avahi_string_list_free(txt) }
         for target in targets.sorted() {

@@ -2,8 +2,8 @@ internal import CAvahi
 internal import Glibc
 internal import Logging
 
-/// One sighting that is being resolved, and kept resolved: Avahi reports again when its address,
-/// port or TXT record changes, as long as the resolver is open.
+/// Resolves one sighting and keeps it up to date. While the resolver is open, Avahi reports every
+/// change of address, port or TXT record.
 final class Resolution {
     private let key: SightingKey
     private let calls: AvahiCalls
@@ -45,7 +45,7 @@ final class Resolution {
         coordinator.settings.logger.debug(
             "cannot resolve a service yet; will retry",
             metadata: ["service": "\(key.name)", "reason": "\(calls.lastError())"])
-        // What was found before stands until the browser says that the service is gone.
+        // The previous result stays valid until the browser reports that the service is gone.
         retry = PollTimer(coordinator.loop, after: retryDelay.next()) { [unowned self] in
             close()
             open()
@@ -70,12 +70,12 @@ final class Resolution {
         }
     }
 
-    /// Reports a service whose machine is on this network. Anybody can name the address of one that
-    /// is elsewhere, and have us dial it.
+    /// Reports a service only if its address is on-link. Otherwise any host could announce a remote
+    /// address and make this node dial it.
     private func report(_ resolved: ResolvedService, at address: LocalAddress) {
         if address.isOnLink { return coordinator.saw(resolved, at: key) }
-        ignore("its address is not of this network")
-        // This machine may be about to get its own address there.
+        ignore("its address is not on this network")
+        // Check again later, because this machine may be about to get an address in that subnet.
         retry = PollTimer(coordinator.loop, after: DiscoveryLimits.interfaceCheck) {
             [unowned self] in
             report(resolved, at: address)
@@ -91,7 +91,7 @@ final class Resolution {
     private func strings(_ list: UnsafeMutablePointer<AvahiStringList>?) -> [[UInt8]] {
         var strings: [[UInt8]] = []
         var next = list
-        // One more than allowed is enough for the parser to refuse.
+        // One string over the limit is enough for the parser to reject the record.
         while let entry = next, strings.count <= DiscoveryLimits.txtStrings {
             let text = avahi_string_list_get_text(entry)
             let size = avahi_string_list_get_size(entry)
@@ -123,7 +123,7 @@ final class Resolution {
     }
 }
 
-/// The name of the interface with this index, or nil if it has gone.
+/// Returns the name of the interface with this index, or nil if it no longer exists.
 func interfaceName(_ index: Int32) -> String? {
     withUnsafeTemporaryAllocation(of: CChar.self, capacity: Int(IF_NAMESIZE)) { buffer in
         guard let start = buffer.baseAddress else { return nil }

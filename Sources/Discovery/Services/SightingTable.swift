@@ -1,10 +1,10 @@
-/// Where a service was seen: the same one shows on every interface, by both address families, and
-/// through each session with a backend.
+/// Identifies one sighting of a service. The same service appears once per interface, address
+/// family and backend session.
 struct SightingKey: Hashable, Sendable {
-    /// Counts the sessions with backends, from 1.
+    /// The number of the backend session, starting at 1.
     let session: Int
     let interface: Int32
-    /// Avahi's number of the address family.
+    /// Avahi's number for the address family.
     let family: Int32
     let name: String
 }
@@ -15,10 +15,10 @@ struct ResolvedService: Hashable, Sendable {
     let address: String
 }
 
-/// Turns sightings into services: one per instance name, with all its addresses. Pure.
+/// Merges sightings into one service per instance name, with all its addresses. Performs no I/O.
 struct SightingTable {
     private struct Service {
-        /// Oldest first, so that the last one is the newest word.
+        /// The sightings, oldest first. The last one is the most recent.
         var sightings: [(key: SightingKey, resolved: ResolvedService)] = []
         var reported: DiscoveredService?
     }
@@ -32,7 +32,8 @@ struct SightingTable {
 
     var count: Int { services.count }
 
-    /// Takes in a sighting, new or changed. Nil if nothing changes, or if the table is full.
+    /// Records a new or changed sighting. Returns nil if the service is unchanged or the table is
+    /// full.
     mutating func saw(_ resolved: ResolvedService, at key: SightingKey) -> DiscoveryEvent? {
         guard services[key.name] != nil || services.count < capacity else { return nil }
         var service = services[key.name] ?? Service()
@@ -47,7 +48,7 @@ struct SightingTable {
         return report(&service, name: key.name)
     }
 
-    /// Forgets all that a session saw. The events are ordered by name.
+    /// Removes all sightings of a session. Returns the resulting events, sorted by name.
     mutating func ended(session: Int) -> [DiscoveryEvent] {
         services.keys.sorted().compactMap { name in
             guard var service = services[name] else { return nil }
@@ -61,8 +62,8 @@ struct SightingTable {
             services[name] = nil
             return .lost(name: name)
         }
-        // A restarted daemon is first seen anew on one interface: its old port on the others is
-        // stale, and so are the addresses that were seen with it.
+        // A restarted daemon reappears on one interface first. Sightings with its old port on other
+        // interfaces are stale, including their addresses.
         let current = service.sightings.map(\.resolved).filter {
             $0.txt == newest.txt && $0.port == newest.port
         }

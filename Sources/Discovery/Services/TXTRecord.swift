@@ -21,7 +21,7 @@ extension TXTRecord {
 
         var values: [UInt8: ArraySlice<UInt8>] = [:]
         for string in strings where string.count >= 2 && string[1] == UInt8(ascii: "=") {
-            // Keys ignore case, and the first of equal keys counts (RFC 6763, section 6.4).
+            // Keys are case-insensitive, and the first occurrence wins (RFC 6763, section 6.4).
             let key = string[0] | 0x20
             if values[key] == nil { values[key] = string.dropFirst(2) }
         }
@@ -64,7 +64,7 @@ enum TXTError: Error, Equatable, CustomStringConvertible {
         case .tooLong(let bytes):
             "its TXT record has \(bytes) bytes, more than \(DiscoveryLimits.txtBytes)"
         case .unknownVersion:
-            "its TXT record does not say v=\(TXTRecord.version)"
+            "its TXT record does not contain v=\(TXTRecord.version)"
         case .missing(let key):
             "its TXT record has no key \(key)"
         case .badTag(let key):

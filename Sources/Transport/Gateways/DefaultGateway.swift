@@ -2,11 +2,11 @@
 struct DefaultGateway: Hashable {
     let interface: UInt32
     let address: [UInt8]
-    /// The network that this machine shares with it, such as `10.0.0.0/24`.
+    /// The subnet that this machine shares with the gateway, such as `10.0.0.0/24`.
     let subnet: String
 
-    /// The gateways of those interfaces that have a carrier: for IPv4, and for IPv6 on an interface
-    /// without an IPv4 gateway.
+    /// Returns the gateways of the interfaces that have a carrier: the IPv4 gateways, or the IPv6
+    /// gateways if an interface has none for IPv4.
     static func all(
         on interfaces: [NetworkInterface], routes: [KernelRoute] = KernelRoute.all()
     ) -> [DefaultGateway] {
@@ -28,8 +28,9 @@ struct DefaultGateway: Hashable {
         let onLink = routes.filter {
             $0.gateway == nil && $0.destination.count == address.count && $0.prefixLength > 0
         }
-        // An IPv6 gateway has a link-local address, which is in fe80::/64 on every network. Of the
-        // other prefixes the highest is a unique local one (fd00::/8), which no provider changes.
+        // An IPv6 gateway has a link-local address, which is in fe80::/64 on every network. Use the
+        // highest other prefix, which prefers a unique local one (fd00::/8) that no provider
+        // changes.
         let global = onLink.filter {
             address.count == 16 && $0.prefixLength < 128 && $0.destination[0] < 0xfe
         }
@@ -52,7 +53,7 @@ struct DefaultGateway: Hashable {
 
 /// A network, identified as in RFC 4436.
 public struct LocalNetwork: Hashable, Sendable {
-    /// Such as `10.0.0.0/24`.
+    /// The subnet, such as `10.0.0.0/24`.
     public let subnet: String
     /// The link-layer address of its default gateway, such as `aa:bb:cc:dd:ee:ff`.
     public let gateway: String

@@ -2,32 +2,32 @@ internal import Glibc
 public import Newsroom
 internal import Synchronization
 
-/// Finds out which network this machine is on, and whether its gateway answers now.
+/// Identifies the network that this machine is on, and checks whether its gateway responds.
 ///
 /// It works in the network namespace of the calling thread, and needs no privileges.
 public final class GatewayProbe: Sendable {
     /// A gateway that has answered.
     public struct Answer: Equatable, Sendable {
-        /// The network that it identifies.
+        /// The network that the gateway identifies.
         public let network: LocalNetwork
-        /// The age of the newest proof: an ICMP answer, counted from when its probe was sent, or
-        /// the kernel's confirmation of the neighbour entry.
+        /// The age of the newest proof of reachability: an ICMP reply, measured from when its probe
+        /// was sent, or the kernel's confirmation of the neighbour entry.
         public let age: Duration
     }
 
     private let wanted: [String]
     private let history = Mutex(ProbeHistory())
 
-    /// A probe for the interfaces that a transport with the same `interfaces` uses.
+    /// Creates a probe for the interfaces that a transport with the same `interfaces` uses.
     public init(interfaces: [String]) { wanted = interfaces }
 
-    /// The names of those interfaces that have a carrier now.
+    /// The names of the probed interfaces that currently have a carrier.
     public var interfaceNames: [String] { interfaces.filter { $0.reach < .nobody }.map(\.name) }
 
-    /// Probes each default gateway, and blocks until all have answered, for
-    /// `TransportLimits.probeTimeout` at most.
+    /// Probes each default gateway, and blocks until all have answered or
+    /// `TransportLimits.probeTimeout` expires.
     ///
-    /// - Parameter meanwhile: other work to do while the probes are under way.
+    /// - Parameter meanwhile: Other work to run while the probes are in flight.
     public func survey(meanwhile: () -> Void = {}) -> [Answer] {
         let sent = SuspendingClock.now
         let deadline = ContinuousClock.now + TransportLimits.probeTimeout
@@ -55,10 +55,10 @@ public final class GatewayProbe: Sendable {
         }
     }
 
-    /// The network on which this machine reaches a peer directly. Sends nothing.
+    /// Returns the network on which this machine reaches a peer directly. Sends no packets.
     ///
-    /// - Returns: nil for a host name, an address of this machine, a peer behind a router or a
-    ///   tunnel, and a network whose gateway is not in the neighbour table.
+    /// - Returns: Nil for a host name, an address of this machine, a peer behind a router or a
+    ///   tunnel, or a network whose gateway is not in the neighbour table.
     public func network(of peer: Endpoint) -> LocalNetwork? {
         let parts = peer.host.split(separator: "%").map(String.init)
         guard let address = parts.first.flatMap(addressBytes),
@@ -76,7 +76,8 @@ public final class GatewayProbe: Sendable {
         return Array(usable.prefix(TransportLimits.interfaces))
     }
 
-    /// The difference between the clock that runs during sleep and the one that stands still.
+    /// The total time spent suspended since boot: `CLOCK_BOOTTIME` runs during sleep, and
+    /// `CLOCK_MONOTONIC` does not.
     private static var timeAsleep: Duration {
         func read(_ clock: clockid_t) -> Duration {
             var time = timespec()

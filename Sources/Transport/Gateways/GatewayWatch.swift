@@ -1,10 +1,10 @@
-/// Notices that another router answers for a default gateway's address. The machine is then on
-/// another network, although its addresses and routes are the same.
+/// Detects that a different router answers at a default gateway's address. The machine is then on
+/// another network, although its addresses and routes are unchanged.
 struct GatewayWatch {
-    /// The last link-layer address of each gateway. It outlasts a failed neighbour entry.
+    /// The last known link-layer address of each gateway. It is kept if the neighbour entry fails.
     private var linkAddresses: [DefaultGateway: String] = [:]
 
-    /// Reads the kernel's tables; true if a link-layer address differs from the last one seen.
+    /// Reads the kernel's tables, and returns whether a gateway's link-layer address has changed.
     mutating func detectsChange(on interfaces: [NetworkInterface]) -> Bool {
         let gateways = DefaultGateway.all(on: interfaces)
         let neighbours = gateways.isEmpty ? [] : Neighbour.all()

@@ -9,20 +9,20 @@ struct KernelRoute: Equatable {
     private static let (unicastType, mainTable): (UInt8, UInt8) = (1, 254)
 
     let destination: [UInt8]
-    /// In bits; 0 for a default route.
+    /// The prefix length in bits, 0 for a default route.
     let prefixLength: Int
     let interface: UInt32
-    /// Nil if the destination is on-link.
+    /// The next hop, or nil if the destination is on-link.
     let gateway: [UInt8]?
 
-    /// The main table, the preferred route to each destination first.
+    /// Returns the routes of the main table, with the preferred route to each destination first.
     static func all() -> [KernelRoute] {
         RouteNetlink.dump(.routes).filter { $0.header[4] == mainTable }.compactMap(KernelRoute.init)
     }
 
-    /// The route that a packet to this address takes; nil for this machine's own addresses.
+    /// Returns the route that a packet to `address` takes, or nil for this machine's own addresses.
     ///
-    /// - Parameter interface: the zone of a link-local IPv6 address, else 0.
+    /// - Parameter interface: The zone of a link-local IPv6 address, otherwise 0.
     static func to(_ address: [UInt8], on interface: UInt32) -> KernelRoute? {
         RouteNetlink.find(
             in: .routes, family: address.count == 4 ? AF_INET : AF_INET6,
@@ -30,7 +30,7 @@ struct KernelRoute: Equatable {
         ).flatMap(KernelRoute.init)
     }
 
-    /// Such as `10.0.0.0/24`.
+    /// The destination in CIDR notation, such as `10.0.0.0/24`.
     var subnet: String {
         var text = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))
         inet_ntop(

@@ -10,10 +10,10 @@ struct Neighbour {
 
     let interface: UInt32
     let address: [UInt8]
-    /// Such as `aa:bb:cc:dd:ee:ff`.
+    /// The link-layer address, such as `aa:bb:cc:dd:ee:ff`.
     let linkAddress: String
-    /// The time since the neighbour last proved to be reachable, without the time that this machine
-    /// slept; nil for a static entry.
+    /// The time since the neighbour was last confirmed reachable, excluding time that this machine
+    /// slept. Nil for a static entry.
     let confirmedAgo: Duration?
 
     static func all() -> [Neighbour] { RouteNetlink.dump(.neighbours).compactMap(Neighbour.init) }

@@ -10,13 +10,15 @@ final class ProbeDatagram {
 
     private let descriptor: Descriptor
 
-    /// Sends it. Throws if it does not leave this machine, as when a local firewall rejects it.
+    /// Sends the probe. Throws if it cannot leave this machine, for example because a local
+    /// firewall rejects it.
     init(to gateway: DefaultGateway) throws(TransportError) {
         let isIPv4 = gateway.address.count == 4
         let family = isIPv4 ? AF_INET : AF_INET6
         let type = CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
         descriptor = try Descriptor(socket(family, type, 0), from: "socket")
-        // Linux before 5.7 refuses this to ordinary users. The routing table then chooses.
+        // Linux before 5.7 denies this option to unprivileged users. The routing table then selects
+        // the interface.
         try? descriptor.setOption(SOL_SOCKET, Self.bindToInterface, to: CInt(gateway.interface))
         // struct sockaddr_in or sockaddr_in6.
         var address =
@@ -37,7 +39,7 @@ final class ProbeDatagram {
         }
     }
 
-    /// Waits for the gateway's answer until the deadline at most.
+    /// Waits until `deadline` at the latest, and returns whether the gateway answered.
     func isAnswered(by deadline: ContinuousClock.Instant) -> Bool {
         var request = pollfd(fd: descriptor.number, events: Int16(POLLIN), revents: 0)
         var ready: CInt

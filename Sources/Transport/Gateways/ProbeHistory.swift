@@ -1,30 +1,31 @@
-/// What earlier probes showed, from which follows the newest proof that a gateway answers.
+/// The results of earlier probes, used to find the newest proof that a gateway is reachable.
 struct ProbeHistory {
-    /// The neighbour table's ages stand still while the machine sleeps, as this clock does.
+    /// This clock stops while the machine sleeps, like the ages in the neighbour table.
     typealias Instant = SuspendingClock.Instant
 
     /// A gateway that has answered a probe by ICMP.
     private struct Responsive {
         var answered: Instant
         var misses = 0
-        /// When it missed one probe too many.
+        /// When its consecutive misses reached `TransportLimits.missedProbes`.
         var failed: Instant?
     }
 
     private var responsive: [LocalNetwork: Responsive] = [:]
     private var slept: Duration?
-    /// Proofs from before the last sleep may be hours old, whatever their age says.
+    /// When the last wake was detected. Earlier proofs may be hours old, regardless of their
+    /// reported age.
     private var woke: Instant?
 
-    /// Notes the total time that the machine has slept since it booted.
+    /// Records the total time that the machine has slept since boot, to detect a wake.
     mutating func note(slept total: Duration, at now: Instant) {
         if let slept, total - slept > TransportLimits.shortestSleep { woke = now }
         slept = total
     }
 
-    /// Records one probe, and returns the time of the newest proof that counts.
+    /// Records a probe's result, and returns the time of the newest valid proof.
     ///
-    /// - Parameter confirmed: when the kernel last confirmed the gateway's neighbour entry.
+    /// - Parameter confirmed: When the kernel last confirmed the gateway's neighbour entry.
     mutating func record(
         _ network: LocalNetwork, probedAt sent: Instant, isAnswered: Bool, confirmed: Instant?
     ) -> Instant? {
@@ -39,7 +40,7 @@ struct ProbeHistory {
             responsive[network] = gateway
         }
         if let failed = responsive[network]?.failed {
-            // It still answers ARP, so it has only stopped sending ICMP.
+            // If the gateway still answers ARP, it has only stopped sending ICMP.
             guard let confirmed, confirmed > failed else { return nil }
             responsive[network] = nil
         }

@@ -42,13 +42,14 @@ enum RouteNetlink {
     /// `NLMSG_MIN_TYPE`: lower types report an error, or end a dump.
     private static let firstDataType: UInt16 = 0x10
 
-    /// The IPv4 and IPv6 entries of a table; none if the kernel refuses.
+    /// Returns the IPv4 and IPv6 entries of a table, or none if the request fails.
     static func dump(_ table: Table) -> [Entry] {
         let all = [UInt8](repeating: 0, count: Entry.headerBytes)
         return (try? exchange(table, flags: requestFlag | dumpFlags, all))?.filter(\.isIP) ?? []
     }
 
-    /// The entry that the kernel finds for these attributes, whose sizes are multiples of 4.
+    /// Returns the entry that the kernel finds for these attributes. Their sizes must be multiples
+    /// of 4.
     static func find(in table: Table, family: CInt, _ attributes: [(UInt16, [UInt8])]) -> Entry? {
         var request = [UInt8(family)] + [UInt8](repeating: 0, count: Entry.headerBytes - 1)
         for (type, value) in attributes {
@@ -97,7 +98,7 @@ enum RouteNetlink {
 }
 
 extension [UInt8] {
-    /// The integer at an offset, in this machine's byte order; nil if the array ends before it.
+    /// Returns the integer at `offset` in host byte order, or nil if the array is too short.
     func integer<Value: FixedWidthInteger & BitwiseCopyable>(
         at offset: Int = 0, as type: Value.Type
     ) -> Value? {
@@ -107,6 +108,6 @@ extension [UInt8] {
 }
 
 extension FixedWidthInteger {
-    /// In this machine's byte order.
+    /// The bytes of this number in host byte order.
     var nativeBytes: [UInt8] { withUnsafeBytes(of: self, Array.init) }
 }

@@ -1,11 +1,11 @@
 internal import Glibc
 
-/// A file descriptor with one owner, closed when the owner is done with it.
+/// A uniquely owned file descriptor that is closed when the value is destroyed.
 struct Descriptor: ~Copyable {
-    /// The number, valid as long as the owner lives.
+    /// The raw descriptor, valid for the lifetime of this value.
     let number: CInt
 
-    /// Takes over what a system call gave; throws what it left in `errno` if that is no descriptor.
+    /// Takes ownership of a system call's result. Throws with `errno` if the call failed.
     init(_ number: CInt, from call: String) throws(TransportError) {
         guard number >= 0 else { throw .systemCall(call, errorCode: errno) }
         self.number = number
@@ -19,7 +19,7 @@ struct Descriptor: ~Copyable {
         try Descriptor(fcntl(number, F_DUPFD_CLOEXEC, 0), from: "fcntl(F_DUPFD_CLOEXEC)")
     }
 
-    /// Hands the descriptor to another owner, who closes it.
+    /// Gives up ownership. The caller must close the returned descriptor.
     consuming func release() -> CInt {
         let number = number
         discard self
@@ -30,7 +30,7 @@ struct Descriptor: ~Copyable {
         try setOption(level, name, to: withUnsafeBytes(of: value, Array.init))
     }
 
-    /// Sets a socket option whose value is laid out as the kernel's structure for it.
+    /// Sets a socket option from the raw bytes of its kernel structure.
     func setOption(_ level: CInt, _ name: CInt, to value: [UInt8]) throws(TransportError) {
         guard setsockopt(number, level, name, value, socklen_t(value.count)) == 0 else {
             throw .systemCall("setsockopt(\(level), \(name))", errorCode: errno)

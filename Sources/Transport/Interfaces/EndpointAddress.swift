@@ -2,11 +2,11 @@ internal import Glibc
 internal import NIOCore
 internal import Newsroom
 
-/// Endpoints to and from the kernel's socket addresses. A link-local IPv6 address (RFC 4007) is
-/// written with its interface, `fe80::1%eth0`, since it is ambiguous alone.
+/// Conversions between endpoints and socket addresses. A link-local IPv6 address (RFC 4007)
+/// includes its interface, as in `fe80::1%eth0`, because it is ambiguous without one.
 extension Endpoint {
-    /// The endpoint of an IP address; nil for any other. An IPv4 address that came in over a
-    /// dual-stack socket (`::ffff:192.0.2.1`) is written as IPv4.
+    /// Creates an endpoint from an IP socket address, or returns nil for other families. An
+    /// IPv4-mapped address from a dual-stack socket (`::ffff:192.0.2.1`) is converted to IPv4.
     init?(address: SocketAddress) {
         let host = address.withSockAddr { address, _ in numericHost(of: address) }
         guard let host, let port = address.port.flatMap(UInt16.init(exactly:)) else { return nil }
@@ -18,9 +18,9 @@ extension Endpoint {
         }
     }
 
-    /// The socket address that the host is written as, or nil if the host is a name.
+    /// Returns the socket address for a numeric host, or nil for a host name.
     ///
-    /// Throws ENODEV if the interface in it is not there now.
+    /// Throws ENODEV if the address names an interface that does not currently exist.
     func literalAddress() throws(TransportError) -> SocketAddress? {
         var hints = addrinfo()
         hints.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV
@@ -42,7 +42,8 @@ extension Endpoint {
     }
 }
 
-/// The address in figures, with its interface where it needs one; nil if it is no IP address.
+/// Returns the numeric form of an address, with its interface if needed, or nil if it is not an IP
+/// address.
 func numericHost(of address: UnsafePointer<sockaddr>) -> String? {
     let isIPv6 = CInt(address.pointee.sa_family) == AF_INET6
     let size = isIPv6 ? MemoryLayout<sockaddr_in6>.size : MemoryLayout<sockaddr_in>.size
@@ -54,7 +55,7 @@ func numericHost(of address: UnsafePointer<sockaddr>) -> String? {
     }
 }
 
-/// The bytes of an IP address in text, in network order: 4 or 16; nil if it is neither.
+/// Parses an IP address into 4 or 16 bytes in network order. Returns nil for other text.
 func addressBytes(_ text: String) -> [UInt8]? {
     var bytes = [UInt8](repeating: 0, count: 16)
     if inet_pton(AF_INET, text, &bytes) == 1 { return Array(bytes.prefix(4)) }

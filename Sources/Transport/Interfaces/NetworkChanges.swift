@@ -2,8 +2,8 @@ internal import Glibc
 internal import NIOCore
 internal import NIOPosix
 
-/// Hears from the kernel that an interface, an address or a route has changed (rtnetlink(7)). What
-/// exactly is seen by looking.
+/// Receives the kernel's notifications of interface, address and route changes (rtnetlink(7)). It
+/// does not parse them: the caller rescans the interfaces.
 final class NetworkChanges: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -11,8 +11,8 @@ final class NetworkChanges: ChannelInboundHandler {
 
     private init(_ changed: @escaping () -> Void) { self.changed = changed }
 
-    /// Listens on an event loop, and calls `changed` there for every change. Should the kernel lose
-    /// some for want of room, the channel closes.
+    /// Listens on `eventLoop`, and calls `changed` there for every notification. The channel closes
+    /// if the socket buffer overflows and the kernel drops notifications.
     static func listen(
         on eventLoop: any EventLoop, _ changed: @escaping () -> Void
     ) throws(TransportError) -> EventLoopFuture<any Channel> {

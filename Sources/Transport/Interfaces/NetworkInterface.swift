@@ -3,7 +3,7 @@ internal import Glibc
 /// A network interface that is up, as the kernel lists it.
 struct NetworkInterface: Equatable, Sendable {
     let name: String
-    /// The kernel's number for it; an interface that goes and comes back gets a new one.
+    /// The kernel's interface index. An interface that is removed and added again gets a new index.
     let index: UInt32
     let isLoopback: Bool
     let canMulticast: Bool
@@ -11,14 +11,14 @@ struct NetworkInterface: Equatable, Sendable {
     var ipv4: String?
     /// Whether it has an IPv6 address to send from.
     var hasIPv6 = false
-    /// Which machines it reaches, as far as the kernel tells.
+    /// The interface's connectivity, according to the kernel.
     var reach = Reach.linkLocal
-    /// The default gateway that it leads to, as the kernel writes it.
+    /// Its default gateway, in the notation of `/proc/net/route`.
     var gateway: String?
 }
 
 extension NetworkInterface {
-    /// The interfaces that are up now, by index. Throws if the kernel does not list them.
+    /// Returns the interfaces that are up, sorted by index. Throws if they cannot be listed.
     static func scan() throws(TransportError) -> [NetworkInterface] {
         var head: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&head) == 0 else {
@@ -41,7 +41,7 @@ extension NetworkInterface {
         let flags = Int(entry.ifa_flags)
         guard flags & IFF_UP != 0 else { return }
         let name = String(cString: entry.ifa_name)
-        // Zero if the interface went away since the list was made.
+        // Zero if the interface has disappeared since it was listed.
         let index = if_nametoindex(name)
         guard index != 0 else { return }
         var interface =
@@ -66,9 +66,9 @@ extension NetworkInterface {
         found[name] = interface
     }
 
-    /// Those of `scanned` to multicast on: the ones that `wanted` names, or, if it names none, all
-    /// that can multicast, the loopback only where there is nothing else. Those on which colleagues
-    /// are likeliest come first.
+    /// Returns the interfaces to multicast on, those most likely to reach peers first. These are
+    /// the interfaces in `wanted` or, if it is empty, all that support multicast. The loopback is
+    /// selected automatically only if there is no other.
     static func usable(
         of scanned: [NetworkInterface], wanted: [String]
     ) -> [NetworkInterface] {

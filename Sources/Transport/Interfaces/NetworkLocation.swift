@@ -1,17 +1,17 @@
 internal import FoundationEssentials
 
-/// The network that the machine is on, as its own addresses and default gateways tell. If any of
-/// them changes, the machine may be on another network.
+/// A fingerprint of the machine's network, made of its addresses and default gateways. If it
+/// changes, the machine may be on another network.
 ///
-/// Containers and tunnels bring interfaces that come and go while the machine stays where it is. So
-/// only uplinks count, and all interfaces where there is none. IPv6 addresses do not: many networks
-/// change them every day.
+/// Containers and tunnels add and remove interfaces while the machine stays in place, so only
+/// uplinks are included, or all interfaces if there is no uplink. IPv6 addresses are excluded,
+/// because many networks change them daily.
 struct NetworkLocation: Equatable {
     private struct Connection: Equatable {
         let interface: String
         let ipv4: String?
         let gateway: String?
-        /// The kernel's count, which also shows a loss that began and ended between two looks.
+        /// The kernel's carrier loss counter, which also reveals a loss between two scans.
         let carrierLosses: String?
     }
 

@@ -1,27 +1,28 @@
 internal import FoundationEssentials
 internal import Glibc
 
-/// Which machines an interface reaches, ranked by how likely it leads to colleagues. A machine with
-/// many containers has hundreds of interfaces, and one of them leads to the newsroom.
+/// An interface's connectivity, ordered from most to least likely to reach peers. A machine with
+/// many containers has hundreds of interfaces, and only one of them leads to the newsroom.
 enum Reach: Int, Comparable {
-    /// It has an address that others can share, and is hardware, or leads to the default gateway.
+    /// It has a routable address, and is a hardware device or has a default gateway.
     case uplink
-    /// It has an address that others can share.
+    /// It has a routable address.
     case shared
     /// Its addresses are link-local, or it has none.
     case linkLocal
-    /// One other machine, as a tunnel does.
+    /// It connects to a single machine, like a tunnel.
     case pointToPoint
-    /// No machine now: it has no carrier.
+    /// It has no carrier.
     case nobody
-    /// No machine by itself: it is a port of a bridge, which is an interface of its own.
+    /// It is a port of a bridge. Traffic uses the bridge's own interface.
     case bridged
 
     static func < (left: Reach, right: Reach) -> Bool { left.rawValue < right.rawValue }
 }
 
 extension Reach {
-    /// What an interface's flags tell; its addresses may tell more of ``linkLocal``.
+    /// Classifies an interface by its flags. The caller may upgrade ``linkLocal`` based on its
+    /// addresses.
     init(name: String, flags: Int) {
         if access("/sys/class/net/\(name)/brport", F_OK) == 0 {
             self = .bridged
@@ -32,7 +33,7 @@ extension Reach {
         }
     }
 
-    /// The default gateway of each interface that leads to one (proc(5), `/proc/net/route`).
+    /// Returns the default gateway of each interface that has one (proc(5), `/proc/net/route`).
     static func gateways() -> [String: String] {
         let table = try? String(contentsOfFile: "/proc/thread-self/net/route", encoding: .utf8)
         let routes = (table ?? "").split(separator: "\n").map { $0.split(separator: "\t") }
@@ -40,12 +41,13 @@ extension Reach {
         return Dictionary(defaults.map { (String($0[0]), String($0[2])) }) { $1 }
     }
 
-    /// Whether it is a device and not made by software, as those of containers are.
+    /// Returns whether the interface is a hardware device and not a virtual one, such as a
+    /// container's.
     static func isHardware(_ name: String) -> Bool {
         access("/sys/class/net/\(name)/device", F_OK) == 0
     }
 
-    /// Whether it is an address of a network, and no link-local one (RFC 3927, RFC 4291).
+    /// Returns whether the address is an IP address that is not link-local (RFC 3927, RFC 4291).
     static func canBeShared(_ address: UnsafePointer<sockaddr>) -> Bool {
         guard let host = numericHost(of: address) else { return false }
         return !host.hasPrefix("169.254.") && !host.hasPrefix("fe80:")

@@ -4,17 +4,18 @@ internal import NIOPosix
 
 /// Why a dial failed.
 public enum DialFailure: Equatable, Sendable {
-    /// The host is there, and nobody listens on the port (ECONNREFUSED).
+    /// The host is up, but nothing listens on the port (ECONNREFUSED).
     case refused
     case timedOut
-    /// There is no way to the host: no route, no interface, or the host does not answer on its
-    /// link.
+    /// The host cannot be reached: there is no route or interface, or the host does not answer on
+    /// its link.
     case unreachable
-    /// Another cause, as text: an unknown name, a failed handshake, too many waiting dials.
+    /// Any other cause, as text, such as an unknown host name, a failed handshake or a full dial
+    /// queue.
     case failed(String)
 
-    /// What `error`, thrown by a connect, means. When a host name had several addresses, a refusal
-    /// by one says most: the host is there.
+    /// Classifies a connection error. If a host name has several addresses, a refusal by any of
+    /// them takes precedence, because it shows that the host is up.
     init(_ error: any Error) {
         switch error {
         case let failure as NIOConnectionError:

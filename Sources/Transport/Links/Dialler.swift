@@ -2,7 +2,8 @@ internal import NIOCore
 internal import NIOPosix
 internal import Newsroom
 
-/// Dials endpoints, so many at once; the others wait their turn.
+/// Opens outgoing connections, at most `TransportLimits.dialsAtOnce` at a time, and queues the
+/// rest.
 final class Dialler {
     private let links: Links
     private var waiting: [Endpoint] = []
@@ -12,7 +13,7 @@ final class Dialler {
 
     init(links: Links) { self.links = links }
 
-    /// Dials, now or later. Each dial ends in one `linkUp` or one `dialFailed`.
+    /// Starts or queues a dial. Each dial ends in exactly one `linkUp` or `dialFailed`.
     func dial(_ endpoint: Endpoint) {
         guard !stopped else { return }
         if running < TransportLimits.dialsAtOnce {
@@ -23,12 +24,12 @@ final class Dialler {
             links.sink.pass(
                 .dialFailed(
                     endpoint,
-                    .failed("\(TransportLimits.dialsQueued) dials wait already: try again later")))
+                    .failed("\(TransportLimits.dialsQueued) dials are queued: try again later")))
         }
     }
 
-    /// Forgets the dials that wait and breaks off those that connect; each future is done when a
-    /// connection is.
+    /// Discards queued dials and cancels those in progress. Each future completes when its
+    /// connection has closed.
     func stop() -> [EventLoopFuture<Void>] {
         stopped = true
         waiting = []
@@ -60,7 +61,7 @@ final class Dialler {
         connection.assumeIsolated().whenComplete { self.connected(endpoint, $0) }
     }
 
-    /// Keeps the connection at hand while it is being made, so that `stop` can break it off.
+    /// Tracks a channel while it connects, so that `stop` can close it.
     private func track(_ channel: any Channel) throws {
         guard !stopped else { throw ChannelError.ioOnClosedChannel }
         let key = ObjectIdentifier(channel)
@@ -76,8 +77,8 @@ final class Dialler {
         case .success(let channel):
             connecting[ObjectIdentifier(channel)] = nil
             guard !stopped else { return channel.close(promise: nil) }
-            // The handshake starts only on the connection that won: a host name may have had
-            // several addresses, tried side by side (Happy Eyeballs, RFC 8305).
+            // Start TLS only on the connection that succeeded. A host name's addresses are tried in
+            // parallel (Happy Eyeballs, RFC 8305).
             try? links.adopt(channel, with: endpoint, isDialled: true) { self.settled() }
         }
     }

@@ -1,8 +1,9 @@
-/// Who makes room where there is none left for unknown machines: the one that takes most of it.
-/// Else a single machine would keep all others out, newcomers above all.
+/// The eviction policy for unknown hosts when all slots are in use: the host with the most slots
+/// loses one. Otherwise a single host could lock out all others, especially joining members.
 enum FairShare {
-    /// The place in `hosts`, the oldest first, that one more from `host` takes; nil if it is to be
-    /// turned away, because no host would then have less than its share.
+    /// Returns the index in `hosts`, which is ordered oldest first, to evict for a new connection
+    /// from `host`. Returns nil to reject the connection, if an eviction would not make the shares
+    /// more even.
     static func displaced(by host: String, among hosts: [String]) -> Int? {
         let counts = Dictionary(hosts.map { ($0, 1) }, uniquingKeysWith: +)
         let most = counts.values.max() ?? 0

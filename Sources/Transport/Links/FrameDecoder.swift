@@ -1,25 +1,25 @@
 internal import NIOCore
 internal import Newsroom
 
-/// Cuts a link's bytes into frames: a length of 4 bytes, big-endian, then so many bytes of payload.
+/// Splits a link's byte stream into frames: a 4-byte big-endian length followed by the payload.
 ///
-/// Throws `OversizedFrame` as soon as a length above the cap is announced. Frames of no bytes come
-/// out as empty buffers.
+/// Throws `OversizedFrame` as soon as it reads a length above the limit. A zero-length frame
+/// produces an empty buffer.
 struct FrameDecoder: ByteToMessageDecoder {
     typealias InboundOut = ByteBuffer
 
-    /// A peer announced a frame that is longer than we take.
+    /// A peer announced a frame that exceeds the size limit.
     struct OversizedFrame: Error, CustomStringConvertible {
         let length: UInt32
 
         var description: String {
-            "a frame of \(length) bytes was announced; the cap is \(NewsroomLimits.frameBytes)"
+            "a frame of \(length) bytes was announced; the limit is \(NewsroomLimits.frameBytes)"
         }
     }
 
     static let headerBytes = MemoryLayout<UInt32>.size
 
-    /// The payload with its length before it; it must not be above the cap.
+    /// Returns the payload with its length prefix. The payload must not exceed the size limit.
     static func frame(_ payload: [UInt8], allocator: ByteBufferAllocator) -> ByteBuffer {
         var buffer = allocator.buffer(capacity: headerBytes + payload.count)
         buffer.writeInteger(UInt32(payload.count))
@@ -44,7 +44,8 @@ struct FrameDecoder: ByteToMessageDecoder {
     mutating func decodeLast(
         context: ChannelHandlerContext, buffer: inout ByteBuffer, seenEOF: Bool
     ) throws -> DecodingState {
-        // A frame cut off by the link's end is no error of its own: the link's end is reported.
+        // A frame truncated by the end of the link is not a separate error. The link's end is
+        // reported.
         try decode(context: context, buffer: &buffer)
     }
 }

@@ -2,13 +2,14 @@ internal import Crypto
 internal import FoundationEssentials
 internal import Replication
 
-/// A member's Ed25519 key as TLS shows it, in DER (RFC 8410).
+/// The DER encodings of a member's Ed25519 key for TLS (RFC 8410).
 ///
-/// All but key and signature is the same for every member, so these are templates. BoringSSL parses
-/// what peers show.
+/// Only the key and the signature differ between members, so fixed templates are enough. BoringSSL
+/// parses the certificates of peers.
 enum KeyEnvelope {
-    /// A self-signed certificate of the key (RFC 5280, section 4.1). It names nobody, and is valid
-    /// at all times: clocks in a newsroom may be wrong, and nothing is decided by them.
+    /// Returns a self-signed certificate for the key (RFC 5280, section 4.1). It has a fixed
+    /// subject and never expires, because members' clocks may be wrong and must not affect the
+    /// handshake.
     static func certificate(of key: Curve25519.Signing.PrivateKey) throws -> [UInt8] {
         let commonName = der(.identifier, [0x55, 0x04, 0x03])
         let name = der(.sequence, der(.set, der(.sequence, commonName, der(.text, "byline"))))
@@ -21,13 +22,13 @@ enum KeyEnvelope {
         return der(.sequence, signed, ed25519, der(.bits, [0], signature))
     }
 
-    /// The private key as PKCS #8 has it (RFC 8410, section 7).
+    /// Returns the private key in PKCS #8 format (RFC 8410, section 7).
     static func privateKey(_ key: Curve25519.Signing.PrivateKey) -> [UInt8] {
         let secret = der(.octets, Array(key.rawRepresentation))
         return der(.sequence, der(.integer, [0]), ed25519, der(.octets, secret))
     }
 
-    /// The raw key in a SubjectPublicKeyInfo, or nil if that holds no Ed25519 key.
+    /// Returns the raw key in a SubjectPublicKeyInfo, or nil if it is not an Ed25519 key.
     static func publicKey(inKeyInfo info: [UInt8]) -> Bytes32? {
         let key = Array(info.suffix(Bytes32.count))
         return info == keyInfo(key) ? Bytes32(key) : nil
@@ -46,7 +47,7 @@ enum KeyEnvelope {
 
     private static func der(_ tag: Tag, _ text: String) -> [UInt8] { der(tag, Array(text.utf8)) }
 
-    /// One value of up to 255 bytes (X.690, section 8.1); the longest here has 210.
+    /// Encodes one value of up to 255 bytes (X.690, section 8.1). The longest value here has 210.
     private static func der(_ tag: Tag, _ parts: [UInt8]...) -> [UInt8] {
         let body = Array(parts.joined())
         let head: [UInt8] = body.count < 0x80 ? [tag.rawValue] : [tag.rawValue, 0x81]

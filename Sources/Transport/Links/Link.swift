@@ -3,35 +3,36 @@ internal import NIOSSL
 internal import Newsroom
 internal import Replication
 
-/// One TCP connection, from its first byte to its end.
+/// The state of one TCP connection, from the handshake until it closes.
 final class Link {
-    /// A link's life; it only ever goes forward.
+    /// The lifecycle of a link. It never returns to an earlier phase.
     enum Phase {
         case handshaking(deadline: Scheduled<Void>)
         case up
-        /// It is no more; the connection may still be saying goodbye.
+        /// The link has ended. The connection may still be shutting down.
         case over
     }
 
     let id: LinkID
     let channel: any Channel
-    /// Whom we dialled, as it was written, or where the peer came from.
+    /// The dialled endpoint as it was given, or the remote address of an inbound connection.
     let endpoint: Endpoint
     let isDialled: Bool
     var phase: Phase
-    /// The key in the peer's certificate; proven once the handshake is complete.
+    /// The key in the peer's certificate. It is authenticated once the handshake completes.
     var claimedPeer: MemberID?
-    /// The bytes handed to the channel that the kernel has not taken yet.
+    /// The bytes written to the channel that the kernel has not accepted yet.
     var unsentBytes = 0
-    /// There is no connection any more; what is left of the link is what the owner has yet to hear.
+    /// Whether the connection has closed. The link remains only until its pending events are
+    /// delivered.
     var isClosed = false
-    /// What keeps the next event from the owner: the last one, until it is taken in, and whatever
-    /// else has to be waited for.
+    /// The number of holds that block delivery of the next event: one until the owner has handled
+    /// the previous event, and one for every other reason to wait.
     var holds = 0
-    /// Whether the owner has heard that the link is up.
+    /// Whether `linkUp` has been delivered to the owner.
     private(set) var isTold = false
 
-    /// What an event takes in memory beside its frame.
+    /// The memory overhead of a queued event, excluding its frame.
     private static let eventBytes = 64
 
     private var untold = CircularBuffer<TransportEvent>()
@@ -65,7 +66,8 @@ final class Link {
         if case .over = phase { true } else { false }
     }
 
-    /// Goes from handshaking to `next`; does nothing later on.
+    /// Moves to the phase `next`. On leaving the handshake, cancels its deadline and calls
+    /// `settled`.
     func settle(into next: Phase) {
         if case .handshaking(let deadline) = phase { deadline.cancel() }
         phase = next
@@ -73,9 +75,9 @@ final class Link {
         settled = nil
     }
 
-    /// Ends the connection without the goodbye of TLS, which would wait for an answer.
+    /// Closes the connection without the TLS shutdown exchange, which would wait for the peer.
     func cut() {
-        // On the next turn: the handlers of the connection may be at work.
+        // Defer to the loop's next iteration, because the channel's handlers may be running.
         channel.eventLoop.assumeIsolated().execute { [channel] in
             let tls = try? channel.pipeline.syncOperations.context(handlerType: NIOSSLHandler.self)
             if let tls { tls.close(promise: nil) } else { channel.close(promise: nil) }
@@ -83,7 +85,7 @@ final class Link {
     }
 }
 
-// What the owner has yet to hear.
+// The queue of events that have not been delivered to the owner.
 extension Link {
     func append(_ event: TransportEvent) {
         untold.append(event)
@@ -91,8 +93,9 @@ extension Link {
         followReading()
     }
 
-    /// The next event for the owner. Of a stranger only so many frames are told: more stay unread
-    /// until it is a member.
+    /// Dequeues the next event for the owner. At most `TransportLimits.strangersFrames` frames of a
+    /// stranger are delivered. The rest wait until it is a member, or are dropped when the link
+    /// ends.
     func next(ofStranger isStranger: Bool) -> TransportEvent? {
         while let event = untold.first {
             guard case .frame(_, let bytes) = event else {
@@ -119,12 +122,12 @@ extension Link {
         untoldBytes = 0
     }
 
-    /// Whoever sends faster than the owner takes in waits in its own socket.
+    /// Applies backpressure: stops reading from the socket while too many bytes await delivery.
     private func followReading() {
         let hasRoom = untoldBytes <= TransportLimits.untoldBytesPerLink
         guard hasRoom != isReading else { return }
         isReading = hasRoom
-        // A connection that has just closed has no options any more, and needs none.
+        // Fails if the connection has just closed, when the option no longer matters.
         try? channel.syncOptions?.setOption(.autoRead, value: hasRoom)
     }
 }

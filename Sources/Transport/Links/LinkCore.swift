@@ -1,7 +1,7 @@
 internal import Logging
 internal import NIOCore
 
-/// The parts that make links, put together; lives on the links' event loop.
+/// Composes the listener, the dialler and the links. Confined to the links' event loop.
 final class LinkCore {
     let links: Links
     let dialler: Dialler
@@ -23,10 +23,10 @@ final class LinkCore {
             links: links, isLimited: !configuration.interfaces.isEmpty, logger: logger)
     }
 
-    /// Starts to listen; gives the TCP port, or fails with a `TransportError`.
+    /// Starts listening. Returns the bound TCP port, or fails with a `TransportError`.
     func listen() -> EventLoopFuture<UInt16> { listener.start(port: port) }
 
-    /// Closes everything; the future is done when all is closed.
+    /// Closes all sockets. The future completes when they have closed.
     func stop() -> EventLoopFuture<Void> {
         let closing = listener.stop() + dialler.stop() + links.closeAll()
         return .andAllComplete(closing, on: links.eventLoop)

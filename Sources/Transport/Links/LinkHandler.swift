@@ -1,7 +1,7 @@
 internal import NIOCore
 internal import NIOTLS
 
-/// The end of a link's pipeline: tells the links what happens on the connection.
+/// The last handler in a link's pipeline. It forwards the connection's events to `Links`.
 final class LinkHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 

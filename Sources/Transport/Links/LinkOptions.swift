@@ -2,8 +2,8 @@ internal import Glibc
 internal import NIOCore
 internal import NIOPosix
 
-/// The socket options of every link: small messages leave at once, and a link whose peer
-/// vanished silently ends within about `TransportLimits.tcpUserTimeoutMilliseconds`.
+/// The socket options of every link. Small messages are sent without delay, and a link whose peer
+/// has vanished closes within about `TransportLimits.tcpUserTimeoutMilliseconds`.
 private let options: [(option: ChannelOptions.Types.SocketOption, value: CInt)] = [
     (.init(level: .socket, name: .so_keepalive), 1),
     (.init(level: .tcp, name: .tcp_nodelay), 1),

@@ -4,11 +4,11 @@ internal import NIOSSL
 internal import Newsroom
 internal import Replication
 
-/// All links: takes connections through the handshake, frames in and out, and down.
+/// Manages all links: handshakes, sending and receiving frames, and teardown.
 ///
-/// The owner hears of one event a link at a time, so that a flood waits in the sender's socket and
-/// never in the owner's loop. Strangers, whose key is not in the roster, have a few links and a
-/// budget for all of them together: they take nothing from members.
+/// The owner receives one event per link at a time, so a flood backs up in the sender's socket and
+/// not in the owner's loop. Strangers, whose keys are not in the roster, share a few links and one
+/// rate limit, so they cannot starve members.
 final class Links {
     let eventLoop: any EventLoop
     let sink: EventSink
@@ -19,7 +19,7 @@ final class Links {
     /// The keys in the roster.
     private var members: Set<MemberID> = []
     private var budget = StrangersBudget()
-    /// Strangers' links that wait for it.
+    /// The strangers' links that are waiting for the rate limit.
     private var waiting: [Link] = []
     private var isServing = false
 
@@ -30,7 +30,8 @@ final class Links {
         self.logger = logger
     }
 
-    /// Takes up who is in the roster. Whoever was let in just now waits no longer.
+    /// Updates the set of members, and resumes the waiting links of peers that have just become
+    /// members.
     func follow(_ members: Set<MemberID>) {
         self.members = members
         let admitted = waiting.filter { !isStranger($0) }
@@ -39,10 +40,10 @@ final class Links {
         for link in open.values { tellNext(of: link) }
     }
 
-    /// Starts the handshake on a connection that came in. If too many are here already, that is
-    /// counted; whatever it throws, the connection is to be closed.
+    /// Starts the handshake on an inbound connection. A connection over the limits is counted as a
+    /// drop. If this throws, the caller must close the connection.
     func accept(_ channel: any Channel) throws {
-        // The remote address is gone if the other side has already hung up.
+        // The remote address is unavailable if the peer has already disconnected.
         guard let endpoint = channel.remoteAddress.flatMap(Endpoint.init(address:)) else {
             sink.drop(.handshakeFailed)
             throw ChannelError.ioOnClosedChannel
@@ -60,7 +61,7 @@ final class Links {
         try adopt(channel, with: endpoint, isDialled: false) {}
     }
 
-    /// Starts the handshake on a connection; `settled` is called when it has succeeded or failed.
+    /// Starts the handshake on a connection, and calls `settled` when it has succeeded or failed.
     func adopt(
         _ channel: any Channel, with endpoint: Endpoint, isDialled: Bool,
         settled: @escaping () -> Void
@@ -71,7 +72,7 @@ final class Links {
             in: TransportLimits.handshakeTimeout
         ) { [weak self] in
             guard let self, let link = open[id] else { return }
-            takeDown(link, reason: "the TLS handshake took too long")
+            takeDown(link, reason: "the TLS handshake timed out")
         }
         let link = Link(
             id: id, channel: channel, endpoint: endpoint, isDialled: isDialled, deadline: deadline,
@@ -89,7 +90,7 @@ final class Links {
         }
     }
 
-    /// Sends a frame, or drops and counts it; a link with too much unsent is closed.
+    /// Sends a frame, or drops and counts it. Closes a link that has too much unsent data.
     func send(_ payload: [UInt8], to id: LinkID) {
         guard let link = open[id], link.isUp else { return sink.drop(.unknownLink) }
         guard !payload.isEmpty, payload.count <= NewsroomLimits.frameBytes else {
@@ -98,7 +99,8 @@ final class Links {
         let size = FrameDecoder.headerBytes + payload.count
         guard link.unsentBytes + size <= TransportLimits.unsentBytesPerLink else {
             sink.drop(.slowReader)
-            return takeDown(link, reason: "it reads too slowly: \(link.unsentBytes) bytes wait")
+            return takeDown(
+                link, reason: "the peer reads too slowly: \(link.unsentBytes) bytes unsent")
         }
         link.unsentBytes += size
         sink.count { $0.tcpSent.count(bytes: size) }
@@ -113,20 +115,20 @@ final class Links {
         takeDown(link, reason: reason)
     }
 
-    /// Closes all links; each future is done when its connection is.
+    /// Closes all links. Each future completes when its connection has closed.
     func closeAll() -> [EventLoopFuture<Void>] {
         open.values.map { link in
-            takeDown(link, reason: "the transport stops")
+            takeDown(link, reason: "the transport is stopping")
             return link.channel.closeFuture
         }
     }
 
-    /// Keeps the owner from hearing more of a link, until as many calls of `release`.
+    /// Pauses the delivery of a link's events until a matching call of `release`.
     func hold(_ id: LinkID) { open[id]?.holds += 1 }
 
-    /// Goes on after a `hold`.
+    /// Ends a `hold`.
     ///
-    /// - Parameter verifications: what the link cost meanwhile.
+    /// - Parameter verifications: The number of signatures verified for the link during the hold.
     func release(_ id: LinkID, after verifications: Int) {
         guard let link = open[id] else { return }
         if isStranger(link) {
@@ -147,22 +149,22 @@ final class Links {
     }
 }
 
-/// Who finds room.
+/// Admission control.
 extension Links {
     private func isStranger(_ link: Link) -> Bool {
         link.claimedPeer.map { !members.contains($0) } ?? true
     }
 
-    /// Whether a link whose other side has proven its key may stay.
+    /// Returns whether to keep a link whose peer has authenticated. May evict another link.
     private func admits(_ link: Link, of peer: MemberID) -> Bool {
         guard isStranger(link) else {
             let others = open.values.filter { $0.isUp && $0.claimedPeer == peer }
-            // The newest is the likeliest to work: the others may be of runs that are over.
+            // Keep the newest links: older ones may belong to instances that have exited.
             if others.count >= TransportLimits.linksPerMember,
                 let oldest = others.min(by: { $0.id < $1.id })
             {
                 sink.drop(.tooManyLinksOfMember)
-                takeDown(oldest, reason: "the same member has opened newer ones")
+                takeDown(oldest, reason: "the same member has opened newer links")
             }
             return true
         }
@@ -171,7 +173,8 @@ extension Links {
             atMost: NewsroomLimits.strangersLinks, else: .tooManyStrangers)
     }
 
-    /// Whether there is room for one more from `host`, perhaps in place of one of `links`.
+    /// Returns whether another connection from `host` fits, evicting one of `links` if `FairShare`
+    /// allows it.
     private func makeRoom(
         for host: String, among links: [Link], atMost limit: Int, else drop: TransportDrop
     ) -> Bool {
@@ -180,16 +183,16 @@ extension Links {
         let oldestFirst = links.sorted { $0.id < $1.id }
         let hosts = oldestFirst.map(\.endpoint.host)
         guard let place = FairShare.displaced(by: host, among: hosts) else { return false }
-        takeDown(oldestFirst[place], reason: "its machine has the most, and others came", .abrupt)
+        takeDown(oldestFirst[place], reason: "evicted to make room for another host", .abrupt)
         return true
     }
 }
 
-/// What a link's pipeline reports.
+/// Events from a link's pipeline.
 extension Links {
     func handshakeCompleted(_ link: Link, applicationProtocol: String?) {
         guard link.isHandshaking else { return }
-        // A resumed session would come here without a certificate; we never offer to resume one.
+        // A resumed session would have no certificate, but this node never offers resumption.
         guard let peer = link.claimedPeer,
             applicationProtocol == TLSIdentity.applicationProtocol
         else {
@@ -199,7 +202,7 @@ extension Links {
             budget.spendHandshake(on: link.endpoint.host, at: .now())
         }
         guard admits(link, of: peer) else {
-            return takeDown(link, reason: "there are links to enough strangers", .abrupt)
+            return takeDown(link, reason: "too many links to non-members", .abrupt)
         }
         link.settle(into: .up)
         tell(
@@ -212,7 +215,7 @@ extension Links {
         sink.count { $0.tcpReceived.count(bytes: FrameDecoder.headerBytes + payload.readableBytes) }
         guard payload.readableBytes > 0 else {
             sink.drop(.emptyFrame)
-            return takeDown(link, reason: "it sent a frame of no bytes", .afterNews)
+            return takeDown(link, reason: "the peer sent an empty frame", .afterNews)
         }
         tell(.frame(link.id, Array(payload.readableBytesView)), of: link)
     }
@@ -229,15 +232,15 @@ extension Links {
     }
 }
 
-/// What the owner hears.
+/// Delivery of events to the owner.
 extension Links {
     private func tell(_ event: TransportEvent, of link: Link) {
         link.append(event)
         tellNext(of: link)
     }
 
-    /// Hands over the next event of a link, unless the last one is yet to be taken in. A stranger's
-    /// waits for the budget, too.
+    /// Delivers a link's next event, unless the owner is still handling the previous one. A
+    /// stranger's event also waits for the rate limit.
     private func tellNext(of link: Link) {
         guard link.holds == 0 else { return }
         guard link.hasNews else {
@@ -263,7 +266,7 @@ extension Links {
         }
     }
 
-    /// Lets the strangers that wait go on, each once what the others cost is paid for.
+    /// Resumes the waiting strangers' links one at a time, as the rate limit allows.
     private func serveStrangers(in time: TimeAmount) {
         isServing = true
         eventLoop.assumeIsolated().scheduleTask(in: time) {
@@ -285,15 +288,15 @@ extension Links {
 
     /// How a link ends.
     private enum Ending {
-        /// By our own decision: what came last is of no interest any more.
+        /// This node closes the link, and discards undelivered events.
         case decided
-        /// The same, and nobody waits for the other side's goodbye.
+        /// Like `local`, but without waiting for the peer's TLS shutdown.
         case abrupt
-        /// The owner first hears what came before the end.
+        /// Pending events are delivered before `linkDown`.
         case afterNews
     }
 
-    /// Reports the link as over, once, and starts closing its connection.
+    /// Reports the end of the link once, and starts closing its connection.
     private func takeDown(_ link: Link, reason: String, _ ending: Ending = .decided) {
         guard !link.isOver else { return }
         let wasHeardOf = link.isTold

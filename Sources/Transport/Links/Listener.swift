@@ -3,21 +3,21 @@ internal import Logging
 internal import NIOCore
 internal import NIOPosix
 
-/// The TCP port that peers dial: a socket on all interfaces, or one on each that was named. Each is
-/// for IPv4 and IPv6 alike where the machine has IPv6, else for IPv4.
+/// Accepts inbound connections, with one socket for all interfaces or one per configured interface.
+/// Each socket is dual-stack if the machine has IPv6, and IPv4 otherwise.
 final class Listener {
     private let links: Links
     private let logger: Logger
-    /// Whether interfaces were named.
+    /// Whether specific interfaces are configured.
     private let isLimited: Bool
-    /// The sockets by the kernel's number of their interface.
+    /// The listening sockets by interface index.
     private var channels: [UInt32: any Channel] = [:]
     private var port: UInt16?
     private var stopped = false
 
     private static let anyIPv6 = "::"
     private static let anyIPv4 = "0.0.0.0"
-    /// What the kernel takes for all interfaces.
+    /// The interface index that means all interfaces.
     private static let all: UInt32 = 0
 
     init(links: Links, isLimited: Bool, logger: Logger) {
@@ -26,11 +26,12 @@ final class Listener {
         self.logger = logger
     }
 
-    /// Listens on `port`, or on any free port if it is 0; gives the port bound, or fails with a
+    /// Listens on `port`, or on any free port if it is 0. Returns the bound port, or fails with a
     /// `TransportError`.
     ///
-    /// Where interfaces are named, it begins with the loopback, which always is there and is no
-    /// network: the port is taken, and other daemons of this machine reach it.
+    /// If interfaces are configured, it first binds only the loopback, which always exists and is
+    /// not exposed to a network. That reserves the port, and lets other daemons on this machine
+    /// connect.
     func start(port: UInt16) -> EventLoopFuture<UInt16> {
         listen(on: isLimited ? if_nametoindex("lo") : Self.all, port: port).assumeIsolated()
             .map { bound in
@@ -39,7 +40,8 @@ final class Listener {
             }.nonisolated()
     }
 
-    /// Listens on these interfaces and no others, if interfaces were named.
+    /// Listens on exactly these interfaces and the loopback. Does nothing unless interfaces are
+    /// configured.
     func follow(_ interfaces: [NetworkInterface]) {
         guard isLimited, !stopped, let port else { return }
         let wanted = Set(interfaces.map(\.index) + [if_nametoindex("lo")])
@@ -49,12 +51,12 @@ final class Listener {
         }
         for interface in interfaces where channels[interface.index] == nil {
             listen(on: interface.index, port: port).assumeIsolated().whenFailure { error in
-                self.logger.warning("nobody reaches this daemon on \(interface.name): \(error)")
+                self.logger.warning("peers cannot reach this daemon on \(interface.name): \(error)")
             }
         }
     }
 
-    /// Stops listening; each future is done when a socket is closed.
+    /// Stops listening. Each future completes when its socket has closed.
     func stop() -> [EventLoopFuture<Void>] {
         stopped = true
         return channels.values.map { channel in
@@ -89,14 +91,15 @@ final class Listener {
         let bound = NIOLoopBound(links, eventLoop: links.eventLoop)
         var bootstrap = ServerBootstrap(group: links.eventLoop, childGroup: links.eventLoop)
             .serverChannelOption(.backlog, value: TransportLimits.acceptBacklog)
-            // A daemon that restarts gets its port back at once.
+            // Lets a restarted daemon rebind its port immediately.
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .linkOptions()
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture { try bound.value.accept(channel) }
             }
         if interface != Self.all {
-            // Unlike the interface's address, its number tells which way a connection came.
+            // Bind by index: unlike an address, it restricts the interface on which a connection
+            // arrives.
             bootstrap = bootstrap.serverChannelOption(
                 ChannelOptions.Types.SocketOption(
                     level: .socket, name: .init(rawValue: SO_BINDTOIFINDEX)),
@@ -107,7 +110,7 @@ final class Listener {
                 ChannelOptions.Types.SocketOption(level: .ipv6, name: .ipv6_v6only),
                 value: 0)
         }
-        // An address made here, not looked up: a look-up fails while the machine has no address.
+        // Construct the address directly, because a lookup fails while the machine has no address.
         do {
             return bootstrap.bind(to: try SocketAddress(ipAddress: host, port: Int(port)))
         } catch {

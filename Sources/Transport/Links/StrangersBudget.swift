@@ -1,14 +1,14 @@
 internal import NIOCore
 
-/// What strangers may cost this node: so many verifications a second, all of them together, and so
-/// many handshakes a host. What is left of one second is good for the next, no longer.
+/// Rate limits for strangers: signature verifications per second for all strangers together, and
+/// handshakes per second for each host. Unused allowance carries over for at most one second.
 struct StrangersBudget {
     private struct Account {
         private static let burst = TimeAmount.seconds(1)
         private static let each =
             burst.nanoseconds / Int64(TransportLimits.strangersVerifications)
 
-        /// When all that was spent is paid for.
+        /// When the cost spent so far will have been paid off.
         private(set) var settled = NIODeadline.uptimeNanoseconds(0)
 
         func wait(at now: NIODeadline) -> TimeAmount? { settled > now ? settled - now : nil }
@@ -22,27 +22,28 @@ struct StrangersBudget {
     private var all = Account()
     private var hosts: [String: Account] = [:]
 
-    /// Until when strangers have to wait; nil if they need not.
+    /// Returns how long strangers must wait, or nil if they need not wait.
     func wait(at now: NIODeadline) -> TimeAmount? { all.wait(at: now) }
 
-    /// Whether strangers on this host have cost so much that it is not listened to.
+    /// Returns whether `host` has exceeded its limit, in which case its connections are rejected.
     func isOverdrawn(by host: String, at now: NIODeadline) -> Bool {
         hosts[host]?.wait(at: now) != nil
     }
 
-    /// Notes what a stranger on this host said.
+    /// Charges verifications to the shared limit and to `host`.
     mutating func spend(_ verifications: Int, on host: String, at now: NIODeadline) {
         all.spend(verifications, at: now)
         charge(verifications, to: host, at: now)
     }
 
-    /// Notes a handshake that brought no member. It costs nobody else's time.
+    /// Charges `host` for a handshake that did not authenticate a member. The shared limit is not
+    /// affected.
     mutating func spendHandshake(on host: String, at now: NIODeadline) {
         charge(1, to: host, at: now)
     }
 
-    /// The place in `hosts` of the one that has cost least, the first of equals: a flood cannot
-    /// keep a newcomer waiting.
+    /// Returns the index of the first host with the lowest cost, so that a flood cannot starve a
+    /// joining member.
     func leastCostly(of hosts: [String]) -> Int? {
         let never = NIODeadline.uptimeNanoseconds(0)
         return hosts.indices.min { left, right in
@@ -52,7 +53,7 @@ struct StrangersBudget {
     }
 
     private mutating func charge(_ cost: Int, to host: String, at now: NIODeadline) {
-        // So many hosts are one attacker's, who has more: remembering them is of no use.
+        // This many hosts implies an attacker with many addresses, so tracking them is useless.
         if hosts.count >= TransportLimits.chargedHosts, hosts[host] == nil { hosts = [:] }
         hosts[host, default: Account()].spend(cost, at: now)
     }

@@ -3,11 +3,11 @@ internal import NIOCore
 internal import NIOSSL
 internal import Replication
 
-/// The member's key as TLS 1.3 uses it (RFC 8446 with Ed25519 as in RFC 8410).
+/// The TLS 1.3 contexts for the member's key (RFC 8446, with Ed25519 as in RFC 8410).
 ///
-/// The certificate is only the envelope of the key: self-signed, made anew at every start, naming
-/// nobody. What it claims is not looked at; what counts is the CertificateVerify message, in which
-/// each side signs the handshake with the key in its certificate.
+/// The certificate only carries the key. It is self-signed, regenerated at every start, and its
+/// other fields are ignored. Authentication comes from the CertificateVerify message, in which each
+/// side signs the handshake with the key in its certificate.
 struct TLSIdentity {
     /// The protocol that both sides must agree on (ALPN, RFC 7301).
     static let applicationProtocol = "byline/1"
@@ -15,7 +15,7 @@ struct TLSIdentity {
     let client: NIOSSLContext
     let server: NIOSSLContext
 
-    /// TLS contexts for both sides with the member's key.
+    /// Creates the client and server contexts for the member's key.
     init(key: Curve25519.Signing.PrivateKey) throws(TransportError) {
         do {
             let certificate = try NIOSSLCertificate(
@@ -37,7 +37,7 @@ struct TLSIdentity {
         }
     }
 
-    /// The key in a peer's certificate, or nil if it is not Ed25519.
+    /// Returns the key in a peer's certificate, or nil if it is not Ed25519.
     static func member(in certificate: NIOSSLCertificate) -> MemberID? {
         guard let info = try? certificate.extractPublicKey().toSPKIBytes(),
             let key = KeyEnvelope.publicKey(inKeyInfo: info)
@@ -51,8 +51,8 @@ struct TLSIdentity {
         configuration.applicationProtocols = [applicationProtocol]
         configuration.signingSignatureAlgorithms = [.ed25519]
         configuration.verifySignatureAlgorithms = [.ed25519]
-        // Makes the server ask for a certificate, and both sides insist on one. The handlers'
-        // own callback then replaces the check against roots, host names and dates.
+        // Makes the server request a certificate, and both sides require one. The handlers'
+        // verification callback replaces the checks of trust roots, host names and dates.
         configuration.certificateVerification = .noHostnameVerification
         configuration.trustRoots = .certificates([])
         configuration.shutdownTimeout = TransportLimits.closeGrace

@@ -3,9 +3,11 @@ internal import Logging
 internal import NIOCore
 internal import Newsroom
 
-/// Multicast on every usable interface, followed as interfaces come, go and change address.
+/// Runs multicast on every usable interface, and adapts as interfaces appear, disappear and change
+/// address.
 ///
-/// What fails on one path never stops the others; it is logged once, until it changes.
+/// A failure on one path does not affect the others. It is logged once, and again only if it
+/// changes.
 final class Multicast {
     private struct Member {
         let socket: MulticastSocket
@@ -22,17 +24,17 @@ final class Multicast {
     private var known: [NetworkInterface] = []
     private var location: NetworkLocation?
     private var gateways = GatewayWatch()
-    /// Those that there is no room for, by name.
+    /// The names of the interfaces that exceed the limit and are not used.
     private var leftOut: [String] = []
-    /// Those that were named and are not up.
+    /// The names of the configured interfaces that are not up.
     private var missing: [String] = []
     private var scans: RepeatedTask?
-    /// The look at the interfaces that follows what the kernel told.
+    /// The scan that is scheduled after a kernel notification.
     private var nextScan: Scheduled<Void>?
-    /// What the kernel tells comes over this one; nil until it is opened, and once it has closed.
+    /// The channel for kernel notifications, or nil while it is not open.
     private var changes: EventLoopFuture<any Channel>?
 
-    /// `interfacesChanged` gets those in use, whenever they are others.
+    /// `interfacesChanged` receives the interfaces in use whenever they change.
     init(
         configuration: TransportConfiguration, eventLoop: any EventLoop, sink: EventSink,
         logger: Logger, interfacesChanged: @escaping ([NetworkInterface]) -> Void
@@ -44,7 +46,7 @@ final class Multicast {
         self.logger = logger
     }
 
-    /// Joins on the interfaces that are there, and goes on following them.
+    /// Joins the group on the current interfaces, and starts monitoring them.
     func start() {
         listenForChanges()
         follow()
@@ -56,7 +58,8 @@ final class Multicast {
         }
     }
 
-    /// Changes come in bursts: a cable that is plugged in brings half a dozen.
+    /// Subscribes to kernel notifications. They are coalesced, because plugging in one cable causes
+    /// about six.
     private func listenForChanges() {
         guard changes == nil else { return }
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
@@ -72,11 +75,11 @@ final class Multicast {
             self.changes = changes
             changes.flatMap(\.closeFuture).whenComplete { _ in bound.value.changes = nil }
         } catch {
-            logger.debug("the kernel does not tell of changes of the network: \(error)")
+            logger.debug("cannot subscribe to network change notifications: \(error)")
         }
     }
 
-    /// Sends on every path that is spoken on, or drops and counts what is too long.
+    /// Sends a datagram on every sending path. An oversized datagram is dropped and counted.
     func send(_ bytes: [UInt8]) {
         guard bytes.count <= NewsroomLimits.datagramBytes else {
             return sink.drop(.unsendableDatagram)
@@ -93,7 +96,7 @@ final class Multicast {
         }
     }
 
-    /// Leaves everywhere; each future is done when a socket is closed.
+    /// Leaves the group on all interfaces. Each future completes when its socket has closed.
     func stop() -> [EventLoopFuture<Void>] {
         scans?.cancel()
         scans = nil
@@ -103,7 +106,7 @@ final class Multicast {
         return leaving.map(Self.close)
     }
 
-    /// Looks at the interfaces and their gateways, and reports what has changed.
+    /// Scans the interfaces and their gateways, and reports any changes.
     func follow() {
         guard scans != nil || location == nil else { return }
         let scanned: [NetworkInterface]
@@ -111,7 +114,7 @@ final class Multicast {
             scanned = try NetworkInterface.scan()
         } catch {
             return logger.warning(
-                "the interfaces cannot be listed, the last ones are kept: \(error)")
+                "cannot list the network interfaces, keeping the previous list: \(error)")
         }
         let all = NetworkInterface.usable(of: scanned, wanted: configuration.interfaces)
         let usable = Array(all.prefix(TransportLimits.interfaces))
@@ -134,7 +137,7 @@ final class Multicast {
         let now = NetworkLocation(of: scanned)
         let hasMoved = location != nil && location != now
         location = now
-        // One move is one event, although the new gateway is resolved only later.
+        // Report a move only once, although the new gateway's address is resolved later.
         if hasMoved { gateways = GatewayWatch() }
         if gateways.detectsChange(on: usable) || hasMoved { sink.emit(.networkChanged) }
     }

@@ -7,7 +7,7 @@ final class MulticastHandler: ChannelInboundHandler {
     private let sink: EventSink
     private let closed: () -> Void
 
-    /// `closed` is called when the socket's channel closed, for whatever reason.
+    /// `closed` is called when the socket's channel closes for any reason.
     init(sink: EventSink, closed: @escaping () -> Void) {
         self.sink = sink
         self.closed = closed
@@ -23,8 +23,8 @@ final class MulticastHandler: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // An error that matters closes the channel, and the next look at the interfaces makes a new
-        // socket; any other concerns one datagram, and datagrams may be lost.
+        // A fatal error closes the channel, and the next interface scan opens a new socket. Any
+        // other error affects one datagram, and losing a datagram is acceptable.
     }
 
     func channelInactive(context: ChannelHandlerContext) {

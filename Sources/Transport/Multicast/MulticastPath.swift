@@ -1,9 +1,9 @@
-/// One way for multicast to travel: an address family on an interface. A path with another index or
-/// another source address is another path.
+/// A multicast path: one address family on one interface. A different interface index or source
+/// address makes a different path.
 struct MulticastPath: Hashable {
-    /// The address family, and what it needs to send.
+    /// The address family, with the data needed for sending.
     enum Family: Hashable {
-        /// From this source address. It is named because Linux would else send on the loopback from
+        /// IPv4 with an explicit source address. Without it, Linux would send on the loopback from
         /// another interface's address.
         case ipv4(source: String)
         case ipv6
@@ -12,9 +12,9 @@ struct MulticastPath: Hashable {
     let interface: String
     let index: UInt32
     let family: Family
-    /// Whether it is spoken on, and not only listened to. An interface with both families speaks
-    /// IPv4: whatever came twice would cost everybody twice. Who has IPv6 alone is heard, and hears
-    /// the others over links.
+    /// Whether the path sends as well as receives. A dual-stack interface sends only over IPv4,
+    /// because duplicates would double every receiver's work. An IPv6-only peer's datagrams are
+    /// still received, and it gets the others' messages over links.
     var isSpoken = true
 
     static func paths(on interfaces: [NetworkInterface]) -> Set<MulticastPath> {
@@ -27,8 +27,8 @@ struct MulticastPath: Hashable {
                         isSpoken: isSpoken))
             }
             if let source = interface.ipv4 { add(.ipv4(source: source)) }
-            // Linux routes no IPv6 group over the loopback, and loops none back that is forced
-            // there.
+            // Linux neither routes IPv6 multicast over the loopback nor loops back a datagram that
+            // is forced there.
             if interface.hasIPv6, !interface.isLoopback {
                 add(.ipv6, isSpoken: interface.ipv4 == nil)
             }

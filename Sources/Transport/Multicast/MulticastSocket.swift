@@ -3,16 +3,17 @@ internal import NIOCore
 internal import NIOPosix
 internal import Newsroom
 
-/// The socket of one multicast path: it hears the group on that interface only, and sends to it.
+/// The socket of one multicast path. It sends to the group, and receives from it on that interface
+/// only.
 ///
-/// It is bound to the group's address, so that no datagram to another address reaches it; for IPv6
-/// such a bind is also tied to one interface, hence a socket for each. Several daemons of a machine
-/// share the port, and hear one another. NIO reads from the socket; sending goes straight to the
-/// kernel, because NIO closes a socket whose send fails, and a network without a route is ordinary
-/// here: what comes in must go on coming in.
+/// It is bound to the group's address, so it receives no other datagrams. For IPv6 such a bind is
+/// tied to one interface, so each interface has its own socket. Daemons on one machine share the
+/// port and receive each other's datagrams. NIO reads from the socket, but sends go directly to the
+/// kernel, because NIO closes a socket when a send fails. A network without a route is normal here,
+/// and receiving must continue.
 final class MulticastSocket {
     let path: MulticastPath
-    /// The `errno` of the last send, 0 if it went out.
+    /// The `errno` of the last send, or 0 if it succeeded.
     var lastSendError: CInt = 0
 
     private let descriptor: Descriptor
@@ -38,7 +39,7 @@ final class MulticastSocket {
         guard bound == 0 else { throw .systemCall("bind", errorCode: errno) }
     }
 
-    /// Starts reading; `handler` gets what comes in, and hears when the channel closes.
+    /// Starts reading. `handler` receives the datagrams, and is notified when the channel closes.
     func read(
         on eventLoop: any EventLoop, handler: MulticastHandler
     ) throws(TransportError) -> EventLoopFuture<any Channel> {
@@ -58,7 +59,8 @@ final class MulticastSocket {
             .withBoundSocket(try descriptor.duplicate().release())
     }
 
-    /// Sends to the group; true if the kernel took it, else see `lastSendError`.
+    /// Sends to the group, and returns whether the kernel accepted the datagram. On failure, see
+    /// `lastSendError`.
     func send(_ bytes: [UInt8]) -> Bool {
         let sent = group.withSockAddr { address, size in
             bytes.withUnsafeBytes { buffer in
@@ -85,12 +87,13 @@ final class MulticastSocket {
         return address
     }
 
-    /// Makes the kernel check a datagram's sum before it says that one is there, as it does for
-    /// sockets with a filter. Else a spoiled one wakes NIO for nothing, which ends a debug build.
+    /// Attaches an accept-all filter, which makes the kernel verify a datagram's checksum before it
+    /// marks the socket readable. Otherwise a corrupt datagram wakes NIO with nothing to read,
+    /// which crashes a debug build.
     private static func checkSumsFirst(
         _ descriptor: borrowing Descriptor
     ) throws(TransportError) {
-        // struct sock_filter and struct sock_fprog (linux/filter.h): BPF_RET, whatever the length.
+        // struct sock_filter and struct sock_fprog (linux/filter.h): BPF_RET, accepting any length.
         let acceptAll: (UInt16, UInt8, UInt8, UInt32) = (6, 0, 0, .max)
         try withUnsafePointer(to: acceptAll) { filter throws(TransportError) in
             let program = (UInt16(1), UnsafeRawPointer(filter))
@@ -107,7 +110,8 @@ final class MulticastSocket {
         let membership =
             (addressBytes(TransportConfiguration.ipv4Group) ?? []) + (addressBytes(source) ?? [])
             + withUnsafeBytes(of: path.index, Array.init)
-        // Only what this socket joined, not what any program on the machine did.
+        // Receive only the groups that this socket joined, not those of other programs on the
+        // machine.
         try descriptor.setOption(level, IP_MULTICAST_ALL, to: 0)
         try descriptor.setOption(level, IP_MULTICAST_LOOP, to: 1)
         try descriptor.setOption(level, IP_MULTICAST_TTL, to: 1)

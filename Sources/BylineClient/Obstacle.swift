@@ -1,8 +1,9 @@
-/// Why something cannot be done: the thing, the cause or limit, and what to do next.
+/// An error with a message for the user that gives the subject, the cause or limit, and the next
+/// step.
 public struct Obstacle: Error, Hashable, CustomStringConvertible {
-    /// All that, as a sentence without capital and period.
+    /// The message, without initial capital or final period.
     public let description: String
 
-    /// An obstacle in words.
+    /// Creates an error with a message.
     public init(_ description: String) { self.description = description }
 }

@@ -1,28 +1,28 @@
-/// The body of every answer that is an error: a problem document (RFC 9457).
+/// The body of every error response: a problem document (RFC 9457).
 public struct APIError: StatusReply, Error {
-    /// A word for programs, such as `badArticle`; see ``Code`` for those known.
+    /// The machine-readable error code, such as `badArticle`. See ``Code`` for the known codes.
     public let error: Code
-    /// The thing, the cause or limit, and what to do next, in words.
+    /// A human-readable message that gives the subject, the cause or limit, and the next step.
     public let message: String
 
-    /// The field of the request that is wrong, if it is one.
+    /// The name of the invalid request field, if the error concerns one.
     public let field: String?
 
     private enum CodingKeys: String, CodingKey {
         case error, status, detail, message, field
     }
 
-    /// A word for programs.
+    /// A machine-readable error code.
     public typealias Code = Word<APIError>
 
-    /// An error.
+    /// Creates an error.
     public init(_ error: Code, _ message: String, field: String? = nil) {
         self.error = error
         self.message = message
         self.field = field
     }
 
-    /// Reads a problem document of a daemon's.
+    /// Decodes a problem document from the daemon.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         error = try container.decode(Code.self, forKey: .error)
@@ -30,7 +30,7 @@ public struct APIError: StatusReply, Error {
         field = try container.decodeIfPresent(String.self, forKey: .field)
     }
 
-    /// Writes it with its status. The message is in both `detail` and `message`.
+    /// Encodes the error with its HTTP status. The message appears in both `detail` and `message`.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(error, forKey: .error)
@@ -40,7 +40,7 @@ public struct APIError: StatusReply, Error {
         try container.encodeIfPresent(field, forKey: .field)
     }
 
-    /// One status an error.
+    /// The HTTP status that corresponds to the error code.
     public var status: Int {
         switch error {
         case .unauthorized: 401
@@ -59,38 +59,38 @@ public struct APIError: StatusReply, Error {
 }
 
 extension APIError.Code {
-    /// The request's body or a field of it is wrong.
+    /// The request body or one of its fields is invalid.
     public static var badRequest: Self { named() }
-    /// The article id is not one.
+    /// The article id is invalid.
     public static var badArticle: Self { named() }
-    /// The request shows no token, or one that is not good.
+    /// The access token is missing or invalid.
     public static var unauthorized: Self { named() }
-    /// A web page or another user asks.
+    /// The caller, such as a web page or another user, may not make this request.
     public static var forbidden: Self { named() }
-    /// Nobody holds the article that was asked for.
+    /// Nobody holds the requested article.
     public static var free: Self { named() }
-    /// The session that was named is not open.
+    /// The specified session is not open.
     public static var noSession: Self { named() }
-    /// Nobody of that name is known.
+    /// No editor with that name is known.
     public static var noEditor: Self { named() }
     /// No article of that desk is known.
     public static var noDesk: Self { named() }
-    /// No open invite has that id, or several begin with it.
+    /// No open invite has that id, or the id prefix matches several invites.
     public static var noInvite: Self { named() }
-    /// There is no such route.
+    /// The route does not exist.
     public static var noRoute: Self { named() }
-    /// The route knows other methods only.
+    /// The route does not support the HTTP method.
     public static var wrongMethod: Self { named() }
-    /// The body is longer than the daemon takes.
+    /// The request body exceeds the size limit.
     public static var tooLarge: Self { named() }
-    /// The request's body is not said to be JSON.
+    /// The request's content type is not JSON.
     public static var notJSON: Self { named() }
-    /// The request was meant for another host.
+    /// The request's `Host` header names another host.
     public static var misdirected: Self { named() }
-    /// The daemon has as many of something as it may.
+    /// The daemon has reached a resource limit.
     public static var limit: Self { named() }
-    /// The daemon failed; its log says more.
+    /// The daemon failed. Its log has the details.
     public static var `internal`: Self { named() }
-    /// The daemon is stopping, or not yet ready.
+    /// The daemon is stopping or not yet ready.
     public static var unavailable: Self { named() }
 }

@@ -1,21 +1,21 @@
-/// Whether somebody is at work.
+/// Whether an editor is active or idle.
 public typealias ActivityState = Word<ActivityRequest>
 
 extension ActivityState {
-    /// Somebody did something within the last two minutes.
+    /// The editor showed activity within the last two minutes.
     public static var active: Self { named() }
-    /// Nobody did, or a program says that nobody is there.
+    /// The editor showed no activity for two minutes, or a program reported her as idle.
     public static var idle: Self { named() }
 }
 
-/// The body of `POST /v1/sessions/{session}/activity`: what the session's person does.
+/// The body of `POST /v1/sessions/{session}/activity`: the activity of the session's user.
 public struct ActivityRequest: Codable, Hashable, Sendable {
-    /// Active or idle.
+    /// Whether the user is active or idle.
     public let state: ActivityState
-    /// The articles that it has open, held or not; at most eight. Nil is none.
+    /// The articles that the session has open, held or not; at most eight. Nil means none.
     public let viewing: [String]?
 
-    /// A report.
+    /// Creates an activity report.
     public init(state: ActivityState, viewing: [String]? = nil) {
         self.state = state
         self.viewing = viewing

@@ -1,25 +1,25 @@
-/// The way into the board, the daemon's page for browsers: `POST /v1/board/links`.
+/// A single-use link to the board, the daemon's web page: the response to `POST /v1/board/links`.
 public struct BoardLink: Codable, Hashable, Sendable {
-    /// What a browser opens; its fragment is a code that is good once.
+    /// The URL to open in a browser. Its fragment contains a single-use code.
     public let url: String
-    /// From when on the code is void.
+    /// When the code expires.
     public let expires: Timestamp
 
-    /// A link.
+    /// Creates a link.
     public init(url: String, expires: Timestamp) {
         self.url = url
         self.expires = expires
     }
 }
 
-/// Where the board is.
+/// The board's address, or the reason why the board is unavailable.
 public struct BoardStatus: Codable, Hashable, Sendable {
-    /// Its address; nil where there is none.
+    /// The board's URL; nil if the board is unavailable.
     public let url: String?
-    /// Why there is none, and what to do about it.
+    /// Why the board is unavailable, and how to fix that.
     public let message: String?
 
-    /// Where the board is, or why it is nowhere.
+    /// Creates a board status.
     public init(url: String?, message: String? = nil) {
         self.url = url
         self.message = message

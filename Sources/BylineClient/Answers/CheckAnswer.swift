@@ -1,58 +1,61 @@
-/// What is known of a token. Only ``current`` permits a save.
+/// The result of checking a fencing token. Only ``current`` permits a save.
 public typealias CheckOutcome = Word<CheckAnswer>
 
 extension CheckOutcome {
-    /// It is the holder's, and the daemon can vouch for it.
+    /// The token is the holder's, and the daemon can confirm that.
     public static var current: Self { named() }
     /// The article is held under another token.
     public static var stale: Self { named() }
-    /// It is the holder's, but another revision than the one named was saved last: what would be
-    /// saved was made from an older copy.
+    /// The token is the holder's, but the specified revision is not the last saved one, so the text
+    /// is based on an older copy.
     public static var staleCopy: Self { named() }
-    /// It is the holder's, who is gone: anyone may claim the article.
+    /// The token is the holder's, but the holder is gone and anyone may claim the article.
     public static var orphaned: Self { named() }
     /// Nobody holds the article.
     public static var free: Self { named() }
-    /// Its claim waits for the acks of a majority.
+    /// The token's claim is waiting for acknowledgements from a majority.
     public static var pending: Self { named() }
-    /// The daemon cannot tell: it hears too few others, was away, or knows only older tokens.
+    /// The daemon cannot confirm the token: it reaches too few peers, was away, or knows only older
+    /// tokens.
     public static var unverified: Self { named() }
 }
 
-/// The answer to a check.
+/// The response to a check of a fencing token.
 public struct CheckAnswer: StatusReply {
-    /// What is known of the token.
+    /// The result of the check.
     public let outcome: CheckOutcome
-    /// What that means, and, unless it is current, what to do before saving: a sentence without
-    /// capital and period.
+    /// The meaning of the outcome and, unless it is current, what to do before saving. The sentence
+    /// has no initial capital or final period.
     public let text: String
-    /// The article's lock, or the pending claim; nil when it is free.
+    /// The article's lock or pending claim; nil if the article is free.
     public let lock: Lock?
     /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
     public var connectivity: Connectivity?
-    /// When the daemon last heard a colleague, unless it is connected: the age of its knowledge.
+    /// When the daemon last heard from a peer, which shows how old its information is; nil while it
+    /// is connected.
     public var lastContact: Timestamp?
-    /// A caveat to a permitted save: the daemon has never seen the revision that was named.
+    /// A warning about a permitted save: the daemon has never seen the specified revision.
     public var warning: String?
 
-    /// An answer.
+    /// Creates a response.
     public init(_ outcome: CheckOutcome, _ text: String, lock: Lock?) {
         self.outcome = outcome
         self.text = text.withoutControls
         self.lock = lock
     }
 
-    /// 200 permits a save; 503 says that the daemon cannot tell, 409 that it must not be.
+    /// The HTTP status: 200 if the save is permitted, 503 if the token is unverified, otherwise
+    /// 409.
     public var status: Int { outcome == .current ? 200 : outcome == .unverified ? 503 : 409 }
 
-    /// The same as ``text``, unless the token is current; then nil.
+    /// The same as ``text``, or nil if the token is current.
     public var message: String? { outcome == .current || text.isEmpty ? nil : text }
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, connectivity, lastContact, warning
     }
 
-    /// Also writes ``message``, and `null` for a missing lock.
+    /// Encodes the response, including ``message``, with `null` for a missing lock.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: EncodingKeys.self)
         try container.encode(outcome, forKey: .outcome)

@@ -1,12 +1,12 @@
-/// Whether a daemon can know who holds an article.
+/// A daemon's contact with its peers, which determines whether it can confirm locks.
 public typealias Connectivity = Word<DaemonSummary>
 
 extension Connectivity {
-    /// A colleague hears the daemon; under the policy `quorum`, a majority does.
+    /// A peer receives the daemon's messages. Under the `quorum` policy, a majority does.
     public static var connected: Self { named() }
     /// Nobody else is in the office. The daemon permits saves under its own claims.
     public static var alone: Self { named() }
-    /// Colleagues may be at work where the daemon cannot reach them. It permits no save.
+    /// Colleagues may be working where the daemon cannot reach them. It permits no saves.
     public static var cutOff: Self { named() }
 }
 
@@ -14,8 +14,8 @@ extension Connectivity {
 public typealias CutOffReason = Word<Status>
 
 extension CutOffReason {
-    /// It started or woke less than five seconds ago, and will know more in a moment.
+    /// The daemon started or woke less than five seconds ago and is still listening for peers.
     public static var listening: Self { named() }
-    /// A colleague hears it, and they are comparing their locks.
+    /// The daemon has reached a peer and is syncing locks with it.
     public static var syncing: Self { named() }
 }

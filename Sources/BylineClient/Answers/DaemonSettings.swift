@@ -1,4 +1,4 @@
-/// The settings of a running daemon: the answer to `GET /v1/settings`.
+/// The settings of a running daemon: the response to `GET /v1/settings`.
 public struct DaemonSettings: Codable, Hashable, Sendable {
     /// The settings that the daemon started with.
     public let settings: [Setting]
@@ -9,7 +9,7 @@ public struct DaemonSettings: Codable, Hashable, Sendable {
     /// The error in the file that would keep the daemon from starting again, if there is one.
     public var problem: String?
 
-    /// Settings whose file has not changed.
+    /// Creates a value for a settings file that has not changed.
     public init(settings: [Setting], file: String) {
         self.settings = settings
         self.file = file
@@ -17,7 +17,7 @@ public struct DaemonSettings: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `GET /v1/settings`: the settings that the daemon uses, and where each comes from.
+    /// Returns the daemon's settings and the origin of each (`GET /v1/settings`).
     public func settings() async throws(ClientError) -> DaemonSettings {
         try await ask("/v1/settings")
     }

@@ -1,23 +1,23 @@
-/// How far two machines are known to be one editor's.
+/// The state of the link between two devices of one editor.
 public typealias DeviceState = Word<Device>
 
 extension DeviceState {
-    /// Both say so: a claim on the one goes on on the other.
+    /// Both devices have confirmed the link, so a lock can move from one to the other.
     public static var own: Self { named() }
-    /// Only the asked daemon's machine says so.
+    /// Only this machine has confirmed the link.
     public static var waiting: Self { named() }
-    /// Only the other machine says so.
+    /// Only the other machine has confirmed the link.
     public static var offered: Self { named() }
 }
 
-/// Another machine of the same editor, by the word of the one, the other or both.
+/// Another machine that belongs to the same editor, according to either machine or both.
 public struct Device: Codable, Hashable, Sendable {
-    /// The machine's member.
+    /// The other machine's member.
     public let holder: Holder
-    /// Whose word it is.
+    /// Which of the two machines have confirmed the link.
     public let state: DeviceState
 
-    /// A machine.
+    /// Creates a device.
     public init(holder: Holder, state: DeviceState) {
         self.holder = holder
         self.state = state

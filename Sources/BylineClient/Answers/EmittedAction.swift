@@ -1,17 +1,17 @@
 public import FoundationEssentials
 
-/// What an application's action says beside its type, as Flux Standard Actions do.
+/// The fields of an application's action other than its type, as in a Flux Standard Action.
 public struct ActionContent: Codable, Hashable, Sendable {
-    /// What it is about; nil where it has none, which is not `null`.
+    /// The payload; nil if it is absent, which differs from JSON `null`.
     public var payload: JSONValue?
     /// Whether the payload is an error.
     public var error: Bool?
-    /// The application's own remarks; `byline` is the newsroom's.
+    /// The application's metadata. The key `byline` is reserved for Byline.
     public var meta: [String: JSONValue]?
 
     private enum CodingKeys: String, CodingKey { case payload, error, meta }
 
-    /// What an action says.
+    /// Creates the content of an action.
     public init(
         payload: JSONValue? = nil, error: Bool? = nil, meta: [String: JSONValue]? = nil
     ) {
@@ -20,7 +20,7 @@ public struct ActionContent: Codable, Hashable, Sendable {
         self.meta = meta
     }
 
-    /// Reads it; other fields are skipped.
+    /// Decodes the content and ignores other fields.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         payload =
@@ -38,21 +38,23 @@ public struct ActionContent: Codable, Hashable, Sendable {
     }
 }
 
-/// Who emitted an action, and when: read from the entry that its author signed, never from what the
-/// application says.
+/// The author and time of an action. They come from the entry that the author signed, never from
+/// the application's data.
 public struct Emission: Codable, Hashable, Sendable {
     /// The action's id, `<stamp>-<member>`.
     public let id: String
-    /// Its place among all actions: by stamp, and within a stamp by member. Each author's rise.
+    /// The action's Lamport stamp. Actions are ordered by stamp, then by member. Each author's
+    /// stamps increase.
     public let stamp: UInt64
-    /// Who emitted it.
+    /// The member who emitted the action.
     public let by: Holder
-    /// When, by the author's clock.
+    /// When the action was emitted, by the author's clock.
     public let at: Timestamp
-    /// Whether it was emitted before its reader could listen: it comes from the author's window.
+    /// Whether the action was emitted before the reader connected, and is replayed from the
+    /// author's window of recent actions.
     public let window: Bool
 
-    /// An emission by its parts.
+    /// Creates an emission.
     public init(id: String, stamp: UInt64, by: Holder, at: Timestamp, window: Bool) {
         self.id = id
         self.stamp = stamp
@@ -62,32 +64,31 @@ public struct Emission: Codable, Hashable, Sendable {
     }
 }
 
-/// An application's action as every member is told it: a Flux Standard Action, whose `meta.byline`
-/// says who emitted it.
+/// An application's action as every member receives it: a Flux Standard Action whose `meta.byline`
+/// identifies the author.
 public struct EmittedAction: Codable, Hashable, Sendable {
-    /// Types that begin so are the newsroom's own.
+    /// The type prefix that is reserved for Byline's own events.
     public static let reservedPrefix = "byline/"
 
-    /// What it is, such as `chat/said`.
+    /// The action's type, such as `chat/said`.
     public let type: String
-    /// Who emitted it, and when.
+    /// The action's author and time.
     public let emission: Emission
-    /// Its ``ActionContent`` as JSON. It is read only where it is needed: anybody may have written
-    /// anything there.
+    /// The ``ActionContent`` as JSON. It is untrusted input, so it is decoded only when needed.
     private let json: Data
 
     private enum CodingKeys: String, CodingKey { case type, payload, error, meta }
     private enum MetaKeys: String, CodingKey { case byline }
 
-    /// An action that says `json`, an ``ActionContent``.
+    /// Creates an action from `json`, an encoded ``ActionContent``.
     public init(_ type: String, _ emission: Emission, saying json: Data) {
         self.type = type
         self.emission = emission
         self.json = json
     }
 
-    /// What it says; nothing where that makes no sense. A number that is no `Int64` is rounded to a
-    /// `Double` here, but not in ``APICoding``'s JSON or in an ``ActionStream``.
+    /// The action's content; empty if it cannot be decoded. A number that is not an `Int64` is
+    /// rounded to a `Double` here, but not in ``APICoding``'s JSON or in an ``ActionStream``.
     public var content: ActionContent {
         (try? APICoding.decode(ActionContent.self, from: json)) ?? ActionContent()
     }
@@ -97,7 +98,7 @@ public struct EmittedAction: Codable, Hashable, Sendable {
         (try? APICoding.decodeVerbatim(ActionContent.self, from: json)) ?? ActionContent()
     }
 
-    /// Reads what a daemon tells.
+    /// Decodes an action from the daemon.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         type = try container.decode(String.self, forKey: .type)
@@ -106,7 +107,7 @@ public struct EmittedAction: Codable, Hashable, Sendable {
         json = try APICoding.encode(ActionContent(from: decoder))
     }
 
-    /// Writes the action as one object.
+    /// Encodes the action as one JSON object.
     public func encode(to encoder: any Encoder) throws {
         let unwraps = NumberLiterals.unwrapsKey.flatMap { encoder.userInfo[$0] } != nil
         let content = unwraps ? verbatimContent : content
@@ -114,7 +115,7 @@ public struct EmittedAction: Codable, Hashable, Sendable {
         try container.encode(type, forKey: .type)
         try container.encodeIfPresent(content.payload, forKey: .payload)
         try container.encodeIfPresent(content.error, forKey: .error)
-        // Both write into one object.
+        // Both containers write into the same `meta` object.
         try container.encode(content.meta ?? [:], forKey: .meta)
         var meta = container.nestedContainer(keyedBy: MetaKeys.self, forKey: .meta)
         try meta.encode(emission, forKey: .byline)

@@ -1,12 +1,12 @@
-/// What two looks at a newsroom show, too. A daemon tells of it as it happens, and ``WatchMemory``
-/// after a break, so both have it from here.
+/// Events that can be derived by comparing two snapshots. The daemon emits them as they happen, and
+/// ``WatchMemory`` reconstructs them after a reconnect, so both create them here.
 extension Event {
-    /// What became of an article's lock.
+    /// Returns the event for a change of an article's lock.
     ///
     /// - Parameters:
-    ///   - desk: that of the claim that changed.
-    ///   - lock: the lock now, or the claim that is pending.
-    ///   - by: who withdrew a claim.
+    ///   - desk: the desk of the claim that changed.
+    ///   - lock: the current lock, or the pending claim.
+    ///   - by: the member who withdrew a claim.
     public static func change(
         _ name: EventName, of article: String, desk: String? = nil, lock: Lock?, by: Holder? = nil
     ) -> Event {
@@ -38,7 +38,7 @@ extension Event {
         case .pending:
             let acks = lock?.missing.map { $0.count == 1 ? "1 ack is" : "\($0.count) acks are" }
             return "\(holder) claimed \(article), and "
-                + (acks.map { "\($0) missing" } ?? "waits for acks")
+                + (acks.map { "\($0) missing" } ?? "is waiting for acks")
         case .withdrawn:
             let who = by.map { "\($0) \($0.isSelf ? "have" : "has")" } ?? "someone has"
             return "\(who) withdrawn a claim of \(article)"
@@ -46,7 +46,7 @@ extension Event {
         }
     }
 
-    /// That a member came or went.
+    /// Returns the event for a member who appeared or is gone.
     public static func member(_ presence: Presence, isHere: Bool) -> Event {
         let who = "\(presence.editor) on \(presence.device)"
         return Event(isHere ? .memberHere : .memberGone, "\(who) is \(isHere ? "here" : "gone")") {

@@ -1,5 +1,6 @@
 extension Event {
-    /// Writes the fields that have a value, and `null` for the others that this event always has.
+    /// Encodes the fields that have a value, and `null` for the others that this kind of event
+    /// always includes.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         let nullable = nullableKeys

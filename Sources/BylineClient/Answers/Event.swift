@@ -1,70 +1,74 @@
-/// Whatever a watcher can be told: a name, a sentence, and the fields that this event has. The API,
-/// `byline watch`, hooks, the desktop and the log tell the same one.
+/// An event in the newsroom: a name, a description, and the fields that apply to it. The API,
+/// `byline watch`, hooks, desktop notifications and the log all use the same events.
 public struct Event: Codable, Hashable, Sendable {
-    /// What happened, as a word.
+    /// The kind of event.
     public let name: EventName
-    /// What happened, as a sentence without capital and period, which speaks to the editor of the
-    /// asked daemon. It has no control characters (``Swift/String/withoutControls``).
+    /// A description addressed to this machine's editor, without initial capital or final period.
+    /// It has no control characters (``Swift/String/withoutControls``).
     public let text: String
-    /// The article; nil when it is about people, several articles or this reader.
+    /// The article; nil if the event is about members, several articles or the stream itself.
     public var article: String?
-    /// The desk of the article's claim, if that named one.
+    /// The desk of the article's claim, if the claim has one.
     public var desk: String?
-    /// The article's lock now; nil when it is free. Of a pending claim, that claim.
+    /// The article's current lock; nil if it is free. In an event about a pending claim, that
+    /// claim.
     public var lock: Lock?
-    /// Who did it: who has a lost article, who gave one, asks, answers, or withdrew a claim; whose
-    /// key two machines run with; which admin changed a member's place.
+    /// The member who caused the event: the new holder of a lost article; the member who gave,
+    /// asked, answered or withdrew a claim; the member whose key runs on two machines; or the admin
+    /// who changed a membership.
     public var by: Holder?
-    /// Whose place in the newsroom changed.
+    /// The member whose membership changed.
     public var member: Holder?
-    /// To whom an article was left, or is about to go.
+    /// The member for whom the article is reserved, or to whom it is about to move.
     public var to: Holder?
-    /// Who waits for the article now, the first first.
+    /// The members who are now waiting for the article, in order.
     public var line: [Waiter]?
     /// Why an article was lost.
     public var reason: LossReason?
     /// The reason given for a take-over or a removal, or why a lock is unverified.
     public var why: String?
-    /// When whoever has a lost article got it, by the clock of that machine.
+    /// When the new holder got a lost article, by the new holder's clock.
     public var since: Timestamp?
-    /// What a holder answers.
+    /// The holder's answer.
     public var answer: AnswerWord?
-    /// A word of whoever asks or answers to the other.
+    /// The message that accompanies a request to the holder, or the answer to it.
     public var message: String?
-    /// In how many seconds a question is answered at the latest, or an article given.
+    /// The seconds until a request to the holder must be answered, or until the article is handed
+    /// over.
     public var seconds: Int?
-    /// The id under which it is told again, at the beginning of each stream, until somebody has
-    /// seen it. An answer has that of its question (``LockAnswer/question``).
+    /// The notice's id. A notice is repeated at the start of every stream until it is marked as
+    /// seen. An answer has the id of its request (``LockAnswer/question``).
     public var notice: String?
-    /// The notices that were seen.
+    /// The ids of the notices that were marked as seen.
     public var notices: [String]?
-    /// When a notice was made, by the asked daemon's clock.
+    /// When the notice was created, by the local daemon's clock.
     public var at: Timestamp?
     /// The session that the event is for. For a loss, the first of ``sessions``.
     public var session: String?
-    /// The articles that it holds or waits for.
+    /// The articles that the session holds or waits for.
     public var articles: [String]?
-    /// Those of them that the daemon cannot vouch for now: somebody else may have them.
+    /// The ``articles`` whose locks the daemon cannot currently confirm. Another member may hold
+    /// them.
     public var unverified: [String]?
-    /// Where an article goes on, as that session sees it.
+    /// Where the article is now being edited, relative to ``session``.
     public var goesOn: Whereabouts?
     /// The sessions of this machine that had a lost article open, or are asked to yield.
     public var sessions: [String]?
-    /// Where the machines of one key are, as far as that is known.
+    /// The known addresses of the machines that use the same key.
     public var hosts: [String]?
-    /// All members in a snapshot; else the one who came or went, or those who look different.
+    /// All members in a snapshot. In other events, the members who appeared, are gone or changed.
     public var presence: [Presence]?
-    /// Who has or waits for which article: all of it in a snapshot, else what looks different.
+    /// All locks and pending claims in a snapshot. In other events, those that changed.
     public var locks: [Lock]?
-    /// The daemon that tells this: in a snapshot, and where it is another than before.
+    /// A summary of the daemon; present in a snapshot and whenever the summary changes.
     public var daemon: DaemonSummary?
-    /// What an application emitted.
+    /// The action that an application emitted.
     public var action: EmittedAction?
-    /// What applications emitted that is still in their members' windows, by stamp; in a snapshot.
+    /// In a snapshot, the actions that are still in their authors' windows, ordered by stamp.
     public var actions: [EmittedAction]?
-    /// Whether a stream could not go on where its reader wanted; in a snapshot.
+    /// In a snapshot, whether the stream could not resume after the requested event.
     public var gap: Bool?
-    /// Until when a lost article can be taken back.
+    /// The deadline for taking a lost article back.
     public var undoUntil: Timestamp?
 
     enum CodingKeys: String, CodingKey {
@@ -75,9 +79,9 @@ public struct Event: Codable, Hashable, Sendable {
         case locks, daemon, action, actions, gap, undoUntil
     }
 
-    /// An event with its sentence, which may quote other members' words.
+    /// Creates an event. Its text may quote other members, so control characters are replaced.
     ///
-    /// - Parameter fill: sets the other fields; the desk is the lock's unless it sets another.
+    /// - Parameter fill: sets the other fields. The desk defaults to the lock's desk.
     public init(
         _ name: EventName, _ text: String, of article: String? = nil,
         fill: (inout Event) -> Void = { _ in }
@@ -89,15 +93,15 @@ public struct Event: Codable, Hashable, Sendable {
         desk = desk ?? lock?.desk
     }
 
-    /// That an application emitted an action.
+    /// Returns the event for an action that an application emitted.
     public static func emitted(_ action: EmittedAction) -> Event {
         Event(.action, "\(action.emission.by) emitted \(action.type)") { $0.action = action }
     }
 
-    /// The last event of a reader who did not keep up.
+    /// The last event sent to a reader that has fallen too far behind.
     public static let overflow = Event(.overflow, "events were lost; watch again")
 
-    /// Whether it concerns the editor, and not only whoever is curious.
+    /// Whether the event concerns this machine's editor personally.
     public var isPersonal: Bool {
         notice != nil || [.asked, .given, .moved, .yield, .blocked].contains(name)
             || FileAlert.names.contains(name)

@@ -2,19 +2,19 @@
 public typealias DecidingRule = Word<Explanation>
 
 extension DecidingRule {
-    /// No other claim was in the way.
+    /// There was no competing claim.
     public static var unopposed: Self { named() }
-    /// It took the article over.
+    /// The claim took the article over.
     public static var takeover: Self { named() }
-    /// Its term is above the others'.
+    /// The claim has the highest term.
     public static var highestTerm: Self { named() }
-    /// Of simultaneous claims, a majority had acknowledged it.
+    /// Among simultaneous claims, this one was acknowledged by a majority.
     public static var established: Self { named() }
-    /// Of simultaneous claims, it has the lowest Lamport stamp.
+    /// Among simultaneous claims, this one has the lowest Lamport stamp.
     public static var lowestStamp: Self { named() }
-    /// Of simultaneous claims with one stamp, its member has the lowest id.
+    /// Among simultaneous claims with the same stamp, this one has the lowest member id.
     public static var lowestMember: Self { named() }
-    /// A majority of the voters certified it (policy `quorum`).
+    /// A majority of the voters certified the claim (policy `quorum`).
     public static var majority: Self { named() }
 }
 
@@ -22,11 +22,11 @@ extension DecidingRule {
 public struct Explanation: Codable, Hashable, Sendable {
     /// A claim that lost to the holder's.
     public struct LostClaim: Codable, Hashable, Sendable {
-        /// Who made it.
+        /// The member who made the claim.
         public let holder: Holder
-        /// Its id.
+        /// The claim's id.
         public let claim: String
-        /// Its term.
+        /// The claim's term.
         public let term: UInt64
         /// Why it lost; nil until its member reports that, and from daemons before 0.4.0.
         public let reason: LossReason?
@@ -42,7 +42,7 @@ public struct Explanation: Codable, Hashable, Sendable {
 
     /// The article's id.
     public let article: String
-    /// The explanation, each sentence without capital and period.
+    /// The explanation, as sentences without initial capital or final period.
     public let sentences: [String]
     /// The lock; nil if the article is free.
     public let lock: Lock?
@@ -50,7 +50,7 @@ public struct Explanation: Codable, Hashable, Sendable {
     public let rule: DecidingRule?
     /// The claims that lost.
     public let lost: [LostClaim]
-    /// The answer to a check by this machine.
+    /// The result of a check on this machine.
     public let check: CheckOutcome
     /// Whether this machine may save.
     public let maySave: Bool
@@ -71,7 +71,7 @@ public struct Explanation: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `GET /v1/locks/{article}/why`.
+    /// Explains who holds an article and why (`GET /v1/locks/{article}/why`).
     public func explain(_ article: String) async throws(ClientError) -> Explanation {
         try await ask("/v1/locks/\(PathSegment.encode(article))/why")
     }

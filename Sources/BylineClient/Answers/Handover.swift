@@ -13,7 +13,7 @@ extension ChangeState {
     /// No program has reported anything. Only a ``HandoverReport`` has this state.
     public static var unknown: Self { named() }
 
-    /// Whether text exists only on the holder's machine, or may.
+    /// Whether some text exists, or may exist, only on the holder's machine.
     public var isUnsaved: Bool { self == .unsaved || self == .possiblyUnsaved }
 }
 
@@ -21,9 +21,9 @@ extension ChangeState {
 public struct ChangeStatus: Codable, Hashable, Sendable {
     /// The state.
     public let state: ChangeState
-    /// When it began, by the asked daemon's clock.
+    /// When the state began, by the local daemon's clock.
     public let since: Timestamp
-    /// The revision of a save, if it has a name.
+    /// The revision of the save, if one was specified.
     public let revision: String?
 
     /// Creates a status.
@@ -34,7 +34,7 @@ public struct ChangeStatus: Codable, Hashable, Sendable {
     }
 }
 
-/// How a tenure ended for its text, and the note that its holder left.
+/// The state of the text at the end of a tenure, and the note that the holder left.
 public struct HandoverReport: Codable, Hashable, Sendable {
     /// The holder of that tenure.
     public let from: Holder
@@ -42,11 +42,11 @@ public struct HandoverReport: Codable, Hashable, Sendable {
     public let state: ChangeState
     /// When that state began; nil if it is unknown.
     public let since: Timestamp?
-    /// The revision of the last save, if it has a name.
+    /// The revision of the last save, if one was specified.
     public let revision: String?
     /// The holder's note.
     public let note: String?
-    /// All that as a sentence, without capital and period.
+    /// The report as a sentence, without initial capital or final period.
     public let text: String
 
     /// Creates a report; `changes` is nil if they are unknown.
@@ -72,7 +72,7 @@ public struct HandoverReport: Codable, Hashable, Sendable {
 public struct AwayNote: Codable, Hashable, Sendable {
     /// The note, such as "lunch, back at 14:00".
     public let note: String
-    /// When she wrote it, by the asked daemon's clock.
+    /// When the note was written, by the local daemon's clock.
     public let since: Timestamp
 
     /// Creates an away note.

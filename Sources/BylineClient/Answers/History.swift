@@ -1,18 +1,18 @@
 public import FoundationEssentials
 
-/// What is asked of the history: all that is given must fit.
+/// A filter for the history. A tenure must match every field that is set.
 public struct HistoryQuery: Hashable, Sendable {
-    /// Of one article only.
+    /// Selects the tenures of this article.
     public var article: String?
-    /// Of one editor only: the name, or the member's 64 hexadecimal digits.
+    /// Selects the tenures of this editor: a name, or a member id of 64 hexadecimal digits.
     public var editor: String?
-    /// Of one desk only.
+    /// Selects the tenures of this desk.
     public var desk: String?
-    /// What was held at this time.
+    /// Selects the articles that were held at this time.
     public var at: Timestamp?
-    /// What was held at this time or later.
+    /// Selects the articles that were held at this time or later.
     public var since: Timestamp?
-    /// Whether each tenure comes with the signed changes that tell of it.
+    /// Whether to include each tenure's signed changes as evidence.
     public var evidence: Bool
 
     /// Creates a query. Without arguments it selects everything.
@@ -25,16 +25,16 @@ public struct HistoryQuery: Hashable, Sendable {
     }
 }
 
-/// Who had which article, as far as the asked daemon learned of it.
+/// The past and present holders of articles, as far as the local daemon knows them.
 public struct History: Codable, Hashable, Sendable {
-    /// The newest last, by their beginnings.
+    /// The tenures, ordered by start time, newest last.
     public let tenures: [PastTenure]
-    /// Whether older ones were left out: ask for one article, or for a shorter time.
+    /// Whether older tenures were omitted. To get them, query one article or a shorter period.
     public let isCut: Bool
-    /// When the oldest change that the daemon's journal keeps was learned of; nil for an empty one.
+    /// When the daemon learned of the oldest change in its journal; nil if the journal is empty.
     public let begins: Timestamp?
 
-    /// An answer.
+    /// Creates a history.
     public init(tenures: [PastTenure], isCut: Bool, begins: Timestamp?) {
         self.tenures = tenures
         self.isCut = isCut
@@ -59,18 +59,19 @@ public struct History: Codable, Hashable, Sendable {
 public typealias EndWord = Word<PastTenure.End>
 
 extension EndWord {
-    /// The holder gave the article up.
+    /// The holder released the article.
     public static var released: Self { named() }
-    /// The holder left the article to somebody: by `byline give`, to whoever asked, or to the first
-    /// in line.
+    /// The holder passed the article on: with `byline give`, to a member who asked for it, or to
+    /// the first in line.
     public static var given: Self { named() }
-    /// Somebody took it over.
+    /// Another member took the article over.
     public static var takenOver: Self { named() }
-    /// Two claimed at once, and the other claim decided.
+    /// Two members claimed the article simultaneously, and the other claim won.
     public static var lost: Self { named() }
-    /// Somebody else had it next; how it came to that is not known here.
+    /// Another member held the article next, but this daemon does not know how it moved.
     public static var succeeded: Self { named() }
-    /// There is no word of how: its holder was removed, say, or away for longer than the horizon.
+    /// The end was not recorded, for example because the holder was removed or was away for longer
+    /// than the seven-day horizon.
     public static var unknown: Self { named() }
 }
 
@@ -80,32 +81,33 @@ public typealias ChangeWord = Word<PastTenure.Change>
 extension ChangeWord {
     /// The claim was made.
     public static var claimed: Self { named() }
-    /// It was made again, so that its token is above a rival's.
+    /// The claim was made again to raise its token above a rival's.
     public static var claimedAgain: Self { named() }
-    /// It carried the acks of a majority.
+    /// A majority acknowledged the claim.
     public static var certified: Self { named() }
-    /// It was given up: by its editor's word, or because another's had won.
+    /// The claim was released, either by its editor or because another claim won.
     public static var released: Self { named() }
 }
 
-/// Who had an article, from when, and how that ended.
+/// One holder's tenure of an article: who held it, since when, and how the tenure ended.
 public struct PastTenure: Codable, Hashable, Sendable {
     /// The end of a tenure.
     public struct End: Codable, Hashable, Sendable {
-        /// How.
+        /// How the tenure ended.
         public let way: EndWord
-        /// Who had the article instead, or to whom it was given; nil when it was released.
+        /// The next holder or the recipient; nil if the article was released.
         public let by: Holder?
-        /// When, by the clock of whoever ended it where that is known, else of the asked daemon.
+        /// When the tenure ended, by the clock of the member who ended it if known, otherwise by
+        /// the local daemon's clock.
         public let at: Timestamp?
-        /// When the asked daemon learned of it.
+        /// When the local daemon learned of the end.
         public let learned: Timestamp?
         /// The last save that the holder recorded in this tenure.
         public let revision: String?
         /// The state of the holder's text at the end, and the holder's note.
         public var handover: HandoverReport?
 
-        /// An end.
+        /// Creates the end of a tenure.
         public init(
             way: EndWord, by: Holder?, at: Timestamp?, learned: Timestamp?,
             revision: String? = nil
@@ -129,20 +131,20 @@ public struct PastTenure: Codable, Hashable, Sendable {
         }
     }
 
-    /// A change of the tenure's claims, with its evidence.
+    /// A change to one of the tenure's claims, with its signed evidence.
     public struct Change: Codable, Hashable, Sendable {
-        /// What changed.
+        /// The kind of change.
         public let change: ChangeWord
         /// The id of the claim that changed, `<lamport>-<member>`.
         public let claim: String
-        /// When the asked daemon learned of it.
+        /// When the local daemon learned of the change.
         public let learned: Timestamp
-        /// What the holder signed: a `Statement` of byline.proto.
+        /// The bytes that the holder signed: a `Statement` of byline.proto.
         public let content: Data
-        /// The holder's Ed25519 signature over `content`, by the key that is its member id.
+        /// The holder's Ed25519 signature over `content`. The member id is the public key.
         public let signature: Data
 
-        /// A change.
+        /// Creates a change.
         public init(
             change: ChangeWord, claim: String, learned: Timestamp, content: Data, signature: Data
         ) {
@@ -154,32 +156,32 @@ public struct PastTenure: Codable, Hashable, Sendable {
         }
     }
 
-    /// All that, as a sentence without capital and period.
+    /// The tenure as a sentence, without initial capital or final period.
     public let text: String
     /// The article's id.
     public let article: String
-    /// The section, if the claimant named one.
+    /// The desk (section), if the claimant specified one.
     public let desk: String?
-    /// The headline, if the claimant named one.
+    /// The headline, if the claimant specified one.
     public let title: String?
-    /// A word of the holder's to the others.
+    /// The holder's note to the other members.
     public let note: String?
-    /// Who had it.
+    /// The member who held the article.
     public let holder: Holder
     /// The last claim's id, `<lamport>-<member>`.
     public let claim: String
     /// The last claim's fencing token.
     public let token: UInt64
-    /// From when, by the holder's clock.
+    /// When the tenure began, by the holder's clock.
     public let since: Timestamp
-    /// When the asked daemon learned of it, by its own clock.
+    /// When the local daemon learned of the tenure, by its own clock.
     public let learned: Timestamp
-    /// How it ended; nil while nothing is known to have ended it.
+    /// How the tenure ended; nil if it is not known to have ended.
     public let end: End?
-    /// The signed changes that tell of it; nil unless they were asked for.
+    /// The tenure's signed changes; nil unless the query asked for evidence.
     public let changes: [Change]?
 
-    /// A tenure.
+    /// Creates a tenure.
     public init(
         article: String, desk: String? = nil, title: String? = nil, note: String? = nil,
         holder: Holder, claim: String, token: UInt64, since: Timestamp, learned: Timestamp,
@@ -199,7 +201,8 @@ public struct PastTenure: Codable, Hashable, Sendable {
         text = Self.sentence(holder, article, since, end).withoutControls
     }
 
-    /// "Ada on host-1 had budget-2025 from 2025-11-23 14:03 until 2025-11-23 15:40: released".
+    /// Returns a sentence such as "Ada on host-1 had budget-2025 from 2025-11-23 14:03 until
+    /// 2025-11-23 15:40: released".
     private static func sentence(
         _ holder: Holder, _ article: String, _ since: Timestamp, _ end: End?
     ) -> String {
@@ -240,7 +243,7 @@ extension PastTenure.End: CustomStringConvertible {
         return isNews || handover.note != nil ? handover.text : nil
     }
 
-    /// How it ended: "taken over by Grace on host-2".
+    /// How the tenure ended, such as "taken over by Grace on host-2".
     public var description: String {
         let by = by?.description ?? "someone"
         return switch way {
@@ -249,7 +252,7 @@ extension PastTenure.End: CustomStringConvertible {
         case .takenOver: "taken over by \(by)"
         case .lost: "lost to \(by), who had claimed it too"
         case .succeeded: "then \(by) had it"
-        case .unknown: "how it ended is not known here"
+        case .unknown: "how it ended is unknown"
         default: way.rawValue
         }
     }

@@ -1,30 +1,31 @@
-/// Who is at work: a person, or a program by itself.
+/// Whether an editor is a person or an autonomous program.
 public typealias Kind = Word<Holder>
 
 extension Kind {
-    /// Somebody.
+    /// A person.
     public static var person: Self { named() }
-    /// A program, such as a linter: it can be interrupted.
+    /// A program, such as a linter. People may interrupt it.
     public static var agent: Self { named() }
 }
 
-/// Who holds an article.
+/// A member who holds an article, or who appears in an event or response.
 public struct Holder: Codable, Hashable, Sendable {
-    /// The member's id, lower-case hex.
+    /// The member's id in lower-case hexadecimal.
     public let member: String
-    /// The editor's name, as founded or joined with; with the first digits of the member's key
-    /// where another member has the same names.
+    /// The name with which the editor founded or joined the newsroom. If another member has the
+    /// same editor and device names, it includes the first digits of the member's key.
     public let editor: String
     /// The device's name.
     public let device: String
-    /// Whether that is the member whose daemon was asked.
+    /// Whether this is the local member, whose daemon sent the response.
     public let isSelf: Bool
-    /// Whether a person holds it, or a program.
+    /// Whether the holder is a person or a program.
     public let kind: Kind
-    /// The program that holds it on the editor's machine; nil for the editor, who may be one.
+    /// The name of the agent that holds the article on the editor's machine; nil if the editor, who
+    /// may itself be an agent, holds it.
     public let agent: String?
 
-    /// A holder.
+    /// Creates a holder.
     public init(
         member: String, editor: String, device: String, isSelf: Bool, kind: Kind = .person,
         agent: String? = nil
@@ -55,7 +56,8 @@ public struct Holder: Codable, Hashable, Sendable {
 }
 
 extension Holder: CustomStringConvertible {
-    /// "Grace on host-2", "you", or "the agent linter of Grace on host-2".
+    /// The name for use in a sentence: "Grace on host-2", "you", or "the agent linter of Grace on
+    /// host-2".
     public var description: String {
         let member = isSelf ? "you" : "\(editor) on \(device)"
         if let agent { return "the agent \(agent) of \(member)" }

@@ -1,4 +1,4 @@
-/// Any JSON value (RFC 8259), as applications tell each other.
+/// Any JSON value (RFC 8259), for data that applications exchange.
 public enum JSONValue: Codable, Hashable, Sendable {
     /// `null`.
     case null
@@ -15,10 +15,10 @@ public enum JSONValue: Codable, Hashable, Sendable {
     /// An object.
     case object([String: JSONValue])
 
-    /// Reads any value that is not within too many others.
+    /// Decodes any JSON value that is not nested too deeply.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
-        // Reading takes the longer for each level the more levels there are.
+        // The cost of decoding each level grows with its depth.
         guard decoder.codingPath.count <= 2 * Limits.jsonDepth else {
             throw DecodingError.dataCorruptedError(
                 in: container, debugDescription: Self.nestsTooDeep)
@@ -42,7 +42,7 @@ public enum JSONValue: Codable, Hashable, Sendable {
 
     static let nestsTooDeep = "it nests more than \(Limits.jsonDepth) levels deep"
 
-    /// How many arrays and objects there are in each other.
+    /// The nesting depth of arrays and objects.
     var depth: Int {
         switch self {
         case .array(let values): 1 + (values.map(\.depth).max() ?? 0)
@@ -52,12 +52,13 @@ public enum JSONValue: Codable, Hashable, Sendable {
         }
     }
 
-    /// Takes any value, and nothing of it: so that what is wrong within an object is told of there.
+    /// Accepts any value and discards it. It detects an object without decoding the contents, so
+    /// that errors inside the object are reported at their own path.
     private struct Ignored: Decodable {
         init(from decoder: any Decoder) {}
     }
 
-    /// Writes the value.
+    /// Encodes the value.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         switch self {

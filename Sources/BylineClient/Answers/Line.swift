@@ -1,13 +1,13 @@
 /// A member in line for an article.
 public struct Waiter: Codable, Hashable, Sendable {
-    /// Who waits.
+    /// The waiting member.
     public let who: Holder
-    /// A word of the waiter's to the others.
+    /// The waiting member's note to the other members.
     public let note: String?
-    /// Whether the waiter asks the holder for it, and has no answer yet.
+    /// Whether the member has asked the holder for the article and has no answer yet.
     public let asks: Bool
 
-    /// A waiter.
+    /// Creates a waiter.
     public init(who: Holder, note: String? = nil, asks: Bool = false) {
         self.who = who
         self.note = note

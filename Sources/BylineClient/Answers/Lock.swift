@@ -1,87 +1,89 @@
-/// What is known of a lock.
+/// The state of a lock.
 public typealias LockState = Word<Lock>
 
 extension LockState {
-    /// Its holder is at work, or not long gone.
+    /// The holder is present, or has been gone for less than the grace period.
     public static var held: Self { named() }
-    /// Its holder is gone for the grace time: anyone may claim the article, unless it is
-    /// unsaved.
+    /// The holder has been gone for the grace period. Anyone may claim the article, unless it has
+    /// unsaved changes.
     public static var orphaned: Self { named() }
-    /// My own lock after a suspend or restart, before a peer confirmed it.
+    /// The local member's lock that the daemon cannot confirm, for example after a suspend or
+    /// restart.
     public static var unverified: Self { named() }
-    /// Nobody's yet: the claim waits for the acks of a majority (policy `quorum`).
+    /// Nobody holds the article yet: the claim is waiting for acknowledgements from a majority
+    /// (policy `quorum`).
     public static var pending: Self { named() }
 }
 
-/// How many of the members here have a lock's claim.
+/// How many of the present members have received a lock's claim.
 public struct SeenBy: Codable, Hashable, Sendable {
-    /// Members here that have it.
+    /// The number of present members who have the claim.
     public let count: Int
-    /// Members here.
+    /// The number of present members.
     public let of: Int
     /// True if more members than `count` may have the claim; nil if the count is exact.
     public let lowerBound: Bool?
 
-    /// `count` of `of` members.
+    /// Creates an exact count: `count` of `of` members.
     public init(count: Int, of: Int) { (self.count, self.of, lowerBound) = (count, of, nil) }
 
-    /// At least `count` of `of` members.
+    /// Creates a lower bound: at least `count` of `of` members.
     public init(atLeast count: Int, of: Int) {
         (self.count, self.of, lowerBound) = (count, of, true)
     }
 }
 
-/// The acks that a claim of the asked daemon's member still lacks (policy `quorum`).
+/// The acknowledgements that a claim of the local member still needs (policy `quorum`).
 public struct MissingAcks: Codable, Hashable, Sendable {
-    /// How many more make a majority.
+    /// The number of additional acknowledgements needed for a majority.
     public let count: Int
-    /// Who has not acknowledged it.
+    /// The members who have not acknowledged the claim.
     public let members: [Holder]
 
-    /// Acks that are missing.
+    /// Creates a value from its fields.
     public init(count: Int, members: [Holder]) {
         self.count = count
         self.members = members
     }
 }
 
-/// An article that someone holds, or waits for; free articles have no lock. Of one article there
-/// may be a lock and claims in the state ``LockState/pending`` beside it.
+/// The lock on an article, or a pending claim of it. A free article has no lock. One article can
+/// have both a lock and claims in the state ``LockState/pending``.
 public struct Lock: Codable, Hashable, Sendable {
     /// The article's id: 1 to 256 bytes of UTF-8.
     public let article: String
-    /// The section, if the claimant named one.
+    /// The desk (section), if the claimant specified one.
     public let desk: String?
-    /// The headline, if the claimant named one.
+    /// The headline, if the claimant specified one.
     public let title: String?
-    /// Held, orphaned, unverified or pending.
+    /// Whether the lock is held, orphaned, unverified or pending.
     public let state: LockState
-    /// Who holds it, or claims it.
+    /// The holder, or the claimant of a pending claim.
     public let holder: Holder
-    /// The number of the article's tenure.
+    /// The claim's term, which increases with each new round of claims on the article.
     public let term: UInt64
     /// The fencing token: the deciding claim's Lamport stamp, at most 2^53 - 1.
     public let token: UInt64
     /// The deciding claim's id, `<lamport>-<member>`.
     public let claim: String
-    /// When its holder claimed it, by the holder's clock.
+    /// When the holder claimed the article, by the holder's clock.
     public let since: Timestamp
-    /// A word of the holder's to the others.
+    /// The holder's note to the other members.
     public let note: String?
     /// Whether a majority of the newsroom has acknowledged the claim.
     public let established: Bool
-    /// How many of the members here are known to have the claim. The count is exact only for an own
-    /// lock under the policy `advisory`. Older daemons leave it out in all other cases.
+    /// How many present members are known to have the claim. The count is exact only for the local
+    /// member's locks under the `advisory` policy. Older daemons omit it in all other cases.
     public let seenBy: SeenBy?
-    /// The acks that an own pending claim lacks; nil for all others.
+    /// The acknowledgements that the local member's pending claim still needs; otherwise nil.
     public let missing: MissingAcks?
-    /// Who waits for the article, the first first; empty for a pending claim.
+    /// The members who are waiting for the article, in order; empty for a pending claim.
     public let line: [Waiter]
-    /// Why its holder took it over, in its words.
+    /// The reason that the holder gave for taking the article over.
     public let reason: String?
-    /// Whether its holder's people are at work; nil where nothing is known of them now.
+    /// Whether the holder is active or idle; nil if that is currently unknown.
     public let activity: ActivityState?
-    /// When they last did something, by the asked daemon's clock and to the minute.
+    /// When the holder was last active, to the minute, by the local daemon's clock.
     public let lastActive: Timestamp?
     /// The last recorded save of the article.
     public let lastRevision: Revision?
@@ -93,10 +95,11 @@ public struct Lock: Codable, Hashable, Sendable {
     public var handover: HandoverReport?
     /// The holder's away note.
     public var away: AwayNote?
-    /// True for an own lock that stays until it is released by hand; otherwise nil.
+    /// True for a lock of the local member that stays until it is released explicitly; otherwise
+    /// nil.
     public var lasting: Bool?
 
-    /// A lock.
+    /// Creates a lock.
     public init(
         article: String, desk: String? = nil, title: String? = nil, state: LockState,
         holder: Holder, term: UInt64, token: UInt64, claim: String, since: Timestamp,

@@ -1,113 +1,115 @@
-/// What became of a wish to have or to give up an article.
+/// The result of a lock request.
 public typealias Outcome = Word<LockAnswer>
 
 extension Outcome {
-    /// The asker holds the article.
+    /// The caller holds the article.
     public static var held: Self { named() }
-    /// The asker's claim waits for the acks of a majority (policy `quorum`).
+    /// The caller's claim is waiting for acknowledgements from a majority (policy `quorum`).
     public static var pending: Self { named() }
-    /// Someone else holds the article; nothing changed.
+    /// The request was refused, for example because another member holds the article. Nothing
+    /// changed.
     public static var refused: Self { named() }
-    /// The asker held the article and holds it no more.
+    /// The caller released the article.
     public static var released: Self { named() }
-    /// Nobody held the article that was to be released; nothing changed.
+    /// The article to release was already free. Nothing changed.
     public static var free: Self { named() }
 
-    /// The asker is in line for the article.
+    /// The caller is in line for the article.
     public static var waiting: Self { named() }
-    /// The asker handed the article over.
+    /// The caller handed the article over.
     public static var given: Self { named() }
-    /// The holder is asked for the article.
+    /// The holder has been asked for the article.
     public static var asked: Self { named() }
-    /// Whoever asked the asker for the article has its answer.
+    /// The caller answered a colleague's request for the article.
     public static var answered: Self { named() }
-    /// The asker is no longer in line for the article.
+    /// The caller is no longer in line for the article.
     public static var left: Self { named() }
-    /// The save is recorded.
+    /// The save was recorded.
     public static var saved: Self { named() }
-    /// The report of changes is taken.
+    /// The report of changes was accepted.
     public static var reported: Self { named() }
 
-    /// Whether the asker got what was asked for.
+    /// Whether the request succeeded.
     public var isSuccess: Bool {
         [.held, .released, .given, .left, .answered, .saved, .reported].contains(self)
     }
-    /// Whether the asker may get it yet.
+    /// Whether the request is still in progress and may yet succeed.
     public var isOpen: Bool { [.pending, .waiting, .asked].contains(self) }
 }
 
-/// Why something was refused.
+/// The reason why a lock request was refused.
 public typealias RefusalWord = Word<LockAnswer.Refusal>
 
 extension LockAnswer {
-    /// What a ``RefusalWord`` is said of.
+    /// The marker type that distinguishes ``RefusalWord`` from other ``Word`` types.
     public enum Refusal {}
 }
 
 extension RefusalWord {
-    /// Someone else holds the article.
+    /// Another member holds the article.
     public static var heldByOther: Self { named() }
-    /// Someone else's claim waits for acks.
+    /// Another member's claim is waiting for acknowledgements.
     public static var pendingOther: Self { named() }
-    /// The article is kept for whoever is next in line.
+    /// The article is reserved for the next member in line.
     public static var keptForOther: Self { named() }
-    /// The daemon hears nobody, and cannot ask the holder.
+    /// The daemon is cut off and cannot reach the holder.
     public static var cutOff: Self { named() }
-    /// The holder is at work: a take-over must be confirmed.
+    /// The holder is active, so a take-over must be confirmed.
     public static var needsConfirmation: Self { named() }
-    /// A program asks for what a person holds: it must force the take-over.
+    /// An agent requested an article that a person holds, so it must force the take-over.
     public static var agentMustForce: Self { named() }
-    /// Only its holder can do that, and the asker does not hold the article.
+    /// Only the holder can do this, and the caller does not hold the article.
     public static var notHeld: Self { named() }
-    /// The asker holds the article itself.
+    /// The caller already holds the article.
     public static var heldBySelf: Self { named() }
-    /// The asker is not in line for the article.
+    /// The caller is not in line for the article.
     public static var notInLine: Self { named() }
-    /// Whoever is to have the article is not here, or no member any more.
+    /// The recipient is not present or is no longer a member.
     public static var absent: Self { named() }
-    /// Nobody asks the holder for the article, or not the one who was named.
+    /// Nobody is asking for the article, or the specified member is not.
     public static var notAsked: Self { named() }
-    /// Several ask for the article: the answer must name one.
+    /// Several members are asking for the article, so the answer must name one.
     public static var askedByMany: Self { named() }
     /// The holder declined to give the article.
     public static var declined: Self { named() }
     /// The request to the holder expired without an answer.
     public static var expired: Self { named() }
-    /// The named claim is over, and the article was claimed again since.
+    /// The specified claim has ended, and the article has been claimed again since.
     public static var superseded: Self { named() }
     /// The holder has unsaved changes, so only a take-over gets the article.
     public static var unsaved: Self { named() }
-    /// The asker has not lost the article in the last ten minutes.
+    /// The caller has not lost the article in the last ten minutes.
     public static var nothingToUndo: Self { named() }
 }
 
-/// The answer to a wish to have or to give up an article.
+/// The response to a lock request, such as a claim or a release.
 public struct LockAnswer: StatusReply {
-    /// What became of it.
+    /// The result of the request.
     public let outcome: Outcome
-    /// What became of it, as a sentence without capital and period.
+    /// The result as a sentence, without initial capital or final period.
     public let text: String
-    /// The article's lock now; nil when the article is free.
+    /// The article's current lock; nil if the article is free.
     public let lock: Lock?
-    /// Why it was refused, as a word; nil unless it was.
+    /// The reason for a refusal; nil if the request was not refused.
     public let refusal: RefusalWord?
-    /// What the asker should know although it got the article: its copy is not the last revision,
-    /// or a colleague holds a similar id.
+    /// A warning about a successful request: the caller's copy is not the last revision, or a
+    /// colleague holds an article with a similar id.
     public let warning: String?
-    /// The asker's place in line, from 1, while it waits.
+    /// The caller's position in line, starting at 1, while it waits.
     public let place: Int?
-    /// Who has the next turn: to whom it was given or released, or for whom it is kept.
+    /// The member whose turn is next: the article was given or released to, or is reserved for,
+    /// this member.
     public let next: Holder?
-    /// The id of what was asked; the notice of its answer has the same.
+    /// The id of the request to the holder. The notice of the answer has the same id.
     public let question: String?
-    /// How long the holder has to answer.
+    /// The number of seconds that the holder has to answer.
     public let seconds: Int?
-    /// Whether the request goes on, and another answer follows; nil where this is the last.
+    /// True if the request continues and another response follows; nil in the last response.
     public var more: Bool?
-    /// The article, where one request is about several.
+    /// The article, if the request was about several articles.
     public var article: String?
 
-    /// An answer; its sentences may quote other members' words.
+    /// Creates a response. Its texts may quote other members, so control characters are replaced.
     public init(
         _ outcome: Outcome, _ text: String, lock: Lock?, refusal: RefusalWord? = nil,
         warning: String? = nil, place: Int? = nil, next: Holder? = nil, question: String? = nil,
@@ -123,10 +125,10 @@ public struct LockAnswer: StatusReply {
         self.question = question
         self.seconds = seconds
     }
-    /// 200 when the asker got what was asked for, 202 when it may get it yet, else 409.
+    /// The HTTP status: 200 on success, 202 while the request is in progress, otherwise 409.
     public var status: Int { outcome.isSuccess ? 200 : outcome.isOpen ? 202 : 409 }
 
-    /// The same as ``text``, unless the request succeeded; then nil.
+    /// The same as ``text``, or nil if the request succeeded.
     public var message: String? { outcome.isSuccess || text.isEmpty ? nil : text }
 
     private enum EncodingKeys: String, CodingKey {
@@ -134,7 +136,7 @@ public struct LockAnswer: StatusReply {
         case article
     }
 
-    /// Also writes ``message``, and `null` for a missing lock.
+    /// Encodes the response, including ``message``, with `null` for a missing lock.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: EncodingKeys.self)
         try container.encode(outcome, forKey: .outcome)

@@ -1,29 +1,30 @@
-/// A member of the newsroom, as the roster has it.
+/// A member in the newsroom's roster.
 public struct Member: Codable, Hashable, Sendable {
-    /// The member's id, lower-case hex of its public key.
+    /// The member's id: its public key in lower-case hexadecimal.
     public let member: String
     /// The editor's name.
     public let editor: String
     /// The device's name.
     public let device: String
-    /// What it may do: `admin` or `editor`; newer daemons may know more.
+    /// The member's role: `admin` or `editor`. Newer daemons may report other roles.
     public let role: String
-    /// Whether that is the member whose daemon was asked.
+    /// Whether this is the local member, whose daemon sent the response.
     public let isSelf: Bool
-    /// When it joined, by its own clock; nil for the founder.
+    /// When the member joined, by its own clock; nil for the founder.
     public let joined: Timestamp?
-    /// Whether the editor is a person, or a program.
+    /// Whether the editor is a person or a program.
     public let kind: Kind
-    /// Whether no admin's daemon has heard of it yet: it joined through others.
+    /// Whether the member joined through other members and no admin's daemon has confirmed it yet.
     public let provisional: Bool
-    /// Whether its acks count; nil under the policy `advisory`, where nobody's do.
+    /// Whether the member is a voter; nil under the `advisory` policy, which has no voters.
     public let votes: Bool?
-    /// The version of its daemon; nil if that was not heard since the asked daemon started.
+    /// The version of the member's daemon; nil if the local daemon has not learned it since
+    /// starting.
     public var version: String?
-    /// True if its daemon is too old to work with the asked one; else nil.
+    /// True if the member's daemon is too old to work with the local daemon; otherwise nil.
     public var tooOld: Bool?
 
-    /// A member.
+    /// Creates a member.
     public init(
         _ who: Holder, role: String, joined: Timestamp?, provisional: Bool = false,
         votes: Bool? = nil

@@ -1,25 +1,27 @@
-/// What became of a wish to change somebody's place in the newsroom.
+/// The result of a request to change a membership.
 public typealias MemberOutcome = Word<MemberAnswer>
 
 extension MemberOutcome {
-    /// It is so now.
+    /// The change was made.
     public static var done: Self { named() }
-    /// Nothing changed yet: the text says what it would mean, and the asker is to confirm it.
+    /// Nothing has changed yet. The text describes the consequences, and the caller must confirm.
     public static var needsConfirmation: Self { named() }
 }
 
-/// The answer to a wish to change somebody's place in the newsroom.
+/// The response to a request to change a membership.
 public struct MemberAnswer: StatusReply {
-    /// What became of it.
+    /// The result of the request.
     public let outcome: MemberOutcome
-    /// What became of it, or what it would mean, as a sentence without capital and period.
+    /// The result, or the consequences to confirm, as a sentence without initial capital or final
+    /// period.
     public let text: String
-    /// Whose place it is. To confirm, name this member's key: another may bear the name by then.
+    /// The affected member. Confirm with this member's key, because the name may belong to another
+    /// member by then.
     public let member: Holder
-    /// With what the editor joins again, whose key was ended.
+    /// The invite with which the editor rejoins after the member's key was revoked.
     public let invitation: Invitation?
 
-    /// An answer; its sentence may quote other members' words.
+    /// Creates a response. Its text may quote other members, so control characters are replaced.
     public init(
         _ outcome: MemberOutcome, _ text: String, member: Holder, invitation: Invitation? = nil
     ) {
@@ -29,6 +31,6 @@ public struct MemberAnswer: StatusReply {
         self.invitation = invitation
     }
 
-    /// 200 when it is done, else 409.
+    /// The HTTP status: 200 if the change was made, otherwise 409.
     public var status: Int { outcome == .done ? 200 : 409 }
 }

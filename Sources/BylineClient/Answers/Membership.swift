@@ -1,21 +1,21 @@
-/// What `bylined` has made of a home: a newsroom's first machine, or one more.
+/// The result of setting up a home with `bylined`, by founding or joining a newsroom.
 public struct Membership: Codable, Hashable, Sendable {
     /// The newsroom's id.
     public let newsroom: String
-    /// What the newsroom is called.
+    /// The newsroom's name.
     public let name: String
-    /// This machine's id.
+    /// This machine's member id.
     public let member: String
-    /// Who works here.
+    /// The editor's name.
     public let editor: String
-    /// What the machine is called.
+    /// The device's name.
     public let device: String
-    /// The directory of its state.
+    /// The home: the directory with the daemon's state.
     public let home: String
-    /// The founder's recovery code, which is kept nowhere else.
+    /// The founder's recovery code. It is not stored anywhere else.
     public let recovery: String?
 
-    /// A membership, as the home tells it.
+    /// Creates a membership.
     public init(
         newsroom: String, name: String, member: String, editor: String, device: String,
         home: String, recovery: String?

@@ -1,17 +1,18 @@
 /// Which version of Byline another member runs.
 public struct PeerVersion: Codable, Hashable, Sendable {
-    /// The member's id, lower-case hex.
+    /// The member's id in lower-case hexadecimal.
     public let member: String
     /// The editor's name.
     public let editor: String
     /// The device's name.
     public let device: String
-    /// The version of its daemon; nil if that was not heard since the asked daemon started.
+    /// The version of the member's daemon; nil if the local daemon has not learned it since
+    /// starting.
     public let version: String?
-    /// Whether its daemon is too old to work with the asked one.
+    /// Whether the member's daemon is too old to work with the local daemon.
     public let tooOld: Bool
 
-    /// The version that a member runs.
+    /// Creates a value from its fields.
     public init(_ who: Holder, version: String?, tooOld: Bool) {
         (member, editor, device) = (who.member, who.editor, who.device)
         self.version = version

@@ -1,67 +1,67 @@
-/// How near a member is.
+/// Whether a member is reachable.
 public typealias PresenceState = Word<Presence>
 
 extension PresenceState {
-    /// Heard from lately.
+    /// The member's beacons are arriving.
     public static var here: Self { named() }
-    /// Three beacons missed, or its link broke: being probed.
+    /// The member missed three beacons or its link broke, and it is being probed.
     public static var quiet: Self { named() }
-    /// Not heard from by any path, or it said goodbye.
+    /// The member is unreachable by any path, or it sent a goodbye message.
     public static var gone: Self { named() }
 }
 
-/// A member of the newsroom and what it is doing.
+/// A member of the newsroom and its current activity.
 public struct Presence: Codable, Hashable, Sendable {
-    /// The member's id, lower-case hex.
+    /// The member's id in lower-case hexadecimal.
     public let member: String
     /// The editor's name.
     public let editor: String
     /// The device's name.
     public let device: String
-    /// Here, quiet or gone.
+    /// Whether the member is here, quiet or gone.
     public let state: PresenceState
-    /// Whether that is the member whose daemon was asked.
+    /// Whether this is the local member, whose daemon sent the response.
     public let isSelf: Bool
-    /// The articles it holds, in byte-wise order of their ids.
+    /// The articles that the member holds, in byte-wise order of their ids.
     public let editing: [String]
-    /// When it was last heard, by the asked daemon's clock; nil when never.
+    /// When the member was last heard from, by the local daemon's clock; nil if never.
     public let lastHeard: Timestamp?
-    /// Whether the editor is a person, or a program.
+    /// Whether the editor is a person or a program.
     public let kind: Kind
-    /// Whether its people are at work; nil where nothing is known of them now.
+    /// Whether the editor is active or idle; nil if that is currently unknown.
     public let activity: ActivityState?
-    /// When they last did something, by the asked daemon's clock and to the minute.
+    /// When the editor was last active, to the minute, by the local daemon's clock.
     public let lastActive: Timestamp?
-    /// The articles that they have open without holding them.
+    /// The articles that the editor has open without holding them.
     public let viewing: [String]
-    /// What programs on its machine hold, of ``editing``.
+    /// The agents on the member's machine, and which of the articles in ``editing`` each holds.
     public let agents: [AgentWork]
-    /// What it may do, as ``Member/role`` says; nil for one that is no member any more.
+    /// The member's role, as in ``Member/role``; nil for a former member.
     public let role: String?
-    /// Whether it is another machine of the asked daemon's editor, by the word of both.
+    /// Whether this is another device of the local editor, confirmed by both machines.
     public let isOwn: Bool
-    /// Its editor's away note.
+    /// The editor's away note.
     public var away: AwayNote?
     /// The reported state of the articles in ``editing``, by id; nil if there is none.
     public var changes: [String: ChangeStatus]?
-    /// The names of the folders that it watches; nil if there are none.
+    /// The names of the folders that the member watches; nil if there are none.
     public var folders: [String]?
 
-    /// What a program holds.
+    /// An agent and the articles that it holds.
     public struct AgentWork: Codable, Hashable, Sendable {
-        /// The program's name.
+        /// The agent's name.
         public let agent: String
-        /// The articles that it holds, in byte-wise order of their ids.
+        /// The articles that the agent holds, in byte-wise order of their ids.
         public let editing: [String]
 
-        /// A program and its articles.
+        /// Creates a value from its fields.
         public init(agent: String, editing: [String]) {
             self.agent = agent
             self.editing = editing
         }
     }
 
-    /// A member's presence.
+    /// Creates a member's presence.
     public init(
         _ who: Holder, state: PresenceState, editing: [String], lastHeard: Timestamp?,
         activity: ActivityState? = nil, lastActive: Timestamp? = nil, viewing: [String] = [],

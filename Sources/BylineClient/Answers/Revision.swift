@@ -1,13 +1,13 @@
 /// A saved version of an article.
 public struct Revision: Codable, Hashable, Sendable {
-    /// The name that the CMS has for it.
+    /// The CMS's identifier for the revision.
     public let revision: String
-    /// Who saved it.
+    /// The member who saved the revision.
     public let by: Holder
-    /// When it was recorded, by that member's clock.
+    /// When the save was recorded, by that member's clock.
     public let at: Timestamp
 
-    /// A revision.
+    /// Creates a revision.
     public init(revision: String, by: Holder, at: Timestamp) {
         self.revision = revision
         self.by = by

@@ -1,8 +1,8 @@
-/// The answer to `GET /v1/locks/{article}/revisions`.
+/// The response to `GET /v1/locks/{article}/revisions`.
 public struct RevisionList: Codable, Hashable, Sendable {
     /// The last recorded save; nil if there is none.
     public let last: Revision?
-    /// The names of the recent saves and of the revisions that they were made from, oldest first.
+    /// The identifiers of the recent saves and of their base revisions, oldest first.
     public let known: [String]
 
     /// Creates a list.
@@ -13,7 +13,8 @@ public struct RevisionList: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `GET /v1/locks/{article}/revisions`: the recorded revisions of a held or free article.
+    /// Returns the recorded revisions of a held or free article (`GET
+    /// /v1/locks/{article}/revisions`).
     public func revisions(of article: String) async throws(ClientError) -> RevisionList {
         try await ask("/v1/locks/\(PathSegment.encode(article))/revisions")
     }

@@ -1,13 +1,13 @@
-/// What the daemon runs with, and who says so: `bylined settings`.
+/// A setting of the daemon and its origin, as `bylined settings` lists it.
 public struct Setting: Codable, Hashable, Sendable {
     /// The daemon's option without dashes, such as `log-level`.
     public let name: String
-    /// Its value in words; of an option that may be repeated, all with commas between them.
+    /// The value as text. The values of a repeatable option are separated by commas.
     public let value: String
     /// Where the value comes from: a variable, a file with its line, or the default.
     public let origin: String
 
-    /// A setting.
+    /// Creates a setting.
     public init(_ name: String, _ value: String, from origin: String) {
         self.name = name
         self.value = value

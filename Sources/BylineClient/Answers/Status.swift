@@ -1,13 +1,13 @@
-/// Who the asked daemon speaks for.
+/// The identity of the local member.
 public struct Identity: Codable, Hashable, Sendable {
-    /// The member's id, lower-case hex.
+    /// The member's id in lower-case hexadecimal.
     public let member: String
     /// The editor's name.
     public let editor: String
     /// The device's name.
     public let device: String
 
-    /// An identity.
+    /// Creates an identity.
     public init(member: String, editor: String, device: String) {
         self.member = member
         self.editor = editor
@@ -15,26 +15,28 @@ public struct Identity: Codable, Hashable, Sendable {
     }
 }
 
-/// What people should know of the daemon that tells them; the rest is in its ``Status``.
+/// The parts of a daemon's ``Status`` that a user interface should show.
 public struct DaemonSummary: Codable, Hashable, Sendable {
     /// The newsroom's name.
     public let name: String
     /// The lock policy, `advisory` or `quorum`.
     public let policy: String
-    /// Whether it is cut off, so that a colleague's article can be claimed only with `offline`.
+    /// Whether the daemon is cut off, so that a colleague's article can be claimed only with
+    /// `offline`.
     public let cutOff: Bool
     /// The daemon's version.
     public let version: String
-    /// This run of the daemon.
+    /// The id of this run of the daemon.
     public let instance: String
-    /// What its keeper should know and do something about, a sentence each; empty when all is well.
+    /// Problems that the administrator should fix, one sentence each; empty if there are none.
     public let warnings: [String]
-    /// Whether it is connected, alone or cut off; nil from a daemon before 0.3.0.
+    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
     public var connectivity: Connectivity?
-    /// Changes whenever `GET /v1/folders` does; nil while no folder watcher runs.
+    /// A number that changes whenever the response to `GET /v1/folders` changes; nil while no
+    /// folder watcher runs.
     public var foldersVersion: Int?
 
-    /// A summary.
+    /// Creates a summary.
     public init(
         name: String, policy: String, cutOff: Bool, version: String, instance: String,
         warnings: [String]
@@ -48,56 +50,59 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     }
 }
 
-/// How the asked daemon is doing.
+/// The status of the local daemon.
 public struct Status: Codable, Hashable, Sendable {
-    /// The newsroom's id, lower-case hex.
+    /// The newsroom's id in lower-case hexadecimal.
     public let newsroom: String
     /// The newsroom's name.
     public let name: String
     /// The lock policy, `advisory` or `quorum`.
     public let policy: String
-    /// Whom it speaks for (`self` in JSON).
+    /// The local member's identity (`self` in JSON).
     public let identity: Identity
-    /// Members here, itself not counted.
+    /// The number of present members, excluding the local member.
     public let peers: Int
-    /// Members in the roster, itself counted.
+    /// The number of members in the roster, including the local member.
     public let members: Int
-    /// Whether it is cut off, so that a colleague's article can be claimed only with `offline`.
+    /// Whether the daemon is cut off, so that a colleague's article can be claimed only with
+    /// `offline`.
     public let cutOff: Bool
-    /// How it finds peers: `avahi`, `embedded` or `off`.
+    /// The peer discovery method: `avahi`, `embedded` or `off`.
     public let discovery: String
-    /// Hash of the replicated state: equal on two daemons exactly when they hold the same.
+    /// A hash of the replicated state. Two daemons have the same hash exactly when their states
+    /// match.
     public let stateDigest: String
-    /// Articles that this member claimed and waits for acks of (policy `quorum`).
+    /// The articles whose claims by the local member are waiting for acknowledgements (policy
+    /// `quorum`).
     public let pending: [String]
     /// The Lamport clock.
     public let lamport: UInt64
     /// The daemon's version.
     public let version: String
-    /// This run of the daemon.
+    /// The id of this run of the daemon.
     public let instance: String
     /// The daemon's process id.
     public let pid: Int32
-    /// The TCP and UDP port that it listens on.
+    /// The TCP and UDP port on which the daemon listens.
     public let port: Int
-    /// Where browsers find it.
+    /// The board's address, or the reason why it is unavailable.
     public let board: BoardStatus
-    /// What its keeper should know and do something about, a sentence each; empty when all is well.
+    /// Problems that the administrator should fix, one sentence each; empty if there are none.
     public let warnings: [String]
-    /// Counts since it started, such as drops by reason and bytes sent.
+    /// Counters since the daemon started, such as drops by reason and bytes sent.
     public let counters: [String: UInt64]
     /// The version of each other member; nil from a daemon of 0.1.0.
     public var peerVersions: [PeerVersion]?
-    /// Whether it is connected, alone or cut off; nil from a daemon before 0.3.0.
+    /// Whether the daemon is connected, alone or cut off; nil from a daemon before 0.3.0.
     public var connectivity: Connectivity?
-    /// Why it is cut off; nil if it is not.
+    /// Why the daemon is cut off; nil if it is not.
     public var cutOffReason: CutOffReason?
-    /// When it last heard a colleague; nil if it never has.
+    /// When the daemon last heard from a peer; nil if it never has.
     public var lastContact: Timestamp?
     /// The articles that this editor may take back, the latest loss first; nil before 0.4.0.
     public var undoable: [String]?
 
-    /// A status.
+    /// Creates a status.
     public init(
         newsroom: String, name: String, policy: String, identity: Identity, peers: Int,
         members: Int, cutOff: Bool, discovery: String, stateDigest: String,

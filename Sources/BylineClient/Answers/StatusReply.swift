@@ -1,4 +1,4 @@
-/// An answer whose HTTP status tells a yes (200) from a no.
+/// A response whose HTTP status distinguishes success (200) from other outcomes.
 public protocol StatusReply: Codable, Hashable, Sendable {
     /// The HTTP status.
     var status: Int { get }

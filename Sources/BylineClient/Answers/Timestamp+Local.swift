@@ -1,26 +1,28 @@
 package import Glibc
 
-/// Times as people write them, where this machine is now.
+/// Formatting in this machine's current time zone.
 extension Timestamp {
-    /// "14:03", with the day if that is not the day of `now`.
+    /// Returns the local time, such as "14:03", preceded by the date if it differs from that of
+    /// `now`.
     public func minute(now: Timestamp) -> String {
         isSameDay(as: now) ? minute : dayAndMinute
     }
 
-    /// "2025-11-23 14:03".
+    /// The local date and time, such as "2025-11-23 14:03".
     public var dayAndMinute: String {
         let day = local
         return
             "\(1_900 + day.tm_year)-\(Self.pad(1 + day.tm_mon))-\(Self.pad(day.tm_mday)) \(minute)"
     }
 
-    /// The time that a clock on the wall showed here; nil where `parts` are no date or no time.
-    /// What the clock skipped, as midnight in some zones, is as much later as it was put forward.
+    /// Creates a timestamp from a local time; nil if `parts` is not a valid date and time. A time
+    /// that a clock change skipped, such as midnight in some zones, moves forward by the size of
+    /// the change.
     package init?(local parts: tm) {
         tzset()
         var normal = parts
         let seconds = mktime(&normal)
-        // A date that mktime(3) has corrected was none.
+        // If mktime(3) normalized the date, it was invalid.
         guard (0..<24).contains(parts.tm_hour), (0..<60).contains(parts.tm_min),
             (0..<60).contains(parts.tm_sec), normal.tm_year == parts.tm_year,
             normal.tm_mon == parts.tm_mon, normal.tm_mday == parts.tm_mday
@@ -28,19 +30,19 @@ extension Timestamp {
         self.init(milliseconds: Int64(seconds) * 1_000)
     }
 
-    /// Whether it was the same day here.
+    /// Returns whether both timestamps fall on the same local day.
     package func isSameDay(as other: Timestamp) -> Bool {
         let (day, otherDay) = (local, other.local)
         return (day.tm_year, day.tm_yday) == (otherDay.tm_year, otherDay.tm_yday)
     }
 
-    /// "14:03:07".
+    /// The local time with seconds, such as "14:03:07".
     public var second: String { "\(minute):\(Self.pad(local.tm_sec))" }
 
     private var minute: String { "\(Self.pad(local.tm_hour)):\(Self.pad(local.tm_min))" }
 
-    /// The time by a clock on the wall. A daemon may run while its editor travels: Foundation keeps
-    /// the time zone that it began in.
+    /// The local time. It does not use Foundation, which caches the time zone at startup, because
+    /// the editor may travel while the daemon runs.
     package var local: tm {
         tzset()
         var (seconds, parts) = (time_t(milliseconds / 1_000), tm())

@@ -1,7 +1,7 @@
 internal import Glibc
 
 extension Timestamp {
-    /// Reads a date-time of RFC 3339, section 5.6; nil for any other text.
+    /// Parses an RFC 3339 date-time (section 5.6); nil for any other text.
     ///
     /// It also accepts a space for the `T`, and the offsets `+0100` and `+01` of ISO 8601. A leap
     /// second counts as the second after it, and a fraction is rounded to milliseconds.
@@ -31,7 +31,7 @@ private struct TimeReader {
 
     var rest: ArraySlice<UInt8>
 
-    /// Skips the next character if it is one of these.
+    /// Skips the next character if it is in `characters`, and returns whether it was.
     mutating func skip(_ characters: String) -> Bool {
         guard let next = rest.first, characters.utf8.contains(next) else { return false }
         rest.removeFirst()
@@ -46,7 +46,7 @@ private struct TimeReader {
         return range.contains(value) ? value : nil
     }
 
-    /// The fraction of a second in milliseconds; 0 if there is none.
+    /// Reads the fraction of a second, in milliseconds; 0 if there is none.
     mutating func fraction() -> Int32? {
         guard skip(".") else { return 0 }
         let digits = rest.prefix(while: Self.digits.contains)
@@ -55,7 +55,7 @@ private struct TimeReader {
         return (Self.value(of: (digits + Array("000".utf8)).prefix(4)) + 5) / 10
     }
 
-    /// The offset from UTC in minutes.
+    /// Reads the offset from UTC, in minutes.
     mutating func offset() -> Int32? {
         if skip("Zz") { return 0 }
         let sign: Int32 = rest.first == UInt8(ascii: "-") ? -1 : 1

@@ -1,32 +1,32 @@
 public import FoundationEssentials
 internal import Glibc
 
-/// A wall time for people to read, in milliseconds: RFC 3339 in UTC in JSON, for example
-/// `2025-11-23T14:03:07.250Z`. Nothing is decided by it.
+/// A wall-clock time in milliseconds, for display only: no lock decision depends on it. In JSON it
+/// is RFC 3339 in UTC, such as `2025-11-23T14:03:07.250Z`.
 public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// Milliseconds since 1970-01-01T00:00:00Z, from year 1970 to 9999: RFC 3339 has four digits
-    /// for the year, and a peer may send any number.
+    /// Milliseconds since 1970-01-01T00:00:00Z. The value is clamped to the years 1970 to 9999,
+    /// because RFC 3339 has four digits for the year and a peer may send any number.
     public let milliseconds: Int64
 
     private static let range: ClosedRange<Int64> = 0...253_402_300_799_999
 
-    /// The time nearest to `milliseconds` since 1970 that RFC 3339 can write.
+    /// Creates a timestamp from milliseconds since 1970, clamped to the years 1970 to 9999.
     public init(milliseconds: Int64) {
         self.milliseconds = min(max(milliseconds, Self.range.lowerBound), Self.range.upperBound)
     }
 
-    /// The time nearest to `date`, to the millisecond.
+    /// Creates a timestamp from `date`, rounded to the millisecond.
     public init(_ date: Date) {
         let milliseconds = (date.timeIntervalSince1970 * 1_000).rounded()
         self.init(milliseconds: Int64(exactly: milliseconds) ?? (milliseconds < 0 ? 0 : .max))
     }
 
-    /// The same time for Foundation.
+    /// The time as a Foundation `Date`.
     public var date: Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
 
-    /// RFC 3339 in UTC with milliseconds.
+    /// The time in RFC 3339 format, in UTC with milliseconds.
     public var description: String {
-        // Foundation's formatter takes longer than all else of an event.
+        // Foundation's formatter would take longer than the rest of encoding an event.
         var (seconds, utc) = (time_t(milliseconds / 1_000), tm())
         gmtime_r(&seconds, &utc)
         var text = Array("0000-00-00T00:00:00.000Z".utf8)
@@ -43,12 +43,12 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Earlier before later.
+    /// Returns whether `left` is earlier than `right`.
     public static func < (left: Timestamp, right: Timestamp) -> Bool {
         left.milliseconds < right.milliseconds
     }
 
-    /// Reads RFC 3339.
+    /// Decodes an RFC 3339 string.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         let text = try container.decode(String.self)
@@ -59,7 +59,7 @@ public struct Timestamp: Hashable, Comparable, Sendable, Codable, CustomStringCo
         self = timestamp
     }
 
-    /// Writes RFC 3339.
+    /// Encodes the time as an RFC 3339 string.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         try container.encode(description)

@@ -1,13 +1,14 @@
-/// A word of the API. Open: a newer daemon may say one that this program does not know.
+/// An open enumeration of API strings. A newer daemon may send a value that this program does not
+/// know.
 ///
-/// `Vocabulary` is what the word is said of, and nothing more: it keeps vocabularies apart.
+/// `Vocabulary` is a phantom type that only keeps the different enumerations apart.
 public struct Word<Vocabulary>: RawRepresentable, Codable, Hashable, Sendable {
-    /// The word in JSON.
+    /// The string that represents the value in JSON.
     public let rawValue: String
 
-    /// A word as JSON has it.
+    /// Creates a value from its JSON string.
     public init(rawValue: String) { self.rawValue = rawValue }
 
-    /// The word that the asking constant is named after.
+    /// Returns the value whose string is the name of the calling property.
     static func named(_ name: String = #function) -> Self { Self(rawValue: name) }
 }

@@ -2,7 +2,7 @@ public import FoundationEssentials
 
 @available(*, deprecated, message: "use encode(_:isPretty:)")
 extension APICoding {
-    /// Indented JSON with sorted keys.
+    /// Returns indented JSON with sorted keys.
     public static func encodePretty(_ value: some Encodable) throws -> Data {
         try encode(value, isPretty: true)
     }

@@ -10,7 +10,7 @@ public struct BoardTokenRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// The answer to `POST /v1/board/token`.
+/// The response to `POST /v1/board/token`.
 @available(*, deprecated, message: "only pages in a browser use a token")
 public struct BoardToken: Codable, Hashable, Sendable {
     /// The token for the header `Authorization: Bearer TOKEN`.

@@ -9,7 +9,7 @@ public struct ClaimRequest: Codable, Hashable, Sendable {
     public let note: String?
     /// Whether to proceed although the daemon is cut off.
     public let offline: Bool
-    /// The id of the session that it belongs to.
+    /// The id of the session that the claim belongs to.
     public let session: String?
     /// The name of the program that makes the request; nil for a person.
     public let agent: String?
@@ -30,7 +30,7 @@ public struct ClaimRequest: Codable, Hashable, Sendable {
         self.revision = revision
     }
 
-    /// Decodes it from JSON.
+    /// Decodes the request from JSON.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         self.init(
@@ -51,11 +51,11 @@ public struct TakeRequest: Codable, Hashable, Sendable {
     public let note: String?
     /// Whether to proceed although the daemon is cut off.
     public let offline: Bool
-    /// The id of the session that it belongs to.
+    /// The id of the session that the claim belongs to.
     public let session: String?
-    /// The reason.
+    /// The reason for the take-over.
     public let reason: String?
-    /// Whether to take the article although its holder may be at work.
+    /// Whether to take the article although its holder may be active.
     public let confirmed: Bool
     /// Whether an agent may take the article from a person.
     public let force: Bool
@@ -80,7 +80,7 @@ public struct TakeRequest: Codable, Hashable, Sendable {
         self.revision = revision
     }
 
-    /// Decodes it from JSON.
+    /// Decodes the request from JSON.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         self.init(

@@ -7,7 +7,7 @@ public struct WaitRequest: Codable, Hashable, Sendable {
     public let title: String?
     /// A note for the other members.
     public let note: String?
-    /// The id of the session that it belongs to.
+    /// The id of the session that the request belongs to.
     public let session: String?
     /// Whether the claim stays when the session ends.
     public let lasting: Bool
@@ -27,7 +27,7 @@ public struct WaitRequest: Codable, Hashable, Sendable {
         self.agent = agent
     }
 
-    /// Decodes it from JSON.
+    /// Decodes the request from JSON.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         self.init(
@@ -59,7 +59,7 @@ public struct AskRequest: Codable, Hashable, Sendable {
     public let message: String?
     /// The time to answer, or the delay of the answer `later`.
     public let seconds: Int?
-    /// The id of the session that it belongs to.
+    /// The id of the session that the request belongs to.
     public let session: String?
 
     /// Creates a value from its fields.

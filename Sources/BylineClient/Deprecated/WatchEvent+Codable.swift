@@ -5,7 +5,7 @@ extension WatchEvent: Codable {
         case to, line, goesOn
     }
 
-    /// Decodes it from JSON.
+    /// Decodes the event from JSON.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         let name = try container.decode(String.self, forKey: .event)
@@ -79,7 +79,7 @@ extension WatchEvent: Codable {
         try container.encode(change.lock, forKey: .lock)
     }
 
-    /// Encodes it as JSON, with `null` for a missing value.
+    /// Encodes the event as JSON, with `null` for a missing value.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(name, forKey: .event)

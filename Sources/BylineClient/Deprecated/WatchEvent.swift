@@ -77,7 +77,7 @@ public enum WatchEvent: Hashable, Sendable {
         }
     }
 
-    /// The id of the notice that reports it.
+    /// The id of the event's notice, if it has one.
     public var notice: String? {
         switch self {
         case .lost(let loss): loss.notice
@@ -86,7 +86,7 @@ public enum WatchEvent: Hashable, Sendable {
         }
     }
 
-    /// When the daemon noticed it.
+    /// When the daemon created the notice.
     public var at: Timestamp? {
         switch self {
         case .lost(let loss): loss.at

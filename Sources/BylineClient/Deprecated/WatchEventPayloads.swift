@@ -54,9 +54,9 @@ public struct Asking: Codable, Hashable, Sendable {
     public let answer: AnswerWord?
     /// The article's lock; nil if the article is free.
     public let lock: Lock?
-    /// The id of the notice that reports it.
+    /// The id of the notice that reports the answer.
     public let notice: String?
-    /// When the daemon noticed it.
+    /// When the daemon created the notice.
     public let at: Timestamp?
 
     /// Creates a value from its fields.
@@ -75,10 +75,10 @@ public struct Asking: Codable, Hashable, Sendable {
         self.at = at
     }
 
-    /// ``seconds`` in words.
+    /// ``seconds`` as text.
     public var time: String { seconds.map(Self.time(ofSeconds:)) ?? "some time" }
 
-    /// "30 s", "20 min" or "2 h".
+    /// Formats a duration as, for example, "30 s", "20 min" or "2 h".
     public static func time(ofSeconds count: Int) -> String {
         switch count {
         case ..<120: "\(count) s"
@@ -115,13 +115,13 @@ public struct Loss: Codable, Hashable, Sendable {
     public let lock: Lock?
     /// The new holder, if there is one.
     public let by: Holder?
-    /// The reason.
+    /// The reason for the loss.
     public let reason: LossReason
-    /// The id of the notice that reports it.
+    /// The id of the notice that reports the loss.
     public let notice: String
-    /// The id of the session that it belongs to.
+    /// The id of the session that had the article.
     public let session: String?
-    /// When the daemon noticed it.
+    /// When the daemon created the notice.
     public let at: Timestamp?
     /// When the new holder got the article.
     public let since: Timestamp?

@@ -13,7 +13,8 @@ public struct WatchEvents: AsyncSequence, Sendable {
     public struct Iterator: AsyncIteratorProtocol {
         var events: EventStream<WatchEvent>.Iterator
 
-        /// The next event; nil when the daemon has ended the stream. Throws ``ClientError``.
+        /// Returns the next event, or nil when the daemon has ended the stream. Throws
+        /// ``ClientError``.
         public mutating func next() async throws -> WatchEvent? {
             let event = try await events.next()
             guard event != .overflow else { throw ClientError.tooSlow }

@@ -2,26 +2,26 @@ internal import FoundationEssentials
 
 /// The body of `POST /v1/actions`: a Flux Standard Action.
 public struct ActionRequest: Codable, Hashable, Sendable {
-    /// What it is, such as `chat/said`.
+    /// The action's type, such as `chat/said`.
     public let type: String
-    /// What it says.
+    /// The action's payload, error flag and metadata.
     public let content: ActionContent
 
     private enum CodingKeys: String, CodingKey { case type }
 
-    /// An action to emit.
+    /// Creates a request to emit an action.
     public init(_ type: String, _ content: ActionContent) {
         self.type = type
         self.content = content
     }
 
-    /// Reads one object.
+    /// Decodes the type and the content from one JSON object.
     public init(from decoder: any Decoder) throws {
         type = try decoder.container(keyedBy: CodingKeys.self).decode(String.self, forKey: .type)
         content = try ActionContent(from: decoder)
     }
 
-    /// Writes one object.
+    /// Encodes the type and the content as one JSON object.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(type, forKey: .type)
@@ -29,7 +29,7 @@ public struct ActionRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// An ``ActionRequest`` whose content ``APICoding`` writes again with its numbers unchanged.
+/// An ``ActionRequest`` whose content ``APICoding`` can re-encode with its numbers unchanged.
 package struct VerbatimActionRequest: Decodable, Sendable {
     package let request: ActionRequest
 
@@ -37,7 +37,7 @@ package struct VerbatimActionRequest: Decodable, Sendable {
 }
 
 extension APIError {
-    /// An action whose content has more bytes of JSON than `limit`.
+    /// Returns the error for an action whose content exceeds `limit` bytes of JSON.
     package static func actionTooLarge(bytes: Int, limit: Int) -> APIError {
         APIError(
             .tooLarge,
@@ -46,23 +46,25 @@ extension APIError {
     }
 }
 
-/// The answer to it.
+/// The response to `POST /v1/actions`.
 public struct EmittedID: Codable, Hashable, Sendable {
-    /// The action's id, as ``Emission/id`` has it for everybody.
+    /// The action's id, which every member sees as ``Emission/id``.
     public let id: String
 
-    /// An action's id.
+    /// Creates a response.
     public init(id: String) { self.id = id }
 }
 
 extension DaemonClient {
-    /// `POST /v1/actions`: tells the applications of all members an action, this one's included.
-    /// Gives its id once it is on this machine's disk: from then on it reaches everybody.
+    /// Broadcasts an action to every member's applications, including the local member's (`POST
+    /// /v1/actions`). Returns the action's id once it is on this machine's disk, after which it
+    /// will reach every member.
     @discardableResult
     public func emit(
         _ type: String, _ content: ActionContent = ActionContent()
     ) async throws(ClientError) -> String {
-        // The daemon would close the connection on a very large body before its answer is read.
+        // With a very large body, the daemon would close the connection before its response is
+        // read.
         if let bytes = try? APICoding.encode(content).count, bytes > Limits.actionBytes {
             let error = APIError.actionTooLarge(bytes: bytes, limit: Limits.actionBytes)
             throw .api(status: UInt(error.status), error)
@@ -71,7 +73,7 @@ extension DaemonClient {
         return emitted.id
     }
 
-    /// The same with any payload that is JSON.
+    /// Broadcasts an action whose payload is any value that encodes as JSON, and returns its id.
     @discardableResult
     public func emit(_ type: String, _ payload: some Encodable) async throws(ClientError) -> String
     {
@@ -84,21 +86,23 @@ extension DaemonClient {
         return try await emit(type, ActionContent(payload: value))
     }
 
-    /// `GET /v1/actions`: what applications emitted that is still in their members' windows, by
-    /// stamp; only types that begin with `prefix`, if there is one.
+    /// Returns the actions that are still in their authors' windows, ordered by stamp (`GET
+    /// /v1/actions`). With `prefix`, returns only the types that begin with it.
     public func actions(_ prefix: String? = nil) async throws(ClientError) -> [EmittedAction] {
         try await ask("/v1/actions" + queryText([("type", prefix)]))
     }
 
-    /// What applications emit, as values: first what is in the members' windows, then each as it
-    /// comes, once each and in each author's order.
+    /// Returns a stream of actions with decoded payloads: first those in the members' windows, then
+    /// new ones as they arrive. Each action is delivered once, in its author's order.
     ///
-    /// After a break, go on with the ``ActionCursor`` that has taken in what was handled.
+    /// To resume after a disconnect, pass an ``ActionCursor`` into which you have inserted the
+    /// handled actions.
     ///
     /// - Parameters:
-    ///   - prefix: how the types begin.
-    ///   - payload: what the payloads are; those that are something else are passed over.
-    ///   - cursor: how far they are known.
+    ///   - prefix: the prefix of the action types to include.
+    ///   - payload: the payload type. Actions whose payload does not decode as this type are
+    ///     skipped.
+    ///   - cursor: the actions that were already handled.
     public func actions<Payload: Decodable & Sendable>(
         _ prefix: String, of payload: Payload.Type, after cursor: ActionCursor = ActionCursor()
     ) async throws(ClientError) -> ActionStream<Payload> {

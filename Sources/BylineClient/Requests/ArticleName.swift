@@ -1,9 +1,10 @@
-/// The rules for what people and programs may type as an article's id.
+/// The validation rules for article ids.
 public enum ArticleName {
-    /// `typed` in Unicode normal form C, so that two keyboards' "é" name one article.
+    /// Returns `typed` in Unicode Normalization Form C, so that both encodings of "é" name the same
+    /// article.
     ///
-    /// - Throws: ``Obstacle`` unless it is 1 to 256 bytes without control characters, looks
-    ///   unlike every other id, and can stand in a path.
+    /// - Throws: ``Obstacle`` unless the id has 1 to 256 bytes, contains no control or invisible
+    ///   characters, and can be a URL path segment.
     public static func normalized(_ typed: String) throws(Obstacle) -> String {
         let article = typed.normalFormC
         let bytes = article.utf8.count
@@ -18,13 +19,13 @@ public enum ArticleName {
         if let unseen = unseen(in: article) {
             let name = unseen.properties.name.map { " (\($0))" } ?? ""
             throw Obstacle(
-                "the article id has the character \(code(unseen))\(name) where nobody sees it, so "
-                    + "two ids would look alike; leave it out")
+                "the article id has the invisible character \(code(unseen))\(name), so "
+                    + "two ids would look alike; remove it")
         }
         guard article != ".", article != ".." else {
             throw Obstacle(
-                "the article id \"\(article)\" is a step in a path, so no browser can ask for it; "
-                    + "choose another")
+                "the article id \"\(article)\" is a relative path segment, which browsers cannot "
+                    + "request; choose another id")
         }
         return article
     }
@@ -42,7 +43,7 @@ public enum ArticleName {
         Obstacle("the article id has the control character \(code(control)); leave it out")
     }
 
-    /// The first character without which the id would look the same.
+    /// Returns the first invisible character: one whose removal would not change how the id looks.
     private static func unseen(in article: String) -> Unicode.Scalar? {
         let scalars = article.unicodeScalars
         for end in [scalars.first, scalars.last].compactMap({ $0 })
@@ -63,11 +64,11 @@ public enum ArticleName {
     private static func isUnseen(_ scalar: Unicode.Scalar) -> Bool {
         let properties = scalar.properties
         return properties.isDefaultIgnorableCodePoint || properties.isWhitespace && scalar != " "
-            || scalar == "\u{2800}"  // a Braille pattern without a dot
+            || scalar == "\u{2800}"  // the blank Braille pattern
     }
 
-    /// Whether `scalar` gives what precedes it another shape: joiners do outside of ASCII,
-    /// variation selectors and tags do with emoji and ideographs (UTS #51, UTS #37).
+    /// Returns whether `scalar` changes the appearance of `base`. Joiners do so outside ASCII, and
+    /// variation selectors and tags do so for emoji and ideographs (UTS #51, UTS #37).
     private static func shapes(_ scalar: Unicode.Scalar, _ base: Unicode.Scalar) -> Bool {
         guard !base.isASCII else { return false }
         if scalar.properties.isJoinControl { return true }

@@ -8,7 +8,7 @@ public struct AwayRequest: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `POST /v1/presence/away`: sets or clears this editor's away note, and gives her presence.
+    /// Sets or clears this editor's away note, and returns her presence (`POST /v1/presence/away`).
     public func setAway(_ note: String?) async throws(ClientError) -> Presence {
         try await ask("/v1/presence/away", AwayRequest(note: note))
     }

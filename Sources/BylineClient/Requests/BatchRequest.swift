@@ -1,4 +1,5 @@
-/// The body of `POST /v1/batch/claim` and `/v1/batch/release`: all of the articles, or none.
+/// The body of `POST /v1/batch/claim` and `/v1/batch/release`, which apply to all of the articles
+/// or to none.
 public struct BatchRequest: Codable, Hashable, Sendable {
     /// The articles; 1 to 16.
     public var articles: [String]
@@ -6,11 +7,11 @@ public struct BatchRequest: Codable, Hashable, Sendable {
     public var desk: String?
     /// The note of each claim, or a note for each next holder.
     public var note: String?
-    /// The session that the claims end with.
+    /// The session that the claims belong to. They end when it ends.
     public var session: String?
-    /// The program that claims by itself; nil for a person.
+    /// The name of the agent that makes the request; nil for a person.
     public var agent: String?
-    /// Claim although this daemon is cut off.
+    /// Whether to claim although the daemon is cut off.
     public var offline: Bool?
 
     /// Creates a request.
@@ -20,34 +21,36 @@ public struct BatchRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// The answer to a ``BatchRequest``.
+/// The response to a ``BatchRequest``.
 public struct BatchAnswer: StatusReply {
     /// `held`, `pending` or `released` for all articles, or `refused`.
     public let outcome: Outcome
-    /// The outcome as a sentence, without capital and period.
+    /// The outcome as a sentence, without initial capital or final period.
     public let text: String
-    /// One answer for each article, with ``LockAnswer/article``. After a refusal, one for each
-    /// article that is in the way.
+    /// One response for each article, with ``LockAnswer/article`` set. After a refusal, one for
+    /// each article that caused it.
     public let answers: [LockAnswer]
 
-    /// Creates an answer.
+    /// Creates a response.
     public init(_ outcome: Outcome, _ text: String, answers: [LockAnswer]) {
         self.outcome = outcome
         self.text = text.withoutControls
         self.answers = answers
     }
 
-    /// 200 on success, 202 while a claim is pending, else 409.
+    /// The HTTP status: 200 on success, 202 while a claim is pending, otherwise 409.
     public var status: Int { outcome.isSuccess ? 200 : outcome.isOpen ? 202 : 409 }
 }
 
 extension DaemonClient {
-    /// `POST /v1/batch/claim`. A refusal is an answer, not an error.
+    /// Claims all of the articles or none (`POST /v1/batch/claim`). A refusal is returned, not
+    /// thrown.
     public func claimAll(_ request: BatchRequest) async throws(ClientError) -> BatchAnswer {
         try await ask("/v1/batch/claim", request)
     }
 
-    /// `POST /v1/batch/release`. A refusal is an answer, not an error.
+    /// Releases all of the articles or none (`POST /v1/batch/release`). A refusal is returned, not
+    /// thrown.
     public func releaseAll(_ request: BatchRequest) async throws(ClientError) -> BatchAnswer {
         try await ask("/v1/batch/release", request)
     }

@@ -1,8 +1,9 @@
 /// The body of `POST /v1/devices`.
 public struct DeviceRequest: Codable, Hashable, Sendable {
-    /// The other machine: its name, its editor's, or its member's key or the beginning of it.
+    /// The other machine: its device name, its editor's name, or its member key or a prefix of that
+    /// key.
     public let member: String
-    /// Whether the machine is this editor's, too; false takes that back, and nil is yes.
+    /// True or nil to link the machine as this editor's device; false to unlink it.
     public let own: Bool?
 
     /// Creates a request.
@@ -10,13 +11,14 @@ public struct DeviceRequest: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `GET /v1/devices`: the other machines that are, or are said to be, the same editor's.
+    /// Returns the editor's other devices, including those that only one side has confirmed (`GET
+    /// /v1/devices`).
     public func devices() async throws(ClientError) -> [Device] {
         try await ask("/v1/devices")
     }
 
-    /// `POST /v1/devices`: says of another machine that it is the same editor's, or no more;
-    /// gives all of them.
+    /// Links or unlinks another machine as this editor's device, and returns all of the editor's
+    /// other devices (`POST /v1/devices`).
     @discardableResult
     public func vouch(for member: String, own: Bool = true) async throws(ClientError) -> [Device] {
         try await ask("/v1/devices", DeviceRequest(member: member, own: own))

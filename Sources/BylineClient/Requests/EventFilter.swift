@@ -1,29 +1,29 @@
-/// What a stream of events is narrowed to: the query of `GET /v1/events`.
+/// A filter for an event stream: the query of `GET /v1/events`.
 ///
-/// Who comes and goes, and what concerns the editor, is told whatever article or desk is followed.
+/// Presence events and events that concern the editor personally pass any article or desk filter.
 public struct EventFilter: Hashable, Sendable {
-    /// Only this article's.
+    /// Selects the events of this article.
     public var article: String?
-    /// Only those of this desk's articles.
+    /// Selects the events of this desk's articles.
     public var desk: String?
-    /// Only actions whose type begins so. The newsroom's own events count as of
+    /// Selects the actions whose type has this prefix. Byline's own events count as having the type
     /// ``EmittedAction/reservedPrefix``.
     public var type: String?
 
-    /// Everything.
+    /// Creates a filter. Without arguments it selects every event.
     public init(article: String? = nil, desk: String? = nil, type: String? = nil) {
         self.article = article
         self.desk = desk
         self.type = type
     }
 
-    /// Whether the newsroom's own events are told, and not only what applications emit.
+    /// Whether the filter includes Byline's own events as well as applications' actions.
     public var hasNews: Bool {
         let own = EmittedAction.reservedPrefix
         return type.map { own.hasPrefix($0) || $0.hasPrefix(own) } ?? true
     }
 
-    /// Whether an event is told.
+    /// Returns whether `event` passes the filter.
     public func admits(_ event: Event) -> Bool {
         if let action = event.action { return admits(type: action.type) }
         guard hasNews else { return false }
@@ -32,7 +32,7 @@ public struct EventFilter: Hashable, Sendable {
             && (desk.map { $0 == event.desk || $0 == event.lock?.desk } ?? true)
     }
 
-    /// Whether an action of this type is told.
+    /// Returns whether an action of this type passes the filter.
     public func admits(type: String) -> Bool { self.type.map(type.hasPrefix) ?? true }
 
     var query: [(String, String?)] { [("article", article), ("desk", desk), ("type", type)] }

@@ -8,13 +8,13 @@ extension FolderMode {
     public static var copy: Self { named() }
 }
 
-/// A folder as its watcher sees it.
+/// The watcher's report on a folder.
 public struct FolderReport: Codable, Hashable, Sendable {
     /// A file of the folder.
     public struct File: Codable, Hashable, Sendable {
-        /// Its article's id.
+        /// The file's article id.
         public let article: String
-        /// When it was last written.
+        /// When the file was last written.
         public let modified: Timestamp
 
         /// Creates an entry.
@@ -26,7 +26,7 @@ public struct FolderReport: Codable, Hashable, Sendable {
 
     /// A file that is open on a machine that has not claimed it.
     public struct OpenOutside: Codable, Hashable, Sendable {
-        /// Its article's id.
+        /// The file's article id.
         public let article: String
         /// The program, such as "Microsoft Office".
         public let program: String
@@ -41,19 +41,19 @@ public struct FolderReport: Codable, Hashable, Sendable {
         }
     }
 
-    /// The name with which the ids of its articles begin.
+    /// The folder's name, which is the prefix of its article ids.
     public let name: String
-    /// Its directory on this machine.
+    /// The folder's directory on this machine.
     public let path: String
-    /// Share or copy.
+    /// How the editors share the folder's files.
     public let mode: FolderMode
-    /// How many files it has.
+    /// The number of files in the folder.
     public var fileCount = 0
-    /// Its most recently written files, the newest first.
+    /// The most recently written files, newest first.
     public var files: [File] = []
     /// The files that are open outside Byline.
     public var openOutside: [OpenOutside] = []
-    /// What does not work in it, a sentence each.
+    /// Problems with the folder, one sentence each.
     public var warnings: [String] = []
 
     /// Creates the report of an empty folder.
@@ -66,9 +66,9 @@ public struct FolderReport: Codable, Hashable, Sendable {
 
 /// The body of `POST /v1/folders`.
 public struct FoldersRequest: Codable, Hashable, Sendable {
-    /// The watcher's session, with which the report ends.
+    /// The watcher's session. The report is discarded when the session ends.
     public let session: String
-    /// All folders that it watches; at most 16.
+    /// All watched folders; at most 16.
     public var folders: [FolderReport]
 
     /// Creates a request.
@@ -78,7 +78,7 @@ public struct FoldersRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// The answer to `GET /v1/folders`.
+/// The response to `GET /v1/folders`.
 public struct FolderList: Codable, Hashable, Sendable {
     /// The watched folders; empty while no watcher runs.
     public let folders: [FolderReport]
@@ -94,16 +94,17 @@ public struct FolderList: Codable, Hashable, Sendable {
 
 /// The body of `POST /v1/folders/alerts`: a message to this machine's editor about a file.
 public struct FileAlert: Codable, Hashable, Sendable {
-    /// The events that an alert can be.
+    /// The event names that an alert may have.
     public static let names: [EventName] = [.fileHeld, .fileStale, .fileArrived, .fileChanged]
 
     /// The event, one of ``names``.
     public let event: EventName
     /// The file's article.
     public let article: String
-    /// A sentence without capital and period.
+    /// The message, without initial capital or final period.
     public let text: String
-    /// The session in which the notification's buttons ask and wait; nil for no buttons.
+    /// The session in which the notification's buttons ask or wait for the article; nil for no
+    /// buttons.
     public let session: String?
 
     /// Creates an alert.
@@ -116,15 +117,16 @@ public struct FileAlert: Codable, Hashable, Sendable {
 }
 
 extension DaemonClient {
-    /// `GET /v1/folders`: what the folder watcher has reported.
+    /// Returns the folder watcher's latest report (`GET /v1/folders`).
     public func folders() async throws(ClientError) -> FolderList { try await ask("/v1/folders") }
 
-    /// `POST /v1/folders`: replaces that report, and announces the folders' names to colleagues.
+    /// Replaces the watcher's report, and announces the folder names to colleagues (`POST
+    /// /v1/folders`).
     public func report(_ request: FoldersRequest) async throws(ClientError) {
         let _: FolderList = try await ask("/v1/folders", request)
     }
 
-    /// `POST /v1/folders/alerts`: shows an alert on the desktop, on the board and in the log.
+    /// Shows an alert on the desktop, on the board and in the log (`POST /v1/folders/alerts`).
     public func alert(_ alert: FileAlert) async throws(ClientError) {
         let _: Event = try await ask("/v1/folders/alerts", alert)
     }

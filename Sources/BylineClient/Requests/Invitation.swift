@@ -2,12 +2,12 @@
 public struct InviteRequest: Codable, Hashable, Sendable {
     /// Seconds until the code expires; nil for the daemon's default of seven days.
     public let expiresSeconds: UInt64?
-    /// How many may join with it; nil for one.
+    /// How many machines may join with the code; nil for one.
     public let uses: Int?
-    /// What they may do, `editor` or `admin`; nil for `editor`.
+    /// The new members' role, `editor` or `admin`; nil for `editor`.
     public let role: String?
 
-    /// A request for a code.
+    /// Creates a request.
     public init(expiresSeconds: UInt64? = nil, uses: Int? = nil, role: String? = nil) {
         self.expiresSeconds = expiresSeconds
         self.uses = uses
@@ -15,34 +15,34 @@ public struct InviteRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// A code with which others join.
+/// An invite code with which new machines join the newsroom.
 public struct Invitation: Codable, Hashable, Sendable {
-    /// What to give to `byline join`.
+    /// The code to pass to `byline join`.
     public let code: String
-    /// From when on it is void.
+    /// When the code expires.
     public let expires: Timestamp
 
-    /// An invitation.
+    /// Creates an invitation.
     public init(code: String, expires: Timestamp) {
         self.code = code
         self.expires = expires
     }
 }
 
-/// An invite that still lets somebody in. Its code is known to whoever was given it.
+/// An invite that can still be used. It does not include the code, which only its recipients know.
 public struct OpenInvite: Codable, Hashable, Sendable {
-    /// The invite's id, in lower-case hex.
+    /// The invite's id in lower-case hexadecimal.
     public let invite: String
-    /// Who made it.
+    /// The member who created the invite.
     public let by: Holder
-    /// What the newcomer may do: `admin` or `editor`.
+    /// The new member's role: `admin` or `editor`.
     public let role: String
-    /// How many more may join with it.
+    /// How many more machines may join with the invite.
     public let usesLeft: Int
-    /// From when on it is void.
+    /// When the invite expires.
     public let expires: Timestamp
 
-    /// An open invite.
+    /// Creates an open invite.
     public init(invite: String, by: Holder, role: String, usesLeft: Int, expires: Timestamp) {
         self.invite = invite
         self.by = by
@@ -54,25 +54,25 @@ public struct OpenInvite: Codable, Hashable, Sendable {
 
 /// The body of `POST /v1/invites/withdraw`.
 public struct WithdrawRequest: Codable, Hashable, Sendable {
-    /// The invite's id, or its first digits.
+    /// The invite's id, or a prefix of it.
     public let invite: String
 }
 
 extension DaemonClient {
-    /// `POST /v1/invites`: a code with which others join.
+    /// Creates an invite code (`POST /v1/invites`).
     public func invite(
         _ request: InviteRequest = InviteRequest()
     ) async throws(ClientError) -> Invitation {
         try await ask("/v1/invites", request)
     }
 
-    /// `GET /v1/invites`: the invites that still let somebody in.
+    /// Returns the invites that can still be used (`GET /v1/invites`).
     public func invites() async throws(ClientError) -> [OpenInvite] {
         try await ask("/v1/invites")
     }
 
-    /// `POST /v1/invites/withdraw`: takes an invite back, by its id or the id's first digits; gives
-    /// those that are left.
+    /// Withdraws the invite with this id or id prefix, and returns the remaining invites (`POST
+    /// /v1/invites/withdraw`).
     public func withdraw(invite: String) async throws(ClientError) -> [OpenInvite] {
         try await ask("/v1/invites/withdraw", WithdrawRequest(invite: invite))
     }

@@ -1,81 +1,87 @@
-/// What is asked about one article: the body of `POST /v1/locks/{article}/VERB`. Each verb heeds
-/// its own fields; what is left out is nil, which is no where the answer is yes or no.
+/// A request about one article: the body of `POST /v1/locks/{article}/VERB`. Each verb uses only
+/// its own fields. An omitted field is nil, which means false for a Boolean.
 public struct LockRequest: Codable, Hashable, Sendable {
-    /// The last part of the path.
+    /// The operation, which is the last segment of the path.
     public enum Verb: String, Sendable {
-        /// To have an article that is free or orphaned. What I hold already stays mine.
+        /// Claims a free or orphaned article. If the caller already holds it, the caller keeps it.
         case claim
-        /// To give up what I hold.
+        /// Releases an article that the caller holds.
         case release
-        /// To have an article in place of whoever holds it.
+        /// Takes an article over from its holder.
         case take
-        /// To claim the article, else to have a place in the line for it, or keep the one there is.
-        /// Whose turn it is gets the article without asking again.
+        /// Claims the article if possible. Otherwise joins the line, or keeps the caller's position
+        /// in it. When its turn comes, the caller gets the article without another request.
         case wait
-        /// To leave the line.
+        /// Leaves the line.
         case unwait
-        /// To hand the article over; nobody else can get it in between.
+        /// Hands the article to another member. Nobody else can claim it in between.
         case give
-        /// To ask the holder for the article, and get in line for it.
+        /// Asks the holder for the article, and joins the line.
         case ask
-        /// To answer whoever asks for an article that I hold.
+        /// Answers a member who is asking for an article that the caller holds.
         case answer
-        /// To know whether the article may be saved.
+        /// Checks whether the article may be saved.
         case check
     }
 
-    /// The section, for a claim now or later.
+    /// The desk (section) of the claim, whether it is made now or after waiting.
     public var desk: String?
-    /// The headline, for a claim now or later.
+    /// The headline of the claim, whether it is made now or after waiting.
     public var title: String?
-    /// A note on the claim; for a release or a gift, a note for the next holder.
+    /// A note on the claim. For `release` or `give`, a note for the next holder.
     public var note: String?
-    /// The session that the claim, the waiting or the question ends with. Nil for none, or for as
-    /// long as a streamed answer is read, which opens the session that it names.
+    /// The session that the claim, wait or ask belongs to and ends with. A streamed request opens
+    /// this session. Nil means no session or, for a streamed request, one that lasts while the
+    /// response is read.
     public var session: String?
-    /// The program that asks by itself; nil for a person, or for whoever the session is of.
+    /// The name of the agent that makes the request; nil for a person, or to use the session's
+    /// agent.
     public var agent: String?
-    /// The revision that the asker has, who is warned if another was saved last; for a release,
-    /// or a save, what was saved; for a check, what the text to be saved was made from.
+    /// The revision of the caller's copy; the response has a warning if it is not the last saved
+    /// one. For a release or a save, the revision that was saved. For a check, the base revision of
+    /// the text to save.
     public var revision: String?
-    /// Claim or take over although this daemon is cut off and cannot ask anyone.
+    /// Whether to claim or take over although the daemon is cut off and cannot reach its peers.
     public var offline: Bool?
     /// A token that the claim must exceed, because the CMS has seen it.
     public var above: UInt64?
-    /// Why, for whom the article is taken from.
+    /// The reason for a take-over, which the previous holder sees.
     public var reason: String?
-    /// Take over although the holder is at work: the asker has been told so. For a claim in a
-    /// session: a person has just asked for it, so it verifies a lock while the daemon is alone.
+    /// Whether the caller confirms a take-over from an active holder. For a claim in a session, it
+    /// means that a person has just requested the claim, which verifies the lock while the daemon
+    /// is alone.
     public var confirmed: Bool?
-    /// The key of whom that was said of: of any other holder the asker wants to be told anew. Nil
-    /// for whoever holds it.
+    /// The key of the holder to whom ``confirmed`` applies. A take-over from any other holder needs
+    /// a new confirmation. Nil applies it to any holder.
     public var from: String?
-    /// Take over although a program asks and a person holds the article.
+    /// Whether an agent may take the article over from a person.
     public var force: Bool?
-    /// Who is to have the article or the answer: an editor's name, a device's, or a member's key.
-    /// An answer needs it only if several ask.
+    /// The recipient of the article or the answer: an editor's name, a device's name, or a member's
+    /// key. An answer needs it only if several members are asking.
     public var to: String?
-    /// What is answered: `give`, `decline` or `later`.
+    /// The holder's answer: `give`, `decline` or `later`.
     public var answer: AnswerWord?
-    /// A word of whoever asks or answers to the other.
+    /// A message that accompanies an ask or an answer.
     public var message: String?
-    /// How long the holder has to answer, at most a day (nil for two minutes; less than 30 s is
-    /// raised to that); with `later`, in how many; or how long a wait lasts.
+    /// A duration in seconds. For an ask, the holder's time to answer: two minutes by default, at
+    /// most a day, and raised to 30 s if shorter. For the answer `later`, the delay. For a wait,
+    /// its timeout.
     public var seconds: Double?
-    /// Whether the claim that was waited for stays when the session ends.
+    /// Whether a claim that results from waiting stays after the session ends.
     public var lasting: Bool?
-    /// What the holder was asked (``LockAnswer/question``): a streamed wait ends with its no.
+    /// The id of a request to the holder (``LockAnswer/question``). A streamed wait ends if that
+    /// request is declined.
     public var question: String?
-    /// Whether a streamed answer only waits for the acks of a claim that was made already, and
-    /// never gets in line.
+    /// Whether a streamed wait only awaits the acknowledgements of an existing claim, and never
+    /// joins the line.
     public var acksOnly: Bool?
     /// The token to check. Without `claim` it is refused if the daemon knows two claims with this
     /// token, which a partition can cause.
     public var token: UInt64?
-    /// The claim to check, or under which a revision was saved, as ``Lock/claim`` names it; nil for
-    /// whatever the asked daemon's member holds.
+    /// The id (``Lock/claim``) of the claim to check, or under which a revision was saved; nil for
+    /// the local member's current claim.
     public var claim: String?
-    /// For a save, the revision that the text was made from.
+    /// For a save, the revision that the text is based on.
     public var base: String?
     /// Application data that colleagues see as ``Lock/context``; at most 1,024 bytes of JSON.
     public var context: JSONValue?
@@ -85,68 +91,71 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var changes: ChangeState?
     /// Answers a yield: the changes cannot be saved now.
     public var cannotSave: Bool?
-    /// Rises with each report of a session, so that the daemon ignores a late one.
+    /// A number that increases with each report of a session, so that the daemon can ignore a late
+    /// report.
     public var sequence: UInt64?
-    /// Take over without letting the holder save first.
+    /// Whether to take over without letting the holder save first.
     public var now: Bool?
-    /// Take back an article that was lost in the last ten minutes.
+    /// Whether to take back an article that was lost in the last ten minutes.
     public var undo: Bool?
 
-    /// A request.
+    /// Creates a request whose fields `fill` sets.
     public init(fill: (inout LockRequest) -> Void = { _ in }) { fill(&self) }
 }
 
-/// What a holder says to whoever asks.
+/// The answer to a member who asks the holder for an article.
 public typealias AnswerWord = Word<LockRequest>
 
 extension AnswerWord {
-    /// The asker gets the article.
+    /// The holder gives the article to the member who asked.
     public static var give: Self { named() }
-    /// No.
+    /// The holder declines.
     public static var decline: Self { named() }
-    /// In some time.
+    /// The holder will give the article after a delay.
     public static var later: Self { named() }
-    /// Nobody answered, but the holder is at work; its daemon says so.
+    /// The holder did not answer but is active. The holder's daemon sends this answer.
     public static var busy: Self { named() }
-    /// No answer arrived in time; the asker's own daemon reports it.
+    /// No answer arrived in time. The asking member's own daemon reports this.
     public static var expired: Self { named() }
 }
 
 extension DaemonClient {
-    /// `POST /v1/locks/{article}/VERB`. A refusal is an answer, not an error: look at its outcome.
+    /// Sends a lock request (`POST /v1/locks/{article}/VERB`). A refusal is returned, not thrown,
+    /// so check the outcome.
     public func perform(
         _ verb: LockRequest.Verb, _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> LockAnswer {
         try await ask(path(article, verb), request)
     }
 
-    /// `POST /v1/locks/{article}/check`: whether the article may be saved under the request's token
-    /// or claim, or, without them, under whatever token the daemon's member holds it with.
+    /// Checks whether the article may be saved under the request's token or claim or, if it has
+    /// neither, under the local member's current token (`POST /v1/locks/{article}/check`).
     ///
-    /// Anything but ``CheckOutcome/current`` is a no; look at the answer.
+    /// Only the outcome ``CheckOutcome/current`` permits a save. Other outcomes are returned, not
+    /// thrown.
     public func check(
         _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> CheckAnswer {
         try await ask(path(article, .check), request)
     }
 
-    /// `POST /v1/locks/{article}/saved`: records a save without releasing.
+    /// Records a save without releasing the article (`POST /v1/locks/{article}/saved`).
     public func saved(
         _ article: String, _ request: LockRequest
     ) async throws(ClientError) -> LockAnswer {
         try await ask("/v1/locks/\(PathSegment.encode(article))/saved", request)
     }
 
-    /// `POST /v1/locks/{article}/changes`: reports whether a program has unsaved changes.
+    /// Reports whether a program has unsaved changes (`POST /v1/locks/{article}/changes`).
     public func reportChanges(
         _ article: String, _ request: LockRequest
     ) async throws(ClientError) -> LockAnswer {
         try await ask("/v1/locks/\(PathSegment.encode(article))/changes", request)
     }
 
-    /// To ``LockRequest/Verb/wait`` for as long as it takes: how the request stands, and again
-    /// whenever that changes. The last answer has no ``LockAnswer/more``. Should the daemon stop
-    /// before, whoever asks again with the same session keeps its place.
+    /// Sends ``LockRequest/Verb/wait`` and streams the state of the request, first immediately and
+    /// then on every change. The last response has no ``LockAnswer/more``. If the daemon stops
+    /// earlier, repeat the request with the same session to keep the position in line.
     public func waiting(
         for article: String, _ request: LockRequest
     ) async throws(ClientError) -> EventStream<LockAnswer> {

@@ -1,24 +1,25 @@
-/// What is asked about somebody's place in the newsroom: the body of `POST /v1/members/VERB`. Each
-/// verb heeds its own fields.
+/// A request to change a membership: the body of `POST /v1/members/VERB`. Each verb uses only its
+/// own fields.
 public struct MemberRequest: Codable, Hashable, Sendable {
-    /// The last part of the path.
+    /// The operation, which is the last segment of the path.
     public enum Verb: String, Sendable {
-        /// To make a member an admin.
+        /// Makes a member an admin.
         case promote
-        /// To remove a member for good.
+        /// Removes a member permanently.
         case remove
-        /// To end a member's key; gives a code with which its editor goes on under a fresh one.
+        /// Revokes a member's key, and returns an invite code with which its editor rejoins under a
+        /// new key.
         case rekey
-        /// To make a member an admin with the newsroom's recovery code.
+        /// Makes a member an admin with the newsroom's recovery code.
         case recover
-        /// To leave the newsroom for good.
+        /// Leaves the newsroom permanently.
         case leave
-        /// To be called otherwise.
+        /// Changes the editor's or the device's name.
         case rename
     }
 
-    /// The member: its editor's name, its device's, or its key or the beginning of it. To recover,
-    /// nil for the asked daemon's.
+    /// The member: its editor's name, its device name, or its key or a prefix of that key. For
+    /// `recover`, nil means the local member.
     public var member: String?
     /// The newsroom's recovery code, which its founder keeps on paper.
     public var code: String?
@@ -26,17 +27,18 @@ public struct MemberRequest: Codable, Hashable, Sendable {
     public var editor: String?
     /// The machine's new name; nil to keep it.
     public var device: String?
-    /// Why, for everybody.
+    /// The reason, which every member can see.
     public var reason: String?
-    /// Do it: the asker has been told what it means.
+    /// Whether the caller has seen the consequences and confirms the change.
     public var confirmed: Bool?
 
-    /// A request.
+    /// Creates a request whose fields `fill` sets.
     public init(fill: (inout MemberRequest) -> Void = { _ in }) { fill(&self) }
 }
 
 extension DaemonClient {
-    /// `POST /v1/members/VERB`. Without `confirmed` the answer says what it would mean.
+    /// Changes a membership (`POST /v1/members/VERB`). Without `confirmed`, the response only
+    /// describes the consequences.
     public func change(
         _ verb: MemberRequest.Verb, _ request: MemberRequest
     ) async throws(ClientError) -> MemberAnswer {

@@ -1,7 +1,8 @@
-// Foundation has the same, and 60 MB of other things that the command line's start would pay for.
+// Foundation also offers normalization, but loading its 60 MB would slow the CLI's startup.
 @_spi(_Unicode) internal import Swift
 
 extension String {
-    /// The text in Unicode's normal form C (UAX #15): two keyboards' "é" become one.
+    /// The text in Unicode Normalization Form C (UAX #15), in which both encodings of "é" are
+    /// equal.
     package var normalFormC: String { isPlain ? self : String(UnicodeScalarView(_nfc)) }
 }

@@ -7,23 +7,25 @@ public struct SeenRequest: Codable, Hashable, Sendable {
     public init(notices: [String]) { self.notices = notices }
 }
 
-/// The answer to it.
+/// The response to `POST /v1/notices/seen`.
 public struct SeenNotices: Codable, Hashable, Sendable {
-    /// Those that nobody had seen before; they are not shown again, by a later run either.
+    /// The ids of the notices that were newly marked as seen. They are not shown again, even after
+    /// a restart.
     public let seen: [String]
 
-    /// Notices by their ids.
+    /// Creates a response.
     public init(seen: [String]) { self.seen = seen }
 }
 
 extension DaemonClient {
-    /// `GET /v1/notices`: what the daemon's member lost or was answered, and nobody has seen, the
-    /// oldest first.
+    /// Returns the local member's unseen notices, such as lost locks and answers, oldest first
+    /// (`GET /v1/notices`).
     public func notices() async throws(ClientError) -> [Event] {
         try await ask("/v1/notices")
     }
 
-    /// `POST /v1/notices/seen`: the editor has seen these notices. Gives those that were new.
+    /// Marks notices as seen, and returns the ids of those that were unseen until now (`POST
+    /// /v1/notices/seen`).
     @discardableResult
     public func see(_ notices: [String]) async throws(ClientError) -> [String] {
         let answer: SeenNotices = try await ask("/v1/notices/seen", SeenRequest(notices: notices))

@@ -2,9 +2,9 @@ internal import NIOHTTP1
 
 /// The body of `POST /v1/sessions`.
 public struct SessionRequest: Codable, Hashable, Sendable {
-    /// The session to come back to, 32 lower-case hexadecimal digits; nil for a new one.
+    /// The id of the session to resume, as 32 lower-case hexadecimal digits; nil for a new session.
     public let session: String?
-    /// The program that works in it by itself; nil where a person uses it.
+    /// The name of the agent that uses the session; nil for a person.
     public let agent: String?
 
     /// Creates a request.
@@ -13,42 +13,44 @@ public struct SessionRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// Where an article goes on that a session claimed.
+/// Where an article that a session claimed is now being edited.
 public typealias Whereabouts = Word<SessionRequest>
 
 extension Whereabouts {
-    /// In a newer session of the same member, until that ends; nothing is released.
+    /// In a newer session of the same member, until that session ends. The lock is not released.
     public static var elsewhere: Self { named() }
-    /// In the session again: the newer one has ended.
+    /// In this session again, because the newer session has ended.
     public static var here: Self { named() }
-    /// Nowhere: the member released it, or gave it away.
+    /// Nowhere: the member released the article or gave it away.
     public static var nowhere: Self { named() }
 }
 
-/// The answer to `DELETE /v1/sessions/{session}`.
+/// The response to `DELETE /v1/sessions/{session}`.
 public struct EndedSession: Codable, Hashable, Sendable {
-    /// The articles that were released with it: none that another session has open, or that was
-    /// claimed without one.
+    /// The articles that were released. An article stays held if another session has it open, or if
+    /// it was claimed outside a session.
     public let released: [String]
 
-    /// What a session left behind.
+    /// Creates a response.
     public init(released: [String]) { self.released = released }
 }
 
 extension DaemonClient {
-    /// `POST /v1/sessions`: opens a session, or one more connection of the session `id`, for as
-    /// long as the events are read; 10 s after the last connection closed its claims are released.
+    /// Opens a session, or another connection to the session `id` (`POST /v1/sessions`). The
+    /// connection stays open while its events are read. The session's claims are released 10
+    /// seconds after its last connection closes.
     ///
-    /// The first event is ``EventName/session``; what the session lost or left follows.
+    /// The first event is ``EventName/session``. Later events report articles that the session lost
+    /// or that moved.
     ///
-    /// - Parameter agent: the program that works in it by itself; nil where a person uses it.
+    /// - Parameter agent: the name of the agent that uses the session; nil for a person.
     public func session(
         _ id: String? = nil, agent: String? = nil
     ) async throws(ClientError) -> EventStream<Event> {
         try await stream("/v1/sessions", SessionRequest(session: id, agent: agent))
     }
 
-    /// `POST /v1/sessions/{session}/activity`: tells what the session's person does.
+    /// Reports the activity of the session's user (`POST /v1/sessions/{session}/activity`).
     public func report(
         _ activity: ActivityRequest, in session: String
     ) async throws(ClientError) {
@@ -56,7 +58,8 @@ extension DaemonClient {
         let _: ActivityRequest = try await ask(path, activity)
     }
 
-    /// `DELETE /v1/sessions/{session}`: ends a session; gives what was released with it.
+    /// Ends a session, and returns the articles that were released (`DELETE
+    /// /v1/sessions/{session}`).
     @discardableResult
     public func endSession(_ id: String) async throws(ClientError) -> [String] {
         let ended: EndedSession = try await ask(

@@ -1,8 +1,8 @@
 public import FoundationEssentials
 
-/// How the API's types become JSON and back.
+/// JSON encoding and decoding for the API's types.
 public enum APICoding {
-    /// JSON with sorted keys: on one line, or laid out for people.
+    /// Returns JSON with sorted keys, on one line or, with `isPretty`, indented.
     public static func encode(_ value: some Encodable, isPretty: Bool = false) throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -11,7 +11,7 @@ public enum APICoding {
         return NumberLiterals.unwrap(try encoder.encode(value))
     }
 
-    /// Reads one value; fields that it does not know are skipped.
+    /// Decodes one value and ignores unknown fields.
     public static func decode<Value: Decodable>(
         _ type: Value.Type, from data: Data
     ) throws -> Value {
@@ -20,8 +20,8 @@ public enum APICoding {
             type, from: hasActions ? NumberLiterals.wrap(data, everywhere: false) : data)
     }
 
-    /// Reads an application's JSON so that ``encode(_:isPretty:)`` writes its numbers unchanged.
-    /// The value is only fit for that: some of its numbers are disguised as strings.
+    /// Decodes an application's JSON so that ``encode(_:isPretty:)`` writes its numbers unchanged.
+    /// Use the value only for re-encoding, because some of its numbers are wrapped in strings.
     package static func decodeVerbatim<Value: Decodable>(
         _ type: Value.Type, from data: Data
     ) throws -> Value {

@@ -1,12 +1,12 @@
-/// How far somebody was told what applications emitted: each author's actions rise, so its last one
-/// is enough.
+/// A reader's position in the stream of actions. Each author's stamps increase, so it stores only
+/// the last stamp of each author.
 public struct ActionCursor: Codable, Hashable, Sendable {
     private var last: [String: UInt64] = [:]
 
-    /// Nothing is known yet.
+    /// Creates a cursor that has seen no actions.
     public init() {}
 
-    /// Takes an action in; false if it was known before.
+    /// Records an action as seen. Returns false if it was already seen.
     @discardableResult
     public mutating func insert(_ emission: Emission) -> Bool {
         let author = emission.by.member
@@ -16,15 +16,15 @@ public struct ActionCursor: Codable, Hashable, Sendable {
     }
 }
 
-/// What applications emit, with payloads of one type. Iterate it once.
+/// A stream of actions whose payloads have one type. Iterate it only once.
 public struct ActionStream<Payload: Decodable & Sendable>: AsyncSequence, Sendable {
     /// One action.
     public struct Element: Sendable {
-        /// What it is.
+        /// The action's type.
         public let type: String
-        /// What it says.
+        /// The decoded payload.
         public let payload: Payload
-        /// Who emitted it, and when.
+        /// The action's author and time.
         public let emission: Emission
     }
 
@@ -36,7 +36,7 @@ public struct ActionStream<Payload: Decodable & Sendable>: AsyncSequence, Sendab
         Iterator(events: events.makeAsyncIterator(), cursor: cursor)
     }
 
-    /// Reads one after the other.
+    /// Reads the actions in order.
     public struct Iterator: AsyncIteratorProtocol {
         private var events: EventStream<Event>.Iterator
         private var cursor: ActionCursor
@@ -47,7 +47,8 @@ public struct ActionStream<Payload: Decodable & Sendable>: AsyncSequence, Sendab
             self.cursor = cursor
         }
 
-        /// The next one; nil when the daemon ended the stream in order. Throws ``ClientError``.
+        /// Returns the next action, or nil when the daemon ends the stream normally. Throws
+        /// ``ClientError``.
         public mutating func next() async throws -> Element? {
             while true {
                 while let action = ready.popFirst() {

@@ -2,7 +2,7 @@ internal import Glibc
 internal import NIOCore
 internal import PrivateFiles
 
-/// Why the daemon gave no good answer.
+/// The reason why a request to the daemon failed.
 public enum ClientError: Error, Equatable, CustomStringConvertible {
     /// Nothing listens on the socket.
     case noDaemon(socket: String)
@@ -10,25 +10,25 @@ public enum ClientError: Error, Equatable, CustomStringConvertible {
     case notPermitted(socket: String)
     /// Another user's program listens on the socket.
     case foreign(socket: String, user: UInt32)
-    /// The daemon stopped answering, or went away, before the answer was whole.
+    /// The daemon stopped responding or disconnected before the response was complete.
     case disconnected(socket: String, cause: String)
-    /// The daemon answered with an error.
+    /// The daemon responded with an error.
     case api(status: UInt, APIError)
-    /// The daemon's answer is not what this program expects.
+    /// The response is not in the format that this program expects.
     case badAnswer(String)
-    /// This reader was slower than the newsroom, and the daemon ended its stream of events.
+    /// The reader fell too far behind, and the daemon ended the event stream.
     case tooSlow
 
-    /// What is wrong and what to do about it.
+    /// A message that describes the problem and the next step.
     public var description: String {
         switch self {
         case .noDaemon(let socket):
             return "no daemon answers at \(socket); start it with `bylined`"
         case .notPermitted(let socket):
-            return "the daemon at \(socket) belongs to another user; ask as that user"
+            return "the daemon at \(socket) belongs to another user; run the command as that user"
         case .foreign(let socket, let user):
             return """
-                user \(user) listens at \(socket), not you: end that program, run \
+                another user (\(user)) is listening at \(socket): stop that program, run \
                 `rm \(socket.quotedForShell)`, and start `bylined`
                 """
         case .disconnected(let socket, let cause):
@@ -37,8 +37,8 @@ public enum ClientError: Error, Equatable, CustomStringConvertible {
             return error.message
         case .badAnswer(let detail):
             return """
-                the daemon's answer makes no sense (\(detail)); \
-                check that byline and bylined are of one version
+                the daemon's response is invalid (\(detail)); \
+                check that byline and bylined have the same version
                 """
         case .tooSlow:
             return "events came faster than they were read, and the stream ended; watch again"
@@ -47,7 +47,7 @@ public enum ClientError: Error, Equatable, CustomStringConvertible {
 }
 
 extension ClientError {
-    /// The plain meaning of what went wrong on the way to the daemon and back.
+    /// Converts a transport or decoding error into the matching case.
     init(_ error: any Error, socket: String) {
         switch error {
         case let error as ClientError:

@@ -4,19 +4,21 @@ internal import NIOCore
 internal import NIOHTTP1
 internal import Synchronization
 
-/// Asks this machine's `bylined` over its Unix socket. Safe to share between tasks.
+/// A client for this machine's `bylined`, which it reaches over a Unix socket. It is safe to share
+/// between tasks.
 public final class DaemonClient: Sendable {
-    /// The socket that it asks.
+    /// The path of the daemon's socket.
     public let socketPath: String
-    /// Told of a daemon of another version, once.
+    /// Called once if the daemon's version differs from the client's.
     private let versionListener = Mutex<(@Sendable (String) -> Void)?>(nil)
     let connections = OpenConnections()
 
-    /// A client of the daemon that listens at `socketPath`, see ``HomeLocation``. It connects with
-    /// each question.
+    /// Creates a client for the daemon at `socketPath` (see ``HomeLocation``). Each request opens
+    /// its own connection.
     public init(socketPath: String) { self.socketPath = socketPath }
 
-    /// Where others may write, they could have put a socket of their own.
+    /// Fails unless root or the expected user listens on the socket. In a directory that other
+    /// users can write to, they could have put a socket of their own.
     private static func requireOwnDaemon(
         on channel: any Channel, at socket: String
     ) -> EventLoopFuture<Void> {
@@ -27,20 +29,21 @@ public final class DaemonClient: Sendable {
         }
     }
 
-    /// Whose daemon it should be: this user's. Root may ask everybody's, which is that of its home.
+    /// Returns the user who should run the daemon: the current user or, for root, which may use any
+    /// user's daemon, the owner of the home.
     private static func owner(of socket: String) -> uid_t {
         var home = stat()
         let directory = URL(fileURLWithPath: socket).deletingLastPathComponent().path
         return geteuid() == 0 && stat(directory, &home) == 0 ? home.st_uid : geteuid()
     }
 
-    /// Has `listener` told, once, when the daemon turns out to be of another version than this
-    /// client: either may lack what the other expects.
+    /// Calls `listener` once if a response shows that the daemon's version differs from the
+    /// client's. Either side may then lack features that the other expects.
     public func onOtherVersion(_ listener: @escaping @Sendable (String) -> Void) {
         versionListener.withLock { $0 = listener }
     }
 
-    /// Looks at what a daemon says it is (RFC 9110, section 10.2.4).
+    /// Compares the version in the `Server` header (RFC 9110, section 10.2.4) with the client's.
     private func checkVersion(_ head: HTTPResponseHead) {
         guard let product = head.headers.first(name: "Server")?.split(separator: "/"),
             product.count == 2, product[0] == "bylined", product[1] != Version.current
@@ -52,23 +55,23 @@ public final class DaemonClient: Sendable {
         listener?(String(product[1]))
     }
 
-    /// `GET /v1/status`.
+    /// Returns the daemon's status (`GET /v1/status`).
     public func status() async throws(ClientError) -> Status {
         try await ask("/v1/status")
     }
 
-    /// `GET /v1/presence`: every member, itself included; or those who edit something of a desk,
-    /// and what.
+    /// Returns the presence of every member, including the local one (`GET /v1/presence`). With
+    /// `desk`, returns only the members who edit that desk's articles, and only those articles.
     public func presence(desk: String? = nil) async throws(ClientError) -> [Presence] {
         try await ask("/v1/presence" + queryText([("desk", desk)]))
     }
 
-    /// `GET /v1/locks`: every article that someone holds or waits for, of one desk or of all.
+    /// Returns all locks and pending claims, or those of one desk (`GET /v1/locks`).
     public func locks(desk: String? = nil) async throws(ClientError) -> [Lock] {
         try await ask("/v1/locks" + queryText([("desk", desk)]))
     }
 
-    /// `GET /v1/locks/{article}`: nil when the article is free.
+    /// Returns an article's lock, or nil if the article is free (`GET /v1/locks/{article}`).
     public func lock(of article: String) async throws(ClientError) -> Lock? {
         do {
             return try await ask("/v1/locks/" + PathSegment.encode(article)) as Lock
@@ -77,8 +80,7 @@ public final class DaemonClient: Sendable {
         }
     }
 
-    /// `GET /v1/history`: who had which article, the newest last, as far as the daemon's journal
-    /// tells.
+    /// Returns the tenures in the daemon's journal, newest last (`GET /v1/history`).
     public func history(_ query: HistoryQuery = HistoryQuery()) async throws(ClientError) -> History
     {
         try await ask(
@@ -90,23 +92,26 @@ public final class DaemonClient: Sendable {
                 ]))
     }
 
-    /// `GET /v1/members`: the roster.
+    /// Returns the roster (`GET /v1/members`).
     public func members() async throws(ClientError) -> [Member] {
         try await ask("/v1/members")
     }
 
-    /// `POST /v1/board/links`: a link with which one browser gets into the board, once.
+    /// Returns a single-use link that gives one browser access to the board (`POST
+    /// /v1/board/links`).
     public func boardLink() async throws(ClientError) -> BoardLink {
         try await ask("/v1/board/links", [String: String]())
     }
 
-    /// `GET /v1/events`: a snapshot first, then what happens. Nothing is read ahead of the caller,
-    /// so memory stays small; a caller that is much too slow gets ``ClientError/tooSlow``.
+    /// Streams a snapshot and then live events (`GET /v1/events`). The stream does not read ahead
+    /// of the caller, so memory use stays small. A caller that falls too far behind gets
+    /// ``ClientError/tooSlow``.
     ///
     /// - Parameters:
-    ///   - filter: what is told.
-    ///   - id: goes on after the event with this id (``EventStream/Iterator/lastID``), as if the
-    ///     stream had never ended; with a new snapshot where the daemon does not know it any more.
+    ///   - filter: selects the events.
+    ///   - id: resumes without a gap after the event with this id
+    ///     (``EventStream/Iterator/lastID``). If the daemon no longer has that event, the stream
+    ///     starts with a new snapshot.
     public func events(
         _ filter: EventFilter = EventFilter(), after id: String? = nil
     ) async throws(ClientError) -> EventStream<Event> {
@@ -114,10 +119,10 @@ public final class DaemonClient: Sendable {
     }
 }
 
-/// What the methods beside each request are made of.
+/// The helpers on which the methods for individual routes are built.
 extension DaemonClient {
-    /// The answer to a GET, or, with a body, to a POST. A refusal is an answer, too, whatever its
-    /// status.
+    /// Sends a GET, or a POST if there is a body, and decodes the response. A refusal that decodes
+    /// as `Answer` is returned, whatever its HTTP status.
     func ask<Answer: Decodable>(
         _ path: String, _ body: (any Encodable)? = nil, method: HTTPMethod? = nil
     ) async throws(ClientError) -> Answer {
@@ -138,7 +143,7 @@ extension DaemonClient {
         }
     }
 
-    /// An answer that lasts as long as it is read.
+    /// Sends a request whose response is a stream of server-sent events.
     func stream<Item: Decodable & Sendable>(
         _ path: String, _ body: (any Encodable)? = nil
     ) async throws(ClientError) -> EventStream<Item> {
@@ -197,7 +202,7 @@ extension DaemonClient {
         throw .api(status: UInt(error.status), error)
     }
 
-    /// `?name=value&...` of the fields that have a value.
+    /// Returns the query string `?name=value&...` for the fields that have a value.
     func queryText(_ fields: [(String, String?)]) -> String {
         let pairs = fields.compactMap { name, value in
             value.map { "\(name)=\(PathSegment.encode($0))" }

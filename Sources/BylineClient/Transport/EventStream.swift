@@ -1,9 +1,9 @@
 internal import NIOCore
 
-/// What a daemon tells for as long as it is read: the newsroom's events, or how a request goes.
-/// Iterate it once.
+/// A stream from the daemon: the newsroom's events, or the progress of a request. Iterate it only
+/// once.
 ///
-/// It ends without an error when the daemon stops in order, and with a ``ClientError`` else.
+/// It ends normally when the daemon shuts down gracefully, and otherwise throws a ``ClientError``.
 public struct EventStream<Element: Decodable & Sendable>: AsyncSequence, Sendable {
     let body: HTTPAnswer.Body
     let socket: String
@@ -13,13 +13,13 @@ public struct EventStream<Element: Decodable & Sendable>: AsyncSequence, Sendabl
         Iterator(chunks: body.makeAsyncIterator(), socket: socket)
     }
 
-    /// Reads one after the other.
+    /// Reads the elements in order.
     public struct Iterator: AsyncIteratorProtocol {
         private var chunks: HTTPAnswer.Body.AsyncIterator
         private let socket: String
         private var parser = ServerSentEventParser()
         private var ready: ArraySlice<ServerSentEventParser.Message> = []
-        /// The id of the last event that had one: a new stream can go on after it.
+        /// The id of the last event that had one. A new stream can resume after it.
         public private(set) var lastID: String?
 
         init(chunks: HTTPAnswer.Body.AsyncIterator, socket: String) {
@@ -27,7 +27,8 @@ public struct EventStream<Element: Decodable & Sendable>: AsyncSequence, Sendabl
             self.socket = socket
         }
 
-        /// The next one; nil when the daemon ended the stream in order. Throws ``ClientError``.
+        /// Returns the next element, or nil when the daemon ends the stream normally. Throws
+        /// ``ClientError``.
         public mutating func next() async throws -> Element? {
             do {
                 while true {

@@ -2,10 +2,10 @@ internal import NIOCore
 internal import NIOHTTP1
 internal import NIOPosix
 
-/// What the daemon answers: a head, and a body that is read no faster than its reader likes.
+/// An HTTP response from the daemon: a head, and a body that is read with backpressure.
 ///
-/// Every question has a connection of its own, which ends with the answer or with whoever reads it:
-/// on a Unix socket that costs less than keeping connections.
+/// Each request has its own connection, which closes when the response ends or its reader stops. On
+/// a Unix socket that is cheaper than a connection pool.
 struct HTTPAnswer: Sendable {
     typealias Body = NIOThrowingAsyncSequenceProducer<
         ByteBuffer, any Error, NIOAsyncSequenceProducerBackPressureStrategies.HighLowWatermark,
@@ -15,20 +15,20 @@ struct HTTPAnswer: Sendable {
     let head: HTTPResponseHead
     let body: Body
 
-    /// One thread for all clients of a program: they mostly wait.
+    /// One thread serves all clients in a process, because they mostly wait.
     private static let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
-    /// Asks, and gives the answer once its head is here.
+    /// Sends a request, and returns the response as soon as its head has arrived.
     ///
     /// - Parameters:
-    ///   - silence: how long the daemon may say nothing.
-    ///   - check: looks at who listens, before anything is said to it.
+    ///   - silence: the read timeout.
+    ///   - check: verifies the listening process before anything is sent to it.
     static func to(
         _ head: HTTPRequestHead, _ body: ByteBuffer?, at socket: String, silence: TimeAmount,
         _ check: @escaping @Sendable (any Channel) -> EventLoopFuture<Void>
     ) async throws -> HTTPAnswer {
         let channel = try await ClientBootstrap(group: loops)
-            // A reader's demand reads.
+            // Read only on demand.
             .channelOption(.autoRead, value: false)
             .connect(unixDomainSocketPath: socket).get()
         let answer = check(channel).flatMap {
@@ -57,9 +57,9 @@ struct HTTPAnswer: Sendable {
         }
     }
 
-    /// The whole body.
+    /// Reads and returns the whole body.
     ///
-    /// - Throws: ``ClientError/badAnswer(_:)`` for more than ``Limits/answerBytes``.
+    /// - Throws: ``ClientError/badAnswer(_:)`` if it exceeds ``Limits/responseBytes``.
     func collect() async throws -> ByteBuffer {
         var whole = ByteBuffer()
         for try await var part in body {
@@ -72,15 +72,16 @@ struct HTTPAnswer: Sendable {
     }
 }
 
-/// Why an answer ended before it was whole.
+/// The reason why a response ended before it was complete.
 private enum Interruption: String, Error, CustomStringConvertible {
-    case silent = "it says nothing"
+    case silent = "it stopped responding"
     case closed = "it closed the connection"
 
     var description: String { rawValue }
 }
 
-/// Has the connection read what the reader of a body asks for, and end with it.
+/// Reads from the connection when the body's consumer wants more, and closes it when the consumer
+/// stops.
 struct BodyDemand: NIOAsyncSequenceProducerDelegate {
     fileprivate let reader: NIOLoopBound<AnswerReader>
     fileprivate let channel: any Channel
@@ -95,7 +96,7 @@ struct BodyDemand: NIOAsyncSequenceProducerDelegate {
     func didTerminate() { channel.close(promise: nil) }
 }
 
-/// Hands on the parts of one answer.
+/// Delivers the head and body of one response.
 private final class AnswerReader: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
 
@@ -134,7 +135,7 @@ private final class AnswerReader: ChannelInboundHandler {
         guard event is IdleStateHandler.IdleStateEvent else {
             return context.fireUserInboundEventTriggered(event)
         }
-        // Who does not read cannot tell whether the daemon is silent.
+        // While reading is paused, a timeout does not mean that the daemon is silent.
         if isWanted { end(Interruption.silent, context) }
     }
 

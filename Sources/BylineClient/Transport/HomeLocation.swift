@@ -2,28 +2,28 @@ public import FoundationEssentials
 internal import Glibc
 internal import PrivateFiles
 
-/// Where a daemon keeps its state and where it listens. Daemon and clients resolve it alike.
+/// The paths of a daemon's state and socket. The daemon and its clients resolve them the same way.
 public struct HomeLocation: Hashable, Sendable {
-    /// The directory of its state, absolute.
+    /// The absolute path of the state directory.
     public let state: String
-    /// Its Unix socket, absolute, at most 107 bytes. It is in the home, so that each home has its
-    /// own, and whoever finds the one finds the other.
+    /// The absolute path of the Unix socket, at most 107 bytes. The socket is inside the home, so
+    /// each home has its own, and either path leads to the other.
     public let socket: String
-    /// The home that was named by `--home` or `$BYLINE_HOME`; nil when by default.
+    /// The home specified by `--home` or `$BYLINE_HOME`; nil for the default home.
     public let named: String?
-    /// The file of its daemon's settings: in a home that was named, else in the user's
+    /// The path of the daemon's settings file: inside a specified home, otherwise in
     /// `$XDG_CONFIG_HOME/byline` (`~/.config/byline`).
     public let settings: String
-    /// Whether ``UserUnit`` runs its daemon.
+    /// Whether the systemd unit ``UserUnit`` manages this home's daemon.
     public let hasUnit: Bool
     /// `$XDG_RUNTIME_DIR/byline/byline.sock`, which the daemon links to ``socket``; nil for a named
     /// home, or without a runtime directory.
     package let socketLink: String?
 
-    /// The home named by `home` (the option `--home`), else by `$BYLINE_HOME`, else the user's:
+    /// Resolves the home from `home` (the option `--home`), then `$BYLINE_HOME`, then the default,
     /// `$XDG_STATE_HOME/byline` (`~/.local/state/byline`).
     ///
-    /// - Throws: ``Obstacle`` when the name is empty or the socket's path too long.
+    /// - Throws: ``Obstacle`` if `home` is empty or the socket's path is too long.
     public init(
         home: String?, environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws(Obstacle) {
@@ -35,7 +35,7 @@ public struct HomeLocation: Hashable, Sendable {
             hasUnit = false
             socketLink = nil
         } else {
-            // XDG Base Directory Specification: a relative path in these variables is no path.
+            // XDG Base Directory Specification: a relative path in these variables is ignored.
             let stateHome = environment["XDG_STATE_HOME"].flatMap(Self.absoluteOnly)
             let userHome =
                 environment["HOME"].flatMap(Self.absoluteOnly)
@@ -73,17 +73,18 @@ public struct HomeLocation: Hashable, Sendable {
     /// The file that lists the folders of `byline folder add`; it is missing if there are none.
     package var folderSettings: String { Self.file("folders.json", in: state) }
 
-    /// How a user starts this home's daemon.
+    /// The command that starts this home's daemon.
     public var startCommand: String {
         hasUnit ? "byline daemon start" : "bylined\(option)"
     }
 
-    /// How a user starts this home's folder watcher.
+    /// The command that starts this home's folder watcher.
     package var watcherCommand: String {
         hasUnit ? "systemctl --user start \(UserUnit.watcher)" : "byline folder watch\(option)"
     }
 
-    /// What names this home to `byline` and `bylined`, after a blank; empty by default.
+    /// The `--home` option that selects this home in `byline` and `bylined`, with a leading space;
+    /// empty for the default home.
     public var option: String { named.map { " --home \($0.quotedForShell)" } ?? "" }
 
     private static func absolute(_ path: String) -> String {

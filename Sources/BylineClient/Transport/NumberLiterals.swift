@@ -88,8 +88,8 @@ enum NumberLiterals {
         bytes[end...].first { $0 > UInt8(ascii: " ") } == UInt8(ascii: ":")
     }
 
-    /// Whether this is a valid number (RFC 8259, section 6) other than a short integer. An invalid
-    /// one stays as it is, for the decoder to refuse.
+    /// Returns whether `literal` is a valid number (RFC 8259, section 6) other than a short
+    /// integer. An invalid number is left for the decoder to reject.
     private static func isAtRisk(_ literal: ArraySlice<UInt8>) -> Bool {
         var rest = literal
         func skip(_ signs: String) -> Bool {

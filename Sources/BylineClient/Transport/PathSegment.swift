@@ -1,10 +1,11 @@
-/// One segment of a URL's path (RFC 3986, section 3.3), for text that may hold any character.
+/// Percent-encoding of arbitrary text as one segment of a URL path (RFC 3986, section 3.3).
 public enum PathSegment {
-    /// A dot is unreserved too, but "." and ".." would be taken for steps in the path.
+    /// A dot is also unreserved, but is escaped so that "." and ".." are not read as dot segments.
     private static let unescaped = Set(
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_~".utf8)
 
-    /// Percent-encodes every byte that is not unreserved, so also `/`, `%` and spaces.
+    /// Percent-encodes every byte except letters, digits, `-`, `_` and `~`. That includes `/`, `%`
+    /// and spaces.
     public static func encode(_ text: String) -> String {
         text.utf8.reduce(into: "") { encoded, byte in
             if unescaped.contains(byte) {
@@ -15,8 +16,8 @@ public enum PathSegment {
         }
     }
 
-    /// The text of a percent-encoded segment; nil when an escape is cut short or not hexadecimal,
-    /// when a byte stands raw that must be escaped, or when the bytes are not UTF-8.
+    /// Decodes a percent-encoded segment. Returns nil if an escape is truncated or not hexadecimal,
+    /// if a byte that must be escaped is not, or if the result is not UTF-8.
     public static func decode(_ segment: some StringProtocol) -> String? {
         var (rest, decoded) = (Array(segment.utf8)[...], [UInt8]())
         while let byte = rest.popFirst() {

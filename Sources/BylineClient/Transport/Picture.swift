@@ -1,6 +1,6 @@
-/// Who is here and who has what, as far as people are told of it.
+/// A client's view of the present members and their locks, built from events.
 package struct Picture: Sendable {
-    /// An article has one lock, and beside it the claims of those who wait for acks.
+    /// Identifies an article's lock or, with `claimant`, one of the article's pending claims.
     private struct Place: Hashable {
         let article: String
         var claimant: String?
@@ -12,7 +12,7 @@ package struct Picture: Sendable {
 
     package init() {}
 
-    /// What the first event of a stream shows.
+    /// Creates the view from the `snapshot` event that starts a stream.
     package init(_ snapshot: Event) {
         for member in snapshot.presence ?? [] where member.state != .gone {
             here[member.member] = member
@@ -20,16 +20,16 @@ package struct Picture: Sendable {
         for lock in snapshot.locks ?? [] { note(lock, of: lock.article) }
     }
 
-    /// An article's lock; nil if it is free or only claimed.
+    /// Returns an article's lock; nil if the article is free or has only pending claims.
     package func lock(of article: String) -> Lock? { locks[Place(article: article)] }
 
     /// The articles that have a lock, in no particular order.
     package var heldArticles: [String] { locks.keys.filter { $0.claimant == nil }.map(\.article) }
 
-    /// A member who is here.
+    /// Returns the member with this id, if it is present.
     package func member(_ id: String) -> Presence? { here[id] }
 
-    /// Takes the locks and members of an event `refreshed`.
+    /// Applies the locks and members of a `refreshed` event.
     package mutating func refresh(with event: Event) {
         for lock in event.locks ?? [] { note(lock, of: lock.article) }
         for member in event.presence ?? [] where member.state != .gone {
@@ -47,18 +47,18 @@ package struct Picture: Sendable {
         if !isPending { locks[Place(article: article)] = lock }
     }
 
-    /// After these an article's lock is that of the event.
+    /// The events whose `lock` replaces the article's lock.
     private static let lockChanges: Set<EventName> = [
         .claimed, .released, .taken, .offered, .given, .orphaned, .restored, .unverified, .verified,
         .pending, .withdrawn, .lost,
     ]
 
-    /// Whether an event tells of something that is in the picture.
+    /// Returns whether `event` concerns state that a snapshot tracks.
     static func shows(_ event: Event) -> Bool {
         lockChanges.contains(event.name) || [.line, .memberHere, .memberGone].contains(event.name)
     }
 
-    /// Gives whether people are told of the difference that this makes.
+    /// Applies `event`, and returns whether it made a change that should be reported to the user.
     @discardableResult
     package mutating func apply(_ event: Event) -> Bool {
         var isOther = false
@@ -79,7 +79,7 @@ package struct Picture: Sendable {
             || zip(places, before).contains { !Self.isSame(locks[$0], $1) }
     }
 
-    /// What makes a lock another one to people.
+    /// Returns whether two locks are the same to a user: they have the same tenure and state.
     private static func isSame(_ one: Lock?, _ other: Lock?) -> Bool {
         isOneTenure(one, other) && one?.state == other?.state
     }
@@ -88,7 +88,7 @@ package struct Picture: Sendable {
         one?.holder.member == other?.holder.member && one?.since == other?.since
     }
 
-    /// The events that lead from here to there, as far as they can be known.
+    /// Returns the events that lead from this snapshot to `next`, as far as they can be derived.
     func changes(to next: Picture) -> [Event] {
         let people = Set(here.keys).symmetricDifference(next.here.keys).sorted().compactMap { key in
             (next.here[key] ?? here[key]).map { Event.member($0, isHere: next.here[key] != nil) }
@@ -125,7 +125,7 @@ package struct Picture: Sendable {
 extension Picture: Encodable {
     private enum CodingKeys: CodingKey { case locks, members }
 
-    /// Writes the locks by article, and who is here.
+    /// Encodes the locks, sorted by article, and the present members.
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         let order = { (lock: Lock) in (lock.article, lock.holder.member) }

@@ -1,9 +1,9 @@
 internal import FoundationEssentials
 
-/// Takes apart a stream of server-sent events (HTML Living Standard, section 9.2.6). It needs no
-/// names: Byline's events name themselves in their JSON.
+/// Parses a stream of server-sent events (HTML Living Standard, section 9.2.6). It ignores event
+/// names, because Byline's events include their name in the JSON.
 struct ServerSentEventParser {
-    /// An event, or an id alone, which stands for all that came before it.
+    /// An event, or only an id, which marks the position after all earlier events.
     struct Message: Equatable {
         var id: String?
         var data: Data?
@@ -12,9 +12,9 @@ struct ServerSentEventParser {
     private var line: [UInt8] = []
     private var message = Message()
 
-    /// Each message that `bytes` completes.
+    /// Parses `bytes`, and returns the messages that they complete.
     ///
-    /// - Throws: ``ClientError/badAnswer(_:)`` when an event is larger than any may be.
+    /// - Throws: ``ClientError/badAnswer(_:)`` if an event exceeds the size limit.
     mutating func feed(_ bytes: some Collection<UInt8>) throws(ClientError) -> [Message] {
         var messages: [Message] = []
         var rest = bytes[...]

@@ -1,8 +1,9 @@
-/// What a reader of events was told so far. After a break of its stream, as when the daemon
-/// restarts, it finds what changed meanwhile, so that each change is told, and told once.
+/// Tracks the events that a reader has reported. After a reconnect, for example when the daemon
+/// restarts, it derives the missed changes, so that each change is reported exactly once.
 public struct WatchMemory: Sendable {
     private var told = Picture()
-    /// What the stream has shown since the break; nil once all that changed is told.
+    /// The state that the new stream has shown since the reconnect; nil once all missed changes are
+    /// reported.
     private var current: Picture?
     private var notices: Set<String> = []
     private var questions: Set<Question> = []
@@ -15,10 +16,11 @@ public struct WatchMemory: Sendable {
         let message: String?
     }
 
-    /// The memory of a reader that was told nothing yet.
+    /// Creates a tracker that has seen no events.
     public init() {}
 
-    /// What is to be told now that a stream brought `event`; every stream begins with a snapshot.
+    /// Processes an event from the stream, and returns the events to report. Every stream must
+    /// begin with a snapshot.
     public mutating func news(_ event: Event) -> [Event] {
         switch event.name {
         case .snapshot:
@@ -30,7 +32,7 @@ public struct WatchMemory: Sendable {
             }
             current = picture
             return emitted.map(Event.emitted)
-        // Nothing that people are told.
+        // These events are not reported to users.
         case .seen, .refreshed: return []
         case .caughtUp:
             guard let current else { return [] }
@@ -42,7 +44,7 @@ public struct WatchMemory: Sendable {
         }
     }
 
-    /// Takes an event in. What a new stream repeats of the last one is no news.
+    /// Records `event`, and returns false if it only repeats something from the previous stream.
     private mutating func isNews(_ event: Event) -> Bool {
         if let action = event.action { return actions.insert(action.emission) }
         let isChange = told.apply(event)

@@ -2,57 +2,58 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import NIOCore
 
-/// Every cap of the local API. Its callers are this user's own programs and pages: the caps are
-/// there so that a program gone wild cannot take the daemon along.
+/// The limits of the local API. Its callers are this user's own programs and pages, so the limits
+/// protect the daemon from a runaway program.
 enum Limits {
-    /// Bytes in a request's body: the largest is a claim of a few hundred bytes.
+    /// Maximum bytes in a request body. Clients enforce the same limit.
     static let bodyBytes = BylineClient.Limits.requestBytes
-    /// Bytes in all of a request's headers: ours have about a hundred.
+    /// Maximum bytes in all headers of a request. Byline's own requests use about a hundred.
     static let headerBytes = 16 * 1024
-    /// Headers in a request.
+    /// Maximum number of headers in a request.
     static let headers = 64
-    /// Connections at once: some tabs, scripts and watchers; more wait in the backlog.
+    /// Maximum concurrent connections, enough for tabs, scripts and watchers. More wait in the
+    /// backlog.
     static let connections = 512
-    /// Connections that wait there.
+    /// The length of the listen backlog.
     static let backlog: Int32 = 256
-    /// What one read takes of a connection. A stream keeps its buffer, so it begins small.
+    /// The buffer for one read from a connection. A stream keeps its buffer, so it starts small.
     static let readBuffer = AdaptiveRecvByteBufferAllocator(
         minimum: 512, initial: 512, maximum: 16 * 1024)
-    /// Bytes that wait for a full socket; all later events wait in the hub's log.
+    /// The bytes that are buffered for a full socket. All later events wait in the hub's log.
     static let unsentBytes = ChannelOptions.Types.WriteBufferWaterMark(low: 1_024, high: 2_048)
-    /// How long a connection may lie idle between two requests.
+    /// The idle timeout between two requests on a connection.
     static let idle = TimeAmount.seconds(60)
-    /// Events by which a reader may be behind; at the next one it is cut off. All readers share
-    /// them: about 3 MiB, or 48 MiB of the longest actions.
+    /// Maximum number of events by which a reader may lag before it is disconnected. All readers
+    /// share these events: about 3 MiB, or 48 MiB with the largest actions.
     static let eventsQueued = 1_024
-    /// Streams of events at once: each event costs a write for each.
+    /// Maximum concurrent event streams. Each event costs one write per stream.
     static let streams = 128
-    /// A stream says this often that it is alive; proxies and clients give up after 30 to 60 s. Who
-    /// has read nothing from one time to the next, though the socket is full, is cut off.
+    /// The interval between a stream's heartbeats. Proxies and clients time out after 30 to 60 s. A
+    /// reader whose socket stays full for a whole interval is disconnected.
     static let heartbeat = Duration.seconds(15)
     /// The heartbeat of a reader that asks for `heartbeat=1`, to notice a stall within seconds.
     static let fastHeartbeat = Duration.seconds(1)
-    /// Random bytes of the name by which links call the board: nobody can visit all names
-    /// beforehand.
+    /// Random bytes in the board's host name, enough that an attacker cannot visit every name in
+    /// advance.
     static let boardHostBytes = 6
     /// Ports that the board tries when the system chooses: one that is free on 127.0.0.1 is rarely
     /// taken on ::1.
     static let boardPortAttempts = 8
-    /// Bytes of a link's code: 128 bits cannot be guessed.
+    /// Bytes in a link's code. 128 bits cannot be guessed.
     static let boardCodeBytes = 16
-    /// How long a link is good: a browser opens it at once, a person may fetch it from elsewhere.
+    /// How long a link is valid. A browser opens it at once, but a person may need time to copy it.
     static let boardCodeLifetime = Duration.seconds(5 * 60)
-    /// Links that are good at once: who asks for more has lost the older ones.
+    /// Maximum number of valid links. A new link beyond that invalidates the oldest.
     static let boardCodes = 16
-    /// Bytes of a token.
+    /// Bytes in an access token.
     static let boardTokenBytes = 32
-    /// Seconds for which a token is good unused: a page that was open before a holiday is let in
-    /// anew.
+    /// Seconds after which an unused token expires. A page left open over a holiday needs a new
+    /// link.
     static let boardTokenLifetime: TimeInterval = 7 * 86_400
-    /// Seconds between two notes of a token's use: each is a write to the disk.
+    /// Minimum seconds between two recorded uses of a token, because each is a disk write.
     static let boardTokenNoting: TimeInterval = 3_600
-    /// Tokens that are good at once: one a tab, and some that nobody uses any more.
+    /// Maximum number of valid tokens: one per tab, plus some abandoned ones.
     static let boardTokens = 64
-    /// Characters of what somebody sent that an error's message quotes.
+    /// Maximum characters of the caller's input that an error message quotes.
     static let quotedCharacters = 64
 }

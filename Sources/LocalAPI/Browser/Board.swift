@@ -2,22 +2,23 @@ public import BylineClient
 internal import Foundation
 internal import Synchronization
 
-/// What `POST /v1/board/token` takes: a link's code.
+/// The body of `POST /v1/board/token`: the code from a board link.
 struct BoardTokenRequest: Codable {
     let code: String
 }
 
-/// What a page shows with each request from then on, as `Authorization: Bearer TOKEN`.
+/// The access token that a page sends with every later request, as `Authorization: Bearer TOKEN`.
 struct BoardToken: Codable {
     let token: String
 }
 
-/// The board: the daemon's page for browsers, and the API as its page uses it, on loopback TCP.
+/// The board: the daemon's web page and the API that the page uses, served on loopback TCP.
 public final class Board: Sendable {
-    /// Next to the newsroom's own port, 7947, else wherever there is room.
+    /// The default ports: the one after the newsroom's port 7947, then any free port.
     public static let usualPorts: [UInt16] = [7948, 0]
 
-    /// Pages that were let in by an earlier run's name go on under it.
+    /// Any host name with this prefix is accepted, so pages opened during an earlier run keep
+    /// working.
     static let hostPrefix = "board-"
 
     enum State: Equatable {
@@ -29,18 +30,19 @@ public final class Board: Sendable {
     let ports: [UInt16]
     let keys: BoardKeys
     private let origins: Set<String>
-    /// What links call the board in this run. Whoever had its port while no daemon ran may have
-    /// left a service worker with the browser, and that would answer in the board's stead; but none
-    /// can be where no page ever was.
+    /// The random host name that links use in this run. A program that had the port while no daemon
+    /// ran could have installed a service worker that answers instead of the board. A new origin
+    /// cannot have one.
     private let host = "\(hostPrefix)\(BoardKeys.secret(bytes: Limits.boardHostBytes)).localhost"
     private let state = Mutex(State.starting)
 
-    /// A board that is not served yet; see ``LocalServer``.
+    /// Creates a board. ``LocalServer`` serves it.
     ///
     /// - Parameters:
-    ///   - ports: where it is to listen, the first that is free; nowhere if there are none.
-    ///   - origins: other pages that may use the API, with a token as the board's own page.
-    ///   - home: the daemon's directory, where it is kept who was let in.
+    ///   - ports: the ports to try, in order. An empty list disables the board.
+    ///   - origins: other origins whose pages may use the API, with a token like the board's own
+    ///     page.
+    ///   - home: the daemon's directory, in which the digests of issued tokens are stored.
     public convenience init(
         ports: [UInt16] = usualPorts, allowing origins: [WebOrigin] = [], home: String? = nil
     ) {
@@ -54,12 +56,12 @@ public final class Board: Sendable {
         self.origins = Set(origins.map(\.description))
     }
 
-    /// Where it is, or why it is nowhere.
+    /// The board's address, or the reason why it is unavailable.
     public var status: BoardStatus {
         switch state.withLock({ $0 }) {
         case .starting where ports.isEmpty:
             BoardStatus(url: nil, message: "off: bylined runs with --no-board")
-        case .starting: BoardStatus(url: nil, message: "it is about to start; ask again")
+        case .starting: BoardStatus(url: nil, message: "it is still starting; try again")
         case .listening(let port): BoardStatus(url: "http://127.0.0.1:\(port)/")
         case .failed(let message): BoardStatus(url: nil, message: message)
         }
@@ -80,7 +82,7 @@ public final class Board: Sendable {
 
     func note(_ new: State) { state.withLock { $0 = new } }
 
-    /// A link that is good once.
+    /// Returns a single-use link.
     func link() throws(APIError) -> BoardLink {
         guard let port = listeningPort else {
             throw .unavailable("there is no board: \(status.message ?? "")")
@@ -96,8 +98,8 @@ public final class Board: Sendable {
             let (seconds, _) = Limits.boardCodeLifetime.components
             throw APIError(
                 .unauthorized,
-                "this link's code was used, is older than \(seconds / 60) minutes, or is none of "
-                    + "this daemon's; run `byline board` for a new link")
+                "this link's code was already used, is older than \(seconds / 60) minutes, or was "
+                    + "not issued by this daemon; run `byline board` for a new link")
         }
         return BoardToken(token: token)
     }

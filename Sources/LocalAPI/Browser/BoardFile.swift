@@ -1,29 +1,29 @@
 internal import Foundation
 internal import PrivateFiles
 
-/// What the board keeps in the home, so that open pages outlive a restart of the daemon. It holds
-/// no secret: from a digest nobody finds the token. Where it cannot be read or written, tabs are
-/// let in anew after a restart, and nothing else is lost.
+/// The board's state in the home, which lets open pages keep working after a daemon restart. It
+/// holds no secrets, only digests of tokens. If it cannot be read or written, the only effect is
+/// that tabs need a new link after a restart.
 struct BoardFile: Sendable {
-    /// A token that was given to a page.
+    /// A token that was issued to a page.
     struct Token: Codable, Equatable {
-        /// Its SHA-256 digest.
+        /// The token's SHA-256 digest.
         let digest: Data
-        /// When it was shown last, as far as it was noted.
+        /// The last recorded use of the token.
         let used: Date
     }
 
     struct Content: Codable {
-        /// Where pages look for the daemon.
+        /// The port at which open pages expect the daemon.
         var port: UInt16?
-        /// The longest unused first.
+        /// The tokens, least recently used first.
         var tokens: [Token] = []
     }
 
     let path: String
     private let home: PinnedFile
 
-    /// The file `board.json` of a home.
+    /// Refers to the file `board.json` in `home`.
     init(home: String) {
         path = home + "/board.json"
         self.home = PinnedFile(home + "/.")
@@ -36,8 +36,8 @@ struct BoardFile: Sendable {
         return (try? JSONDecoder().decode(Content.self, from: data)) ?? Content()
     }
 
-    /// Replaces the file whole; it is the owner's alone. Writes nothing after the home was moved
-    /// aside, because the path may then belong to another daemon.
+    /// Replaces the whole file, accessible only to its owner. Writes nothing after the home was
+    /// moved aside, because the path may then belong to another daemon.
     func write(_ content: Content) {
         guard home.isInPlace, let data = try? JSONEncoder().encode(content) else { return }
         if !isOwn { unlink(path) }
@@ -45,7 +45,7 @@ struct BoardFile: Sendable {
             atPath: path, contents: data, attributes: [.posixPermissions: 0o600])
     }
 
-    /// False where another user may have left something, as a link to a file that is not to be
-    /// replaced.
+    /// False if another user may have planted the file, for example as a link to a file that must
+    /// not be overwritten.
     private var isOwn: Bool { (try? PrivateFile.check(path, isSecret: false)) != nil }
 }

@@ -3,11 +3,11 @@ internal import Crypto
 internal import Foundation
 internal import Synchronization
 
-/// The codes of links and the tokens that they were redeemed for, as SHA-256 digests. Codes are
-/// void when the daemon ends; tokens are kept in a ``BoardFile``, so that open pages go on then.
+/// The SHA-256 digests of link codes and of the tokens that they were redeemed for. Codes are lost
+/// when the daemon exits. Tokens persist in a ``BoardFile``, so that open pages keep working.
 ///
-/// Attempts to guess are not counted: a code has 128 random bits, so among the few that are good at
-/// once a billion guesses a second would take longer than the universe is old.
+/// Guesses are not rate-limited. A code has 128 random bits and few are valid at once, so a billion
+/// guesses a second would take longer than the age of the universe.
 final class BoardKeys: Sendable {
     private struct Code {
         let digest: SHA256.Digest
@@ -15,7 +15,7 @@ final class BoardKeys: Sendable {
     }
 
     private struct State {
-        /// The oldest first.
+        /// The valid codes, oldest first.
         var codes: [Code] = []
         var kept: BoardFile.Content
     }
@@ -25,11 +25,11 @@ final class BoardKeys: Sendable {
     private let now: @Sendable () -> ContinuousClock.Instant
     private let date: @Sendable () -> Date
 
-    /// The tokens that `file` keeps, and no codes yet.
+    /// Loads the tokens from `file`, and starts with no codes.
     ///
     /// - Parameters:
-    ///   - now: codes age by it; it goes on while the machine sleeps.
-    ///   - date: tokens age by it, which goes on while the daemon is away, too.
+    ///   - now: the clock for code expiry. It advances while the machine sleeps.
+    ///   - date: the clock for token expiry. It also advances while the daemon is not running.
     init(
         file: BoardFile? = nil,
         now: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
@@ -41,7 +41,7 @@ final class BoardKeys: Sendable {
         state = Mutex(State(kept: file?.read() ?? BoardFile.Content()))
     }
 
-    /// Where pages that may come back look for the daemon; nil where there is none.
+    /// The port at which pages with a valid token expect the daemon; nil if no token is valid.
     var port: UInt16? {
         let oldest = date() - Limits.boardTokenLifetime
         return state.withLock { state in
@@ -51,8 +51,8 @@ final class BoardKeys: Sendable {
 
     func note(port: UInt16) { change { $0.port = port } }
 
-    /// A code that is good once, for ``Limits/boardCodeLifetime``. The oldest falls for it where
-    /// there are as many as may be.
+    /// Returns a single-use code that is valid for ``Limits/boardCodeLifetime``. At the limit on
+    /// codes, it evicts the oldest.
     func code() -> String {
         let code = Self.secret(bytes: Limits.boardCodeBytes)
         let end = now() + Limits.boardCodeLifetime
@@ -63,8 +63,8 @@ final class BoardKeys: Sendable {
         return code
     }
 
-    /// A token for a code, which is void from then on; nil when it was so before. The longest
-    /// unused token falls for it where there are as many as may be.
+    /// Exchanges a code for a token and invalidates the code. Returns nil if the code is invalid.
+    /// At the limit on tokens, it evicts the least recently used.
     func redeem(_ code: String) -> String? {
         let digest = Self.digest(code)
         let token = Self.secret(bytes: Limits.boardTokenBytes)
@@ -87,7 +87,7 @@ final class BoardKeys: Sendable {
         return token
     }
 
-    /// Whether `token` is good; noted as its last use.
+    /// Returns whether `token` is valid, and records the use.
     func admits(_ token: some StringProtocol) -> Bool {
         let digest = Self.digest(token)
         let date = date()
@@ -112,7 +112,7 @@ final class BoardKeys: Sendable {
         }
     }
 
-    /// Random bytes of the system's generator, which is a cryptographic one, in hexadecimal.
+    /// Returns `count` bytes from the system's cryptographic random generator, in hexadecimal.
     static func secret(bytes count: Int) -> String {
         (0..<count).map { _ in String(format: "%02x", UInt8.random(in: .min ... .max)) }.joined()
     }

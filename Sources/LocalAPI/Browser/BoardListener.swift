@@ -5,7 +5,8 @@ internal import Logging
 struct BoardListener: Sendable {
     let api: ServedAPI
 
-    /// Serves until graceful shutdown; calls `onSettled` once it listens, or has given up.
+    /// Serves until graceful shutdown. Calls `onSettled` once the board is listening or has failed
+    /// to.
     func run(onSettled: @escaping @Sendable () -> Void) async {
         var problem: String?
         for port in ports {
@@ -14,8 +15,8 @@ struct BoardListener: Sendable {
             } catch {
                 if Task.isCancelled { break }
                 problem =
-                    "the board cannot listen at \(error); give another port with "
-                    + "`bylined --board-port`, or none with --no-board"
+                    "the board cannot listen at \(error); choose another port with "
+                    + "`bylined --board-port`, or disable the board with --no-board"
             }
         }
         if let problem {
@@ -27,7 +28,7 @@ struct BoardListener: Sendable {
 
     private var ports: [UInt16] {
         let usual = api.board.ports
-        // Open pages look for the daemon where it was.
+        // Try the previous port first, because open pages reconnect to it.
         guard usual == Board.usualPorts, let last = api.board.keys.port else { return usual }
         return [last] + usual
     }

@@ -2,19 +2,19 @@ internal import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// The board's page, and the module for other pages: files that the program carries in itself.
+/// The board's page and the module for other pages. The files are embedded in the executable.
 enum BoardPage {
     private struct File {
         var type = "text/javascript; charset=utf-8"
         let bytes: [UInt8]
     }
 
-    /// Whether the page has a file of that name, such as `board.js`.
+    /// Returns whether the page has a file with this name, such as `board.js`.
     static func has(_ name: String) -> Bool {
         !name.isEmpty && files[name] != nil
     }
 
-    /// The file that a call asks for.
+    /// Returns the file that `call` requests.
     static func file(for call: Call) -> Response {
         guard let file = files[String(call.request.path.dropFirst())] else {
             return Response(status: .notFound)
@@ -41,12 +41,13 @@ enum BoardPage {
         "newsroom.js": File(bytes: PackageResources.newsroom_js),
         "people.js": File(bytes: PackageResources.people_js),
         "words.js": File(bytes: PackageResources.words_js),
-        // A page that outlives an upgrade can tell.
+        // Lets an open page detect that the daemon was upgraded.
         "version.js": File(bytes: Array("export const version = \"\(Version.current)\";\n".utf8)),
     ]
 
-    /// The page is its own script and style and talks to its own daemon, whatever text of other
-    /// members gets into it; nobody frames it, and nobody learns its address.
+    /// Security headers. Even if another member's text is injected into the page, it can use only
+    /// its own scripts and styles and connect only to its own daemon. It cannot be framed and sends
+    /// no referrer.
     private static let headers: HTTPHeaders = [
         "Content-Security-Policy":
             "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "

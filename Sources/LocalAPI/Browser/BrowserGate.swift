@@ -1,31 +1,33 @@
 internal import BylineClient
 internal import NIOHTTP1
 
-/// The board's: for browsers on this machine, where any page may knock.
+/// Access control for the board. Any web page in a local browser can send requests to it, so the
+/// board requires all of the following:
 ///
-/// - The connection is this user's own (``PeerCheck``): a link can be seen by others while a
-///   browser is started with it (`ps`), and is good for nothing in their hands.
-/// - `Host` is what the board is called, so that a name of somebody else's that was pointed here
-///   (DNS rebinding) finds nothing. Its links call it `board-RANDOM.localhost`, see ``Board``.
-///   Pages that were allowed by name may call it `ANYTHING.localhost`: a browser counts its
-///   connections by name, and so each tab has its own.
-/// - `Origin` and `Sec-Fetch-Site` are the board's own, or an origin that was allowed by name.
-/// - What may change something says that it is JSON, which no form and no "simple" request (Fetch
-///   Standard, section 2.2.2) can say without asking first.
-/// - A token that only a link of this daemon's gives.
+/// - The connection belongs to this user (``PeerCheck``). Other users can see a link in `ps` while
+///   a browser starts, and this check makes it useless to them.
+/// - `Host` is one of the board's names, which defeats DNS rebinding. Links use
+///   `board-RANDOM.localhost` (see ``Board``). Pages of allowed origins may use
+///   `ANYTHING.localhost`: browsers limit connections per host name, so this gives each tab its own
+///   limit.
+/// - `Origin` and `Sec-Fetch-Site` show the board's own origin or an explicitly allowed one.
+/// - A POST declares a JSON body. Forms and "simple" requests (Fetch Standard, section 2.2.2)
+///   cannot do that without a preflight.
+/// - The request has a token, which can be obtained only with a link from this daemon.
 struct BrowserGate: Gate {
     let board: Board
 
     func admit(_ request: Request) throws(APIError) -> Response? {
         guard let port = board.listeningPort else {
-            throw .unavailable("the board is about to start; ask again")
+            throw .unavailable("the board is still starting; try again")
         }
         let hosts = ["127.0.0.1:\(port)", "localhost:\(port)"]
-        // Two Host fields come as one text, which is no name of the board's.
+        // Multiple Host headers are joined into one string, which matches none of the board's
+        // names.
         let host = request.field("host") ?? ""
         let misdirected = APIError(
             .misdirected,
-            "this is \(hosts.joined(separator: " or ")), and not "
+            "the board's host is \(hosts.joined(separator: " or ")), not "
                 + "\"\(host.prefix(Limits.quotedCharacters))\"; run `byline board` for a link")
         let isLabelled = Self.isLabelled(host, port: port)
         let isOwn = hosts.contains(host) || isLabelled && host.hasPrefix(Board.hostPrefix)
@@ -57,9 +59,10 @@ struct BrowserGate: Gate {
         else {
             throw APIError(
                 .unauthorized,
-                "the request shows no token of this daemon's, which forgets those not used for "
-                    + "seven days; run `byline board` for a link, whose code "
-                    + "POST /v1/board/token takes"
+                """
+                the request has no valid access token (tokens expire after seven days without \
+                use); run `byline board` for a link, and send its code to POST /v1/board/token
+                """
             )
         }
     }
@@ -75,8 +78,8 @@ struct BrowserGate: Gate {
         response.headers.add(name: "Vary", value: "Origin")
     }
 
-    /// Whether a host is `LABEL.localhost`, which browsers take for this machine (RFC 6761, section
-    /// 6.3), at this port.
+    /// Returns whether `host` is `LABEL.localhost` with this port. Browsers resolve such names to
+    /// this machine (RFC 6761, section 6.3).
     private static func isLabelled(_ host: String, port: Int) -> Bool {
         let end = ".localhost:\(port)"
         let label = host.dropLast(end.count)
@@ -84,7 +87,9 @@ struct BrowserGate: Gate {
             && label.allSatisfy("abcdefghijklmnopqrstuvwxyz0123456789-".contains)
     }
 
-    /// - Returns: whether another page was allowed by name.
+    /// Rejects requests from other origins unless they are allowed.
+    ///
+    /// - Returns: whether the request comes from an explicitly allowed origin.
     private func checkOrigin(
         of request: Request, at host: String
     ) throws(APIError) -> Bool {
@@ -93,7 +98,7 @@ struct BrowserGate: Gate {
             guard origin == "http://\(host)" else {
                 throw .forbidden(
                     "pages of \"\(origin.prefix(Limits.quotedCharacters))\" may not use the board; "
-                        + "allow them with `bylined --allow-origin ORIGIN` if they should")
+                        + "to allow them, run `bylined --allow-origin ORIGIN`")
             }
         }
         guard ["same-origin", "none", nil].contains(request.field("sec-fetch-site")) else {
@@ -105,25 +110,26 @@ struct BrowserGate: Gate {
     }
 
     private func checkType(of request: Request) throws(APIError) {
-        // Before any other method that may change something, browsers ask.
+        // Browsers send a preflight before every other method that can change state.
         guard request.method == .POST else { return }
         let type = request.field("content-type") ?? ""
         let essence = type.prefix { $0 != ";" }.lowercased()
         guard essence.split(separator: " ") == ["application/json"] else {
             throw APIError(
                 .notJSON,
-                "POST takes JSON only, with a body or without; send Content-Type: application/json")
+                "a POST must declare JSON, even without a body; send Content-Type: application/json"
+            )
         }
     }
 
-    /// What a browser asks before another page's request (Fetch Standard, section 4.8).
+    /// Returns the response to a CORS preflight request (Fetch Standard, section 4.8).
     private static func preflight(_ request: Request) -> Response {
         var headers: HTTPHeaders = [
             "Access-Control-Allow-Methods": "GET, POST, DELETE",
             "Access-Control-Allow-Headers": "Authorization, Content-Type, Last-Event-ID",
             "Access-Control-Max-Age": "600",
         ]
-        // A page from elsewhere that asks this machine, see Private Network Access (WICG).
+        // A remote page is requesting access to this machine. See Private Network Access (WICG).
         if request.field("access-control-request-private-network") == "true" {
             headers.add(name: "Access-Control-Allow-Private-Network", value: "true")
         }

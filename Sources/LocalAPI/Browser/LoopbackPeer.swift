@@ -1,11 +1,12 @@
 internal import Glibc
 internal import NIOCore
 
-/// Whose the other end of a TCP connection on this machine is. The kernel looks up this one
-/// connection (sock_diag(7)), however many there are.
+/// Finds the user who owns the other end of a local TCP connection. The kernel looks up the single
+/// connection (sock_diag(7)), so the cost does not depend on the number of connections.
 enum LoopbackPeer {
-    /// The user whose socket is at `peer` and connected to `local`, both IPv4 or both IPv6; nil if
-    /// there is no such socket, or if the kernel has no module `tcp_diag`.
+    /// Returns the user whose socket is bound to `peer` and connected to `local`, which must be
+    /// both IPv4 or both IPv6. Returns nil if there is no such socket or the kernel lacks the
+    /// `tcp_diag` module.
     static func user(at peer: SocketAddress?, connectedTo local: SocketAddress?) -> uid_t? {
         guard let peer = Endpoint(peer), let local = Endpoint(local), peer.family == local.family
         else { return nil }
@@ -16,22 +17,23 @@ enum LoopbackPeer {
         let question = question(peer, local)
         guard send(netlink, question, question.count, 0) == question.count else { return nil }
         var answer = [UInt8](repeating: 0, count: Netlink.answerBytes)
-        // The kernel has answered by now.
+        // The kernel replies synchronously, so there is no need to wait.
         let count = recv(netlink, &answer, answer.count, Int32(MSG_DONTWAIT))
         return answer.withUnsafeBytes { answer in
             guard count >= Netlink.inode + 4,
                 answer.loadUnaligned(fromByteOffset: 4, as: UInt16.self) == Netlink.byFamily,
-                // For want of a connection the kernel names whoever listens at that port.
+                // If no connection matches, the kernel returns the socket that listens on that
+                // port.
                 answer[Netlink.state] != Netlink.listens,
-                // A socket that nobody has open any more has no inode, and no user either.
+                // A socket that no process has open any more has no inode and no owner.
                 answer.loadUnaligned(fromByteOffset: Netlink.inode, as: UInt32.self) != 0
             else { return nil }
             return answer.loadUnaligned(fromByteOffset: Netlink.user, as: UInt32.self)
         }
     }
 
-    /// Numbers of linux/netlink.h, linux/sock_diag.h and linux/inet_diag.h, which Glibc's module
-    /// leaves out.
+    /// Constants from linux/netlink.h, linux/sock_diag.h and linux/inet_diag.h, which Glibc's
+    /// module omits.
     private enum Netlink {
         static let sockDiag: Int32 = 4
         static let byFamily: UInt16 = 20
@@ -39,16 +41,16 @@ enum LoopbackPeer {
         static let headBytes = 16
         /// `TCP_LISTEN` of netinet/tcp.h.
         static let listens: UInt8 = 10
-        /// Where an answer (`struct inet_diag_msg` behind the head) has the state, the user and the
-        /// inode.
+        /// The offsets of the state, user and inode in a reply (`struct inet_diag_msg` after the
+        /// header).
         static let state = headBytes + 1
         static let user = headBytes + 64
         static let inode = headBytes + 68
-        /// More than the kernel says of a socket.
+        /// The receive buffer's size, larger than any reply about one socket.
         static let answerBytes = 4_096
     }
 
-    /// One end of a connection as `struct inet_diag_sockid` has it, in network byte order.
+    /// One end of a connection as in `struct inet_diag_sockid`, in network byte order.
     private struct Endpoint {
         let family: Int32
         let port: in_port_t
@@ -68,13 +70,13 @@ enum LoopbackPeer {
         }
     }
 
-    /// `struct nlmsghdr` and `struct inet_diag_req_v2`.
+    /// Returns the netlink request: a `struct nlmsghdr` and a `struct inet_diag_req_v2`.
     private static func question(_ peer: Endpoint, _ local: Endpoint) -> [UInt8] {
         var request = [UInt8(peer.family), UInt8(IPPROTO_TCP), 0, 0]
-        // In any state.
+        // Match any state.
         request += bytes(of: UInt32.max) + bytes(of: peer.port) + bytes(of: local.port)
         request += peer.address + local.address
-        // On any interface, with any cookie.
+        // Match any interface and any cookie.
         request += bytes(of: UInt32.zero) + bytes(of: UInt64.max)
         let length = UInt32(Netlink.headBytes + request.count)
         return bytes(of: length) + bytes(of: Netlink.byFamily) + bytes(of: Netlink.isRequest)

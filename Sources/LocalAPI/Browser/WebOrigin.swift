@@ -6,14 +6,14 @@ public struct WebOrigin: Hashable, Sendable, CustomStringConvertible {
     /// The origin, byte for byte.
     public let description: String
 
-    /// Reads `scheme://host[:port]`.
+    /// Parses `scheme://host[:port]`.
     ///
-    /// - Throws: ``Obstacle`` for anything that no browser ever sends.
+    /// - Throws: ``Obstacle`` if a browser would never send `text` as an origin.
     public init(_ text: String) throws(Obstacle) {
         if let cause = Self.fault(of: text) {
             throw Obstacle(
-                "\"\(text.prefix(Limits.quotedCharacters))\" is no origin: \(cause); write it as a "
-                    + "browser does, scheme://host or scheme://host:port, such as "
+                "\"\(text.prefix(Limits.quotedCharacters))\" is not a valid origin: \(cause); "
+                    + "write it as a browser does, scheme://host or scheme://host:port, such as "
                     + "https://cms.example")
         }
         description = text
@@ -26,7 +26,7 @@ public struct WebOrigin: Hashable, Sendable, CustomStringConvertible {
             let defaultPort = defaultPorts[String(text[..<mark.lowerBound])]
         else { return "it does not begin with http:// or https://" }
         let rest = text[mark.upperBound...]
-        if rest.contains("/") { return "there is a slash behind its host" }
+        if rest.contains("/") { return "it has a slash after the host" }
         let isIPv6 = rest.hasPrefix("[")
         let host = isIPv6 ? rest.prefix { $0 != "]" } : rest.prefix { $0 != ":" }
         var port = rest.dropFirst(host.count)
@@ -40,7 +40,7 @@ public struct WebOrigin: Hashable, Sendable, CustomStringConvertible {
         }
         guard !port.isEmpty else { return nil }
         guard port.popFirst() == ":", let number = UInt16(port), number > 0, port == "\(number)"
-        else { return "its port is no number from 1 to 65535" }
-        return port == defaultPort ? "its port is the usual one, which browsers leave out" : nil
+        else { return "its port is not a number from 1 to 65535" }
+        return port == defaultPort ? "its port is the default, which browsers omit" : nil
     }
 }

@@ -1,12 +1,12 @@
 public import BylineClient
 internal import Synchronization
 
-/// The last events, in one log for all readers. A reader has a cursor in it and no queue, so a slow
-/// one costs nobody else anything, and whoever comes back goes on where it was.
+/// A log of recent events that all readers share. Each reader has a cursor instead of a queue, so a
+/// slow reader does not affect the others, and a reader that reconnects can resume.
 ///
-/// A reader that falls out of the log gets ``Event/overflow`` as its last event.
+/// A reader that falls too far behind gets ``Event/overflow`` as its last event.
 public final class EventHub: Sendable {
-    /// One reader's place in the log.
+    /// One reader's position in the log.
     public struct Cursor: Sendable {
         enum Step {
             case tell(ToldEvent)
@@ -17,22 +17,22 @@ public final class EventHub: Sendable {
         fileprivate let hub: EventHub
         fileprivate let key: UInt64
 
-        /// Takes what comes next.
+        /// Advances the cursor, and returns the reader's next step.
         func next() -> Step { hub.state.withLock { $0.next(for: key) } }
 
-        /// Has `wake` called, by whoever publishes, whenever there may be something next.
+        /// Registers `wake`, which the publisher calls whenever a new step may be available.
         func onNews(_ wake: @escaping @Sendable () -> Void) {
             hub.state.withLock { $0.readers[key]?.wake = wake }
         }
 
-        /// Nobody reads any more.
+        /// Unsubscribes the reader.
         func close() { _ = hub.state.withLock { $0.readers.removeValue(forKey: key) } }
     }
 
     private struct Reader {
-        /// What it is told before all else, the last first.
+        /// The events to send before those in the log, in reverse order.
         var beginning: [ToldEvent]
-        /// The number of the last event that it has passed; nil once it is cut off.
+        /// The sequence number of the last event that the reader passed; nil after an overflow.
         var place: Int?
         let wants: @Sendable (Event) -> Bool
         var wake: @Sendable () -> Void = {}
@@ -45,13 +45,14 @@ public final class EventHub: Sendable {
     private struct State {
         var readers: [UInt64: Reader] = [:]
         var lastKey: UInt64 = 0
-        /// How many events there were when the hub finished; nil until then.
+        /// The value of `count` when the hub finished; nil until then.
         var end: Int?
-        /// How many events there were.
+        /// The total number of published events.
         var count = 0
-        /// The last of them.
+        /// The most recent events.
         var log: [ToldEvent] = []
-        /// Ids of another run's events, or from before a gap, mean nothing here.
+        /// The random prefix of event ids. It invalidates ids from another run or from before a
+        /// gap.
         var run = EventHub.newRun
 
         var lastID: String { run + "-" + String(count) }
@@ -68,7 +69,7 @@ public final class EventHub: Sendable {
             return end == nil ? .wait : .end
         }
 
-        /// Forgets what neither the slowest reader needs nor one who comes back.
+        /// Drops the events that neither the slowest reader nor a reconnecting reader needs.
         mutating func trim(capacity: Int) {
             var needed = capacity / 4
             for (key, reader) in readers {
@@ -86,21 +87,21 @@ public final class EventHub: Sendable {
     private let capacity: Int
     private let state = Mutex(State())
 
-    /// A hub without readers, each of whom may be so many events behind. A quarter of them is kept
-    /// for whoever comes back.
+    /// Creates a hub whose readers may fall up to `capacity` events behind. A quarter of that
+    /// number is always retained for readers that reconnect.
     package init(capacity: Int? = nil) { self.capacity = capacity ?? Limits.eventsQueued }
 
-    /// How many readers follow it.
+    /// The number of active readers.
     public var count: Int { state.withLock { $0.readers.values.count { $0.place != nil } } }
 
-    /// How many have subscribed so far.
+    /// The total number of subscriptions so far.
     public var beginnings: UInt64 { state.withLock { $0.lastKey } }
 
-    /// A cursor that begins with `first` (a snapshot, then what this reader was not told yet) and
-    /// goes on with every event published from now on.
-    /// Call it where no event can come between taking the snapshot and this call.
+    /// Returns a cursor that yields `first` (a snapshot, then any events that this reader has not
+    /// received yet) and then every event published from now on. No event may be published between
+    /// taking the snapshot and this call.
     ///
-    /// - Parameter wants: picks from those.
+    /// - Parameter wants: filters the published events.
     public func subscribe(
         startingWith first: [Event],
         where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
@@ -108,7 +109,8 @@ public final class EventHub: Sendable {
         state.withLock { add(startingWith: first.map { ToldEvent($0) }, wants, to: &$0) }
     }
 
-    /// A cursor at every event after the one with this id; nil where some of them are not kept.
+    /// Returns a cursor that resumes after the event `id`; nil if the log lacks any of the events
+    /// since then.
     public func subscribe(
         after id: String, where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
     ) -> Cursor? {
@@ -124,7 +126,7 @@ public final class EventHub: Sendable {
         }
     }
 
-    /// Adds `event` to the log, and wakes its readers. Never waits.
+    /// Appends `event` to the log and wakes the readers. Never blocks.
     public func publish(_ event: Event) {
         change { state in
             state.count += 1
@@ -133,7 +135,8 @@ public final class EventHub: Sendable {
         }
     }
 
-    /// Has every reader begin anew: not all that happened was published.
+    /// Ends every stream with an overflow, so that readers start again from a snapshot. Call it
+    /// when some events were not published.
     public func beginAnew() {
         change { state in
             (state.run, state.log) = (Self.newRun, [])
@@ -141,7 +144,8 @@ public final class EventHub: Sendable {
         }
     }
 
-    /// Ends every stream, after what was published; new ones end after their beginning.
+    /// Ends every stream after the events published so far. New streams end after their initial
+    /// events.
     public func finish() { change { $0.end = $0.end ?? $0.count } }
 
     private static var newRun: String { String(UInt64.random(in: .min ... .max), radix: 16) }

@@ -1,6 +1,6 @@
 public import BylineClient
 
-/// What one stream of server-sent events tells its reader.
+/// The source of one stream of server-sent events.
 public struct Feed: Sendable {
     enum Source {
         case events(EventHub.Cursor)
@@ -10,10 +10,10 @@ public struct Feed: Sendable {
     let source: Source
     /// Whether the reader gets a heartbeat every second.
     var hasFastHeartbeat = false
-    /// Tells the daemon that nobody reads any more; called exactly once.
+    /// Notifies the daemon that the reader has disconnected. Called exactly once.
     var close: @Sendable () -> Void
 
-    /// The newsroom's events from a cursor on.
+    /// Creates a feed of the newsroom's events, starting at `cursor`.
     public init(
         _ cursor: EventHub.Cursor, hasFastHeartbeat: Bool = false,
         onClose close: @escaping @Sendable () -> Void = {}
@@ -26,8 +26,8 @@ public struct Feed: Sendable {
         }
     }
 
-    /// How one request goes. Its answers have no ids: whoever asks again with the same session
-    /// keeps its place without one.
+    /// Creates a feed of the progress of one request. Its responses need no ids, because a client
+    /// that repeats the request with the same session keeps its position in line.
     public init(
         _ answers: AsyncStream<LockAnswer>, onClose close: @escaping @Sendable () -> Void = {}
     ) {

@@ -3,7 +3,7 @@ internal import NIOCore
 internal import NIOHTTP1
 internal import Synchronization
 
-/// The number of streams, and the times of connections; tests make them small.
+/// The stream limit and the connection timeouts. Tests reduce them.
 package struct StreamPace: Sendable {
     var streams = Limits.streams
     var heartbeat = Limits.heartbeat
@@ -12,14 +12,14 @@ package struct StreamPace: Sendable {
     package init() {}
 }
 
-/// Counts the answers that last.
+/// Counts the open streams and enforces their limit.
 final class OpenStreams: Sendable {
     let pace: StreamPace
     private let count = Mutex(0)
 
     init(pace: StreamPace) { self.pace = pace }
 
-    /// An answer with the feed that `open` makes. It takes a place among the open streams first.
+    /// Reserves a stream slot, then returns a response with the feed that `open` creates.
     func response(_ open: () async throws -> Feed) async throws -> Response {
         let isFree = count.withLock { count in
             count += 1
@@ -29,7 +29,7 @@ final class OpenStreams: Sendable {
         do {
             guard isFree else {
                 throw APIError.limit(
-                    "\(pace.streams) streams of events are open already; close some")
+                    "\(pace.streams) event streams are already open; close some")
             }
             var feed = try await open()
             feed.close = { [close = feed.close] in

@@ -2,10 +2,10 @@ internal import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// Writes a feed to its reader, no faster than that reads.
+/// Writes a feed to its reader, with backpressure.
 ///
-/// An event goes from the hub to the socket within the call that publishes it. A reader hears from
-/// time to time that the stream is alive, and one that stands still is cut off.
+/// An event goes from the hub to the socket within the call that publishes it. The handler sends
+/// periodic heartbeats, and disconnects a stalled reader.
 final class StreamHandler: ChannelInboundHandler {
     typealias InboundIn = Any
     typealias OutboundOut = HTTPServerResponsePart
@@ -19,10 +19,11 @@ final class StreamHandler: ChannelInboundHandler {
     private var answering: Task<Void, any Error>?
     private var isDraining = false
     private var hasEnded = false
-    /// The socket has taken nothing since the last pulse, not even its sign of life.
+    /// Whether the socket has accepted nothing since the last heartbeat, not even the heartbeat
+    /// itself.
     private var isStill = false
 
-    /// - Parameter isDismissed: the reader has left already, or the daemon stops.
+    /// - Parameter isDismissed: whether the reader has already left or the daemon is stopping.
     init(_ feed: Feed, of api: ServedAPI, isDismissed: Bool) {
         source = feed.source
         hasFastHeartbeat = feed.hasFastHeartbeat
@@ -71,7 +72,7 @@ final class StreamHandler: ChannelInboundHandler {
         answering.take()?.cancel()
     }
 
-    /// A reader has nothing more to say.
+    /// Ignores further input from the reader.
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {}
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
@@ -101,7 +102,7 @@ final class StreamHandler: ChannelInboundHandler {
         }
     }
 
-    /// Done once the socket has the lines.
+    /// Writes `lines`. The future completes when the socket has accepted them.
     private func send(
         _ lines: ByteBuffer, _ context: ChannelHandlerContext
     ) -> EventLoopFuture<Void> {
@@ -131,7 +132,7 @@ final class StreamHandler: ChannelInboundHandler {
         }
     }
 
-    /// Ends the stream now: in order, unless its reader is behind.
+    /// Ends the stream immediately. The end is graceful unless the reader is behind.
     private func dismiss(_ context: ChannelHandlerContext) {
         end(context)
         context.close(promise: nil)

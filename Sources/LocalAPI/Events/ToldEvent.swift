@@ -2,12 +2,12 @@ internal import BylineClient
 internal import NIOCore
 internal import Synchronization
 
-/// An event on its way to its readers, or the end of what a stream begins with.
+/// An event to send to readers, or the marker that ends a stream's initial events.
 final class ToldEvent: Sendable {
-    /// What is told; nil at the end of the beginning, which tells only where to go on.
+    /// The event; nil for the marker, which carries only an id.
     let event: Event?
-    /// After which id another stream goes on. Until the whole beginning is told there is none:
-    /// whoever missed some of it begins anew.
+    /// The id after which a new stream can resume. Initial events have none, so a reader that
+    /// missed some of them starts again.
     let id: String?
     private let written = Mutex<ByteBuffer?>(nil)
 
@@ -16,7 +16,7 @@ final class ToldEvent: Sendable {
         self.id = id
     }
 
-    /// The lines that all its readers get, written when the first one does.
+    /// The serialized event. It is encoded on first use and shared by all readers.
     var lines: ByteBuffer {
         written.withLock { written in
             let lines = written ?? ByteBuffer(event: event?.name.rawValue, data: event, id: id)
@@ -27,10 +27,10 @@ final class ToldEvent: Sendable {
 }
 
 extension ByteBuffer {
-    /// One server-sent event (HTML Living Standard, section 9.2).
+    /// Serializes one server-sent event (HTML Living Standard, section 9.2).
     init(event name: String?, data: (some Encodable)?, id: String? = nil) {
         self.init()
-        // What the daemon tells always encodes.
+        // The daemon's events and responses always encode successfully.
         let json = data.flatMap { try? JSONWriter.bytes(of: $0) }
         reserveCapacity((json?.count ?? 0) + 64)
         if let id { writeString("id: " + id + "\n") }

@@ -1,24 +1,24 @@
 public import BylineClient
 
-/// The part of a URL after its question mark (RFC 3986, section 3.4), as `name=value` pairs that
-/// are percent-encoded as paths are. A name that a route does not know is refused: a filter with a
-/// typing error would otherwise answer more than was asked for.
+/// Parsing of the URL's query (RFC 3986, section 3.4): `name=value` pairs that are percent-encoded
+/// like paths. Unknown names are rejected, because a misspelled filter would otherwise return more
+/// than was requested.
 extension Call {
-    /// What is asked of a stream of events.
+    /// The parameters of an event stream.
     public struct EventQuery: Sendable {
-        /// What is told.
+        /// The filter that selects the events.
         public let filter: EventFilter
-        /// The id of the event after which it goes on: of the query, else as a browser's
-        /// `EventSource` sends it; nil for a stream from the beginning.
+        /// The id of the event to resume after, from the query or else from the `Last-Event-ID`
+        /// header that a browser's `EventSource` sends; nil for a new stream.
         public let after: String?
-        /// The sessions of which it is a connection.
+        /// The sessions for which this stream counts as a connection.
         public let sessions: [String]
         /// Whether the reader asks for a heartbeat every second. It does so in `Accept`, which
         /// earlier daemons ignore; they would refuse an unknown query field.
         public let wantsHeartbeat: Bool
     }
 
-    /// The query of `GET /v1/history`.
+    /// Parses the query of `GET /v1/history`.
     public func historyQuery() throws(APIError) -> HistoryQuery {
         let fields = try fields(["article", "editor", "desk", "at", "since", "evidence"])
         var query = HistoryQuery()
@@ -29,14 +29,14 @@ extension Call {
         query.since = try time("since", in: fields)
         if let evidence = fields["evidence"] {
             guard let isWanted = Bool(evidence) else {
-                throw .badRequest("the query's evidence is true or false; correct it")
+                throw .badRequest("the query's evidence must be true or false")
             }
             query.evidence = isWanted
         }
         return query
     }
 
-    /// The query of `GET /v1/events`.
+    /// Parses the query of `GET /v1/events`.
     public func eventQuery() throws(APIError) -> EventQuery {
         let fields = try fields(["article", "desk", "type", "after", "sessions"])
         let filter = EventFilter(
@@ -49,12 +49,12 @@ extension Call {
                 .contains("heartbeat=1"))
     }
 
-    /// How the types of the actions begin that are asked for; nil for all.
+    /// Returns the requested prefix of action types; nil for all types.
     public func actionType() throws(APIError) -> String? {
         try name("type", in: try fields(["type"]))
     }
 
-    /// The desk that an answer is confined to; nil when it is not.
+    /// Returns the requested desk; nil for all desks.
     public func desk() throws(APIError) -> String? {
         try name("desk", in: try fields(["desk"]))
     }
@@ -75,7 +75,7 @@ extension Call {
         guard let text = fields[name] else { return nil }
         guard let time = Timestamp(text) else {
             throw .badRequest(
-                "the query's \(name) is no RFC 3339 time: \"\(text.prefix(64))\"; write one like "
+                "the query's \(name) is not an RFC 3339 time: \"\(text.prefix(64))\"; write one like "
                     + "2025-11-23T14:03:07Z")
         }
         return time
@@ -89,11 +89,11 @@ extension Call {
             let decoded = parts.compactMap { PathSegment.decode($0) }
             guard parts.count == 2, decoded.count == 2 else {
                 throw .badRequest(
-                    "the query is not name=value pairs of percent-encoded UTF-8; encode it anew")
+                    "the query must consist of name=value pairs in percent-encoded UTF-8")
             }
             guard known.contains(decoded[0]) else {
                 throw .badRequest(
-                    "this route's query knows no \"\(decoded[0].prefix(64))\"; use \(names)")
+                    "this route has no query parameter \"\(decoded[0].prefix(64))\"; use \(names)")
             }
             guard fields.updateValue(decoded[1], forKey: decoded[0]) == nil else {
                 throw .badRequest("the query's \(decoded[0]) is given twice; give it once")

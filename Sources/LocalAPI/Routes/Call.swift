@@ -2,17 +2,17 @@ public import BylineClient
 internal import Foundation
 internal import NIOCore
 
-/// One request on its way through a route.
+/// A request that has been matched to a route.
 public struct Call: Sendable {
     let request: Request
     let api: ServedAPI
-    /// The article of the path, in normal form C, with 1 to 256 bytes and no control characters;
-    /// empty for routes without one.
+    /// The article id from the path, in Normalization Form C, with 1 to 256 bytes and no control
+    /// characters; empty for routes without one.
     public let article: String
-    /// The session of the path, as it came; empty for routes without one.
+    /// The session id from the path, unvalidated; empty for routes without one.
     public let session: String
 
-    /// The body as `Value`; no body is as good as `{}`.
+    /// Decodes the body as `Value`. An empty body counts as `{}`.
     public func decode<Value: Decodable>(_ type: Value.Type) throws(APIError) -> Value {
         let body = request.body
         let data = body.readableBytes == 0 ? Data("{}".utf8) : Data(body.readableBytesView)

@@ -3,15 +3,16 @@ internal import Logging
 internal import NIOCore
 internal import NIOHTTP1
 
-/// Finds a request's route and answers; whatever goes wrong becomes an error of the one shape.
+/// Finds a request's route and produces the response. Every failure becomes an ``APIError``.
 struct Responder: Sendable {
-    /// A route that has the request's path, and its article or session, if any.
+    /// A route that matches the request's path, and the path's article or session segment, if any.
     typealias Match = (route: Route, segment: String)
 
     let api: ServedAPI
     let gate: any Gate
 
-    /// Calls `write` once, on the API's loop: at once, where the route has its answer at once.
+    /// Calls `write` once, on the API's event loop. The call is synchronous if the route responds
+    /// synchronously.
     func respond(to request: Request, _ write: @escaping (Response) -> Void) {
         let segments = Route.segments(of: request.path)
         var matches: [Match] = []
@@ -61,7 +62,7 @@ struct Responder: Sendable {
             guard matches.isEmpty else {
                 let known = Self.methods(of: matches).joined(separator: " or ")
                 throw APIError(
-                    .wrongMethod, "this route does not know \(method); use \(known)")
+                    .wrongMethod, "this route does not support \(method); use \(known)")
             }
             throw APIError(
                 .noRoute,
@@ -84,7 +85,7 @@ struct Responder: Sendable {
         guard let text = PathSegment.decode(segment[...]) else {
             throw APIError(
                 .badArticle,
-                "the article id in the path is not percent-encoded UTF-8; encode it anew")
+                "the article id in the path is not percent-encoded UTF-8; correct its encoding")
         }
         return try ArticleName.read(text)
     }

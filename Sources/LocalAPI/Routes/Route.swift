@@ -2,19 +2,19 @@ public import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// One route of the local API, with what it does. The daemon gives ``LocalServer`` its table of
-/// them; the board's own are here.
+/// A route of the local API and its handler. The daemon passes its route table to ``LocalServer``.
+/// The board's own routes are defined here.
 public struct Route: Sendable {
-    /// What may be done to a path.
+    /// The HTTP method of a route.
     public enum Method: String, Sendable {
-        /// Reads.
+        /// Reads a resource.
         case get = "GET"
-        /// Asks for something.
+        /// Performs an operation.
         case post = "POST"
-        /// Ends something.
+        /// Ends a resource, such as a session.
         case delete = "DELETE"
 
-        /// The request methods that such a route answers (RFC 9110, section 9.3.2).
+        /// The request methods that a route with this method accepts (RFC 9110, section 9.3.2).
         var accepted: [String] { self == .get ? [rawValue, "HEAD"] : [rawValue] }
     }
 
@@ -22,23 +22,24 @@ public struct Route: Sendable {
     enum Use {
         /// This user's programs, and pages with a token.
         case all
-        /// This user's programs.
+        /// Only this user's programs.
         case socketOnly
-        /// Pages, and such as have no token yet.
+        /// Only pages, including those that have no token yet.
         case boardBeforeToken
     }
 
     let method: Method
-    /// What stands between its slashes. `{article}` and `{session}` stand for any one, `{file}` for
-    /// those of the board's page.
+    /// The path's segments. `{article}` and `{session}` match any segment, and `{file}` matches the
+    /// files of the board's page.
     let path: [String]
     let use: Use
-    /// Called on the API's loop; throws, or keeps the promise.
+    /// The handler, called on the API's event loop. It either throws or completes the promise.
     let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
-    /// A route that answers in JSON what `body` gives. An ``APIError`` has a status of its own.
+    /// Creates a route that responds with the result of `body` as JSON. An ``APIError`` sets its
+    /// own status.
     ///
-    /// - Parameter pattern: a path, in which `{article}` or `{session}` stands for any one.
+    /// - Parameter pattern: a path in which `{article}` or `{session}` matches any segment.
     public init<Answer: Encodable & Sendable>(
         _ method: Method, _ pattern: String,
         _ body: @escaping @Sendable (Call) async throws -> Answer
@@ -46,14 +47,14 @@ public struct Route: Sendable {
         self.init(method, pattern, for: .all) { call in
             let answer = try await body(call)
             guard method == .get else { return try .json(answer) }
-            // What is read may be long, and the server may share its loop with others.
+            // A GET response can be large, so encode it off the event loop, which may be shared.
             return try await withTaskExecutorPreference(globalConcurrentExecutor) {
                 try Response.json(answer)
             }
         }
     }
 
-    /// A route that answers in plain text what `body` gives.
+    /// Creates a route that responds with the result of `body` as plain text.
     public init(
         text pattern: String, _ body: @escaping @Sendable (Call) async throws -> String
     ) {
@@ -64,7 +65,7 @@ public struct Route: Sendable {
         }
     }
 
-    /// The route of a request about one article.
+    /// Creates a route for a request about one article.
     public init<Answer: StatusReply>(
         _ verb: LockRequest.Verb,
         _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> Answer
@@ -74,11 +75,12 @@ public struct Route: Sendable {
         }
     }
 
-    /// Takes the answer to a request about one article, once.
+    /// A callback that sends the response to a request about one article. Call it once.
     public typealias Respond = @Sendable (Result<LockAnswer, APIError>) -> Void
 
-    /// The route of a request about one article that needs no task: `body` is called on the
-    /// server's loop, and throws or responds. The answer is in the socket when `respond` returns.
+    /// Creates a route for a request about one article that runs without a task. `body` is called
+    /// on the server's event loop, and must throw or respond. The response has been written to the
+    /// socket when `respond` returns.
     public init(
         immediate verb: LockRequest.Verb,
         _ body:
@@ -91,7 +93,7 @@ public struct Route: Sendable {
         }
     }
 
-    /// The route of a request about somebody's place in the newsroom.
+    /// Creates a route for a request to change a membership.
     public init(
         _ verb: MemberRequest.Verb,
         _ body: @escaping @Sendable (MemberRequest) async throws -> MemberAnswer
@@ -101,7 +103,7 @@ public struct Route: Sendable {
         }
     }
 
-    /// A route whose answer goes on for as long as it is read.
+    /// Creates a route that responds with a stream of server-sent events.
     public init(
         streaming method: Method, _ pattern: String,
         _ body: @escaping @Sendable (Call) async throws -> Feed
@@ -111,8 +113,8 @@ public struct Route: Sendable {
         }
     }
 
-    /// The route of a request that may take long: whoever accepts server-sent events is told how it
-    /// goes until it is over, and anybody else how it begins.
+    /// Creates a route for a long-running request. A client that accepts server-sent events
+    /// receives updates until the request ends. Other clients receive only the initial state.
     public init(
         _ verb: LockRequest.Verb,
         _ body: @escaping @Sendable (_ article: String, LockRequest) async throws -> LockAnswer,
@@ -155,15 +157,15 @@ public struct Route: Sendable {
         path = Self.segments(of: pattern[...])
     }
 
-    /// Whether a page from elsewhere that was allowed by name may use it: to edit its articles, and
-    /// not to let people in or to speak for the editor elsewhere.
+    /// Whether pages of explicitly allowed origins may use the route. They may edit articles, but
+    /// not admit members or otherwise act for the editor.
     var isForOtherPages: Bool { path.count > 1 && Self.ofOtherPages.contains(path[1]) }
 
     private static let ofOtherPages: Set<String> = [
         "locks", "presence", "events", "sessions", "actions", "batch",
     ]
 
-    /// What the board needs beside the daemon's routes.
+    /// The routes that the board needs in addition to the daemon's.
     static let board: [Route] = [
         Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.api.board.link()) },
         Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
@@ -173,21 +175,21 @@ public struct Route: Sendable {
         Route(.get, "/{file}", for: .boardBeforeToken) { BoardPage.file(for: $0) },
     ]
 
-    /// Routes in words, for whoever asked for one that there is not.
+    /// Returns a list of the routes for the error message about an unknown route.
     static func listing(of routes: [Route]) -> String {
         routes.map { "\($0.method.rawValue) /\($0.path.joined(separator: "/"))" }
             .joined(separator: ", ")
     }
 
-    /// What stands between a path's slashes; of `/` that is one empty segment.
+    /// Splits a path into its segments. The path `/` has one empty segment.
     static func segments(of path: Substring) -> [String] {
         path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
             .dropFirst().map { String(Substring($0)) }
     }
 
-    /// The raw segment of the article or session (empty when the path has none), or nil when
-    /// `segments` are not this route's. Segments are matched as they came: an encoded slash
-    /// belongs to its article.
+    /// Returns the raw article or session segment (empty if the route has none), or nil if
+    /// `segments` do not match this route. Segments are matched before decoding, so an encoded
+    /// slash stays part of the article id.
     func match(_ segments: [String]) -> String? {
         guard segments.count == path.count else { return nil }
         var named = ""

@@ -1,33 +1,36 @@
 internal import BylineClient
 internal import NIOHTTP1
 
-/// What differs between the listeners: whom they let in, and what their answers carry.
+/// A listener's access control: which requests it admits, and which headers it adds to responses.
 protocol Gate: Sendable {
-    /// Looks at a request's head before anything else does: lets it in (nil), answers it itself, or
-    /// says why not.
+    /// Checks a request's head before any other processing. Returns nil to admit the request or a
+    /// response to answer it directly, and throws to reject it.
     func admit(_ request: Request) throws(APIError) -> Response?
 
     func serves(_ route: Route) -> Bool
 
-    /// Refuses a request without the credential that its route wants; nil for an unknown one.
+    /// Rejects a request that lacks the credential required by `route`, which is nil for an unknown
+    /// route.
     func authorize(_ request: Request, for route: Route?) throws(APIError)
 
-    /// Adds to an answer what all answers carry here.
+    /// Adds the headers that all responses of this listener carry.
     func finish(_ response: inout Response, to request: Request)
 }
 
-/// The Unix socket's: for this user's programs, whom the socket's mode and ``PeerCheck`` let in.
+/// Access control for the Unix socket. The socket's mode and ``PeerCheck`` already restrict it to
+/// this user's programs.
 struct SocketGate: Gate {
     /// The daemon's version, which its clients compare with theirs.
     let version: String
 
-    /// A page that finds a way to the socket, through a proxy say, must not speak for its reader.
+    /// Rejects requests from web pages. A page that reaches the socket, for example through a
+    /// proxy, must not act as the user.
     func admit(_ request: Request) throws(APIError) -> Response? {
         guard request.field("origin") != nil || request.field("referer") != nil else {
             return nil
         }
         throw .forbidden(
-            "this socket serves no web pages: send the request without Origin and Referer")
+            "this socket does not serve web pages: send the request without Origin and Referer")
     }
 
     func serves(_ route: Route) -> Bool { route.use != .boardBeforeToken }

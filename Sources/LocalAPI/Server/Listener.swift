@@ -10,7 +10,7 @@ struct Listener: Sendable {
     let owner: PeerCheck.Owner
 
     /// Serves this user's connections until graceful shutdown, which ends streams and lets other
-    /// answers finish.
+    /// responses finish.
     ///
     /// - Parameter bind: binds the bootstrap to each address, and returns the listening channels.
     func run(_ bind: (ServerBootstrap) async throws -> [any Channel]) async throws {
@@ -57,7 +57,7 @@ struct Listener: Sendable {
     }
 }
 
-/// The open connections of a listener. Those beyond their cap wait in the kernel's backlog.
+/// The open connections of a listener. Connections beyond the limit wait in the kernel's backlog.
 private final class Connections: ChannelDuplexHandler {
     typealias InboundIn = any Channel
     typealias OutboundIn = Never
@@ -80,13 +80,13 @@ private final class Connections: ChannelDuplexHandler {
         open[id] = channel
         channel.closeFuture.assumeIsolated().whenComplete { _ in
             self.open[id] = nil
-            // Any of the sockets may have paused at the cap.
+            // Any of the sockets may have paused at the limit.
             for socket in self.sockets { self.read(context: socket) }
         }
         context.fireChannelRead(data)
     }
 
-    /// Has all of them end; gives their ends.
+    /// Starts closing all connections, and returns their close futures.
     func end(gracefully: Bool) -> [EventLoopFuture<Void>] {
         open.values.map { channel in
             if gracefully {

@@ -7,16 +7,15 @@ public import ServiceLifecycle
 /// Serves the local API over HTTP: on a Unix socket for this user's programs, and as the ``Board``
 /// for this user's browsers.
 ///
-/// A socket file that a dead daemon left behind is replaced. That no other daemon listens there,
-/// its caller knows.
+/// A stale socket file is replaced. The caller must ensure that no other daemon listens on it.
 public struct LocalServer: Service {
     private let socketPath: String
     private let api: ServedAPI
     private let version: String
     private let onListening: @Sendable () async -> Void
 
-    /// A server that listens at `socketPath`, and where `board` says, once it runs; it serves
-    /// `routes` beside the board's, and calls `onListening` as soon as the socket can be reached.
+    /// Creates a server for `routes` and the board's routes. When run, it listens at `socketPath`
+    /// and on the board's port, and calls `onListening` as soon as the socket accepts connections.
     package init(
         socketPath: String, board: Board, routes: [Route], logger: Logger,
         eventLoop: any EventLoop, pace: StreamPace = StreamPace(),
@@ -31,15 +30,15 @@ public struct LocalServer: Service {
         self.onListening = onListening
     }
 
-    /// Serves until graceful shutdown, which ends streams of events and lets other answers finish.
+    /// Serves until graceful shutdown, which ends event streams and lets other responses finish.
     ///
-    /// - Throws: ``Obstacle`` when the socket cannot be made.
+    /// - Throws: ``Obstacle`` if the socket cannot be created.
     public func run() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             let (settled, settle) = AsyncStream<Void>.makeStream()
             let board = BoardListener(api: api)
             group.addTask { await board.run { settle.finish() } }
-            // Whoever is answered by the socket can have a link to the board, too.
+            // Wait for the board first, so that any client of the socket can get a board link.
             for await _ in settled {}
             defer { group.cancelAll() }
             try await runSocket()
@@ -52,7 +51,7 @@ public struct LocalServer: Service {
             responder: Responder(api: api, gate: SocketGate(version: version)),
             owner: PeerCheck.ofSocket)
         let socket = try SocketFile(at: socketPath)
-        // So that clients see at once that nobody listens.
+        // Remove the file, so that clients see immediately that no daemon is listening.
         defer { socket.file.remove() }
         try await listener.run { bootstrap in
             let channel = try await bootstrap.withBoundSocket(socket.descriptor).get()

@@ -1,7 +1,7 @@
 package import NIOCore
 
-/// Runs tasks on an event loop: requests are answered where the store lives, without a change of
-/// threads.
+/// Runs tasks on an event loop, so that requests are handled on the store's thread without a thread
+/// switch.
 package final class LoopExecutor: TaskExecutor {
     private let eventLoop: any EventLoop
 

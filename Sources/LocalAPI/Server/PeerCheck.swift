@@ -3,13 +3,14 @@ internal import Glibc
 internal import Logging
 internal import NIOCore
 
-/// Closes a connection of another user's process as soon as it is there: it takes no other's room.
+/// Closes a connection from another user's process immediately, so that it does not occupy a
+/// connection slot.
 ///
-/// The Unix socket's mode keeps others out already; this holds also where a file system does not
-/// keep modes. Everybody may knock at the board.
+/// The Unix socket's mode already keeps other users out, but this check also works on file systems
+/// that ignore modes. Any user can connect to the board's port.
 final class PeerCheck: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = Any
-    /// Finds out who is at a connection's other end; nil where nobody is any more.
+    /// Looks up the user at the other end of a connection; nil if the peer is already gone.
     typealias Owner = @Sendable (any Channel) -> EventLoopFuture<uid_t?>
 
     private let owner: Owner
@@ -21,28 +22,28 @@ final class PeerCheck: ChannelInboundHandler, RemovableChannelHandler {
     }
 
     func channelActive(context: ChannelHandlerContext) {
-        // Nothing is read before this is over.
+        // The check completes before anything is read.
         context.fireChannelActive()
         let channel = context.channel
         let logger = logger
         owner(channel).whenComplete { result in
             if case .success(let user?) = result, Self.admits(user) { return }
-            // Whoever knocks all day fills no log.
+            // Debug level, so that repeated attempts cannot fill the log.
             logger.debug(
                 "local API: closed a connection of another user", metadata: ["user": "\(result)"])
             channel.close(promise: nil)
         }
     }
 
-    /// This user, and root, who can do anything anyway.
+    /// Returns true for this user and for root, which can do anything anyway.
     static func admits(_ user: uid_t) -> Bool { user == geteuid() || user == 0 }
 
-    /// At a Unix socket.
+    /// Returns the peer's user for a Unix socket connection.
     static func ofSocket(_ channel: any Channel) -> EventLoopFuture<uid_t?> {
         PeerCredentials.of(channel).map { $0.user }
     }
 
-    /// At the board's TCP socket.
+    /// Returns the peer's user for a TCP connection to the board.
     static func ofLoopback(_ channel: any Channel) -> EventLoopFuture<uid_t?> {
         channel.eventLoop.makeSucceededFuture(
             LoopbackPeer.user(at: channel.remoteAddress, connectedTo: channel.localAddress))

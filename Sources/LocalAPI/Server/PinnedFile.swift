@@ -11,7 +11,7 @@ final class PinnedFile: Sendable {
     private let path: String
     private let descriptor: CInt
 
-    /// Pins the file at `path`; of a symbolic link, the link itself.
+    /// Pins the file at `path`. For a symbolic link, it pins the link itself.
     init(_ path: String) {
         self.path = path
         descriptor = open(path, Self.pathOnly | O_NOFOLLOW | O_CLOEXEC)

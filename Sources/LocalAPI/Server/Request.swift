@@ -2,11 +2,12 @@ internal import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// One request, read to its end.
+/// A completely read HTTP request.
 struct Request: Sendable {
     let head: HTTPRequestHead
     var body = ByteBuffer()
-    /// Why the body could not be read. Its sender hears so only after the gate has let it in.
+    /// The error from reading the body. It is reported only after the gate has admitted the
+    /// request.
     var bodyFailure: APIError?
 
     var method: HTTPMethod { head.method }
@@ -18,17 +19,17 @@ struct Request: Sendable {
             && head.headers[canonicalForm: "expect"].contains { $0.lowercased() == "100-continue" }
     }
 
-    /// The target up to its question mark, percent-encoded as it came.
+    /// The request target before the question mark, still percent-encoded.
     var path: Substring { head.uri[..<questionMark] }
 
-    /// The target after its question mark.
+    /// The request target after the question mark.
     var query: Substring { Substring(head.uri.utf8[questionMark...].dropFirst()) }
 
     private var questionMark: String.Index {
         head.uri.utf8.firstIndex(of: UInt8(ascii: "?")) ?? head.uri.endIndex
     }
 
-    /// A header by its name; all of them, where there are several (RFC 9110, section 5.3).
+    /// Returns a header's value. Multiple values are joined with commas (RFC 9110, section 5.3).
     func field(_ name: String) -> String? {
         let values = head.headers[name]
         return values.isEmpty ? nil : values.joined(separator: ", ")

@@ -2,10 +2,10 @@ internal import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// The requests of one connection: reads each to its end, and answers them in their order.
+/// Reads the requests of one connection completely, and responds to them in order.
 ///
-/// The store may give an answer in the middle of a dispatch. So the next request begins on the
-/// loop's next turn, never within the write of an answer.
+/// The store may respond in the middle of a dispatch. The next request therefore starts on the
+/// event loop's next turn, never while a response is being written.
 final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = Never
@@ -17,16 +17,17 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         .tooLarge, "the request's body has more than \(Limits.bodyBytes) bytes; send less")
 
     private let responder: Responder
-    /// The handlers before this one, which a stream has no use for.
+    /// The preceding handlers, which are removed when the connection becomes a stream.
     private let parsers: [any RemovableChannelHandler]
     private var phase = Phase.idle
     private var reading: Request?
-    /// The client of `reading` waits for `100 Continue`, which must follow all earlier answers.
+    /// Whether the client of `reading` is waiting for `100 Continue`, which must follow all earlier
+    /// responses.
     private var owesContinue = false
-    /// Requests that were sent ahead (RFC 9112, section 9.3.2): at most one read's.
+    /// Pipelined requests (RFC 9112, section 9.3.2), at most those from one read.
     private var waiting: [Request] = []
     private var isReadWanted = false
-    /// No request follows those that are here.
+    /// Whether the connection closes after the requests that were already received.
     private var isEnding = false
 
     init(_ responder: Responder, after parsers: [any RemovableChannelHandler]) {
@@ -56,13 +57,13 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         guard !isEnding else { return }
         isEnding = true
         if reading == nil, phase == .idle {
-            let cause = "the request is no valid HTTP/1.1 (\(error)); correct it"
+            let cause = "the request is not valid HTTP/1.1 (\(error)); correct it"
             let head = HTTPRequestHead(version: .http1_1, method: .GET, uri: "")
             return write(.refusal(.badRequest(cause)), to: head, context)
         }
-        // Such as an unknown Transfer-Encoding, which the parser tells of with the body only.
+        // For example an unknown Transfer-Encoding, which the parser reports only at the body.
         reading?.bodyFailure = .badRequest(
-            "the request's body is no valid HTTP (\(error)); send it with its Content-Length")
+            "the request's body is not valid HTTP (\(error)); send it with its Content-Length")
         endRequest(context)
     }
 
@@ -136,7 +137,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
             if isEnding, waiting.isEmpty { head.headers.add(name: "Connection", value: "close") }
             head.headers.add(name: "Content-Length", value: String(bytes.readableBytes))
             context.write(wrapOutboundOut(.head(head)), promise: nil)
-            // RFC 9110, section 9.3.2: whoever asks with HEAD takes a body for the next answer.
+            // RFC 9110, section 9.3.2: after HEAD, a client would read a body as the next response.
             if request.method != .HEAD {
                 context.write(wrapOutboundOut(.body(.byteBuffer(bytes))), promise: nil)
             }
@@ -149,7 +150,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Leaves the connection to a stream.
+    /// Hands the connection over to a ``StreamHandler``.
     private func stream(
         _ feed: Feed, after head: HTTPResponseHead, _ context: ChannelHandlerContext
     ) {
@@ -158,7 +159,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context.write(wrapOutboundOut(.head(head)), promise: nil)
         let pipeline = context.pipeline.syncOperations
         let handler = StreamHandler(feed, of: responder.api, isDismissed: isEnding)
-        // It fails only once the connection has closed.
+        // This fails only if the connection has closed.
         try? pipeline.addHandler(handler)
         for parser in parsers + [self] { pipeline.removeHandler(parser, promise: nil) }
         pipeline.read()

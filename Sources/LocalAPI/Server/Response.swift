@@ -2,11 +2,12 @@ internal import BylineClient
 internal import NIOCore
 internal import NIOHTTP1
 
-/// The answer to one request.
+/// The HTTP response to one request.
 struct Response: Sendable {
     enum Body {
         case bytes(ByteBuffer)
-        /// It lasts as long as it is read, and uses the connection up.
+        /// A stream that lasts while the client reads it. The connection cannot be reused
+        /// afterwards.
         case stream(Feed)
     }
 
@@ -14,7 +15,7 @@ struct Response: Sendable {
     var headers = HTTPHeaders()
     var body = Body.bytes(ByteBuffer())
 
-    /// An answer in JSON; one that did not go well has a status that says so.
+    /// Returns a JSON response. A ``StatusReply`` sets the HTTP status, which is otherwise 200.
     static func json(
         _ value: some Encodable, type: String = "application/json"
     ) throws -> Response {
@@ -24,16 +25,16 @@ struct Response: Sendable {
             body: .bytes(ByteBuffer(bytes: try APICoding.encode(value))))
     }
 
-    /// The same, by the shortest way.
+    /// Returns the JSON response for a ``LockAnswer``, by a faster path.
     static func json(_ answer: LockAnswer) throws -> Response {
         Response(
             status: .init(statusCode: answer.status), headers: ["Content-Type": "application/json"],
             body: .bytes(ByteBuffer(bytes: try JSONWriter.bytes(of: answer))))
     }
 
-    /// An error in its one shape (RFC 9457).
+    /// Returns an error as a problem document (RFC 9457).
     static func refusal(_ error: APIError) -> Response {
-        // Two strings always encode; if not, the status still says it.
+        // Encoding strings cannot fail. If it does, the status still reports the error.
         (try? .json(error, type: "application/problem+json"))
             ?? Response(status: .init(statusCode: error.status))
     }

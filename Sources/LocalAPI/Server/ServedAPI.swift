@@ -1,14 +1,14 @@
 internal import Logging
 internal import NIOCore
 
-/// The one API, as every listener serves it.
+/// The routes and state that all listeners share.
 final class ServedAPI: Sendable {
     let routes: [Route]
     let board: Board
     let streams: OpenStreams
     let logger: Logger
     let eventLoop: any EventLoop
-    /// Runs the tasks of routes on that loop.
+    /// Runs the routes' tasks on `eventLoop`.
     let executor: LoopExecutor
 
     init(

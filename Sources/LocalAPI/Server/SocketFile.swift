@@ -4,7 +4,7 @@ internal import Glibc
 /// A bound Unix socket and its file. NIO would remove the path of a socket that it bound itself,
 /// even when another daemon listens there by then.
 struct SocketFile {
-    /// The caller closes it.
+    /// The bound socket. The caller must close it.
     let descriptor: CInt
     let file: PinnedFile
 

@@ -42,11 +42,11 @@ public enum TextError: Error, Equatable, Sendable, CustomStringConvertible {
     /// The error message, without its subject. The caller prepends the name of the field.
     public var description: String {
         switch self {
-        case .empty: "is empty; give at least one character"
+        case .empty: "is empty; enter at least one character"
         case .tooLong(let bytes, let limit):
             "has \(bytes) bytes of UTF-8; at most \(limit) are allowed"
         case .controlCharacter(let scalar):
-            "holds the control character U+\(hexadecimal(scalar)); leave it out"
+            "contains the control character U+\(hexadecimal(scalar)); remove it"
         }
     }
 

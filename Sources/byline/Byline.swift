@@ -38,18 +38,34 @@ struct Byline: AsyncParsableCommand {
               74  writing to standard output failed (a full disk, a closed pipe)
             """,
         version: Version.current,
-        subcommands: [
-            InitCommand.self, InviteCommand.self, InvitesCommand.self, UninviteCommand.self,
-            JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
-            RekeyCommand.self, RecoverCommand.self, LeaveCommand.self, RenameCommand.self,
-            WhoCommand.self, LocksCommand.self, ClaimCommand.self, ReleaseCommand.self,
-            TakeCommand.self, GiveCommand.self, UnwaitCommand.self, AskCommand.self,
-            AnswerCommand.self, EditCommand.self, ViewCommand.self, CheckCommand.self,
-            UnsavedCommand.self, SavedCommand.self, UndoCommand.self, AwayCommand.self,
-            WhyCommand.self, FolderCommand.self, VersionsCommand.self, RestoreCommand.self,
-            WatchCommand.self, EmitCommand.self, NoticesCommand.self, DevicesCommand.self,
-            HistoryCommand.self, StatusCommand.self, BoardCommand.self, DaemonCommand.self,
-            ConfigCommand.self, PromptCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Everyday",
+                subcommands: [
+                    WhoCommand.self, LocksCommand.self, ClaimCommand.self, ReleaseCommand.self,
+                    WhyCommand.self, FolderCommand.self, VersionsCommand.self, RestoreCommand.self,
+                    BoardCommand.self, WatchCommand.self, NoticesCommand.self, HistoryCommand.self,
+                ]),
+            CommandGroup(
+                name: "Hand-over",
+                subcommands: [
+                    AskCommand.self, AnswerCommand.self, GiveCommand.self, TakeCommand.self,
+                    UndoCommand.self, UnwaitCommand.self, AwayCommand.self, DevicesCommand.self,
+                ]),
+            CommandGroup(
+                name: "Programs",
+                subcommands: [
+                    EditCommand.self, ViewCommand.self, CheckCommand.self, UnsavedCommand.self,
+                    SavedCommand.self, EmitCommand.self, PromptCommand.self,
+                ]),
+            CommandGroup(
+                name: "Administration",
+                subcommands: [
+                    InitCommand.self, InviteCommand.self, InvitesCommand.self, UninviteCommand.self,
+                    JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
+                    RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
+                    StatusCommand.self, DaemonCommand.self, ConfigCommand.self,
+                ]),
         ])
 
     /// Shows the overview when no subcommand is given.

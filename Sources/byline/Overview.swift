@@ -9,8 +9,8 @@ struct Overview {
         let location = try home.location()
         guard location.holdsNewsroom else {
             return try Output.lines([
-                "This machine belongs to no newsroom yet.",
-                "Join one with a colleague's code, or found one:",
+                "This machine is not in a newsroom yet.",
+                "Join one with an invite code from a colleague, or create one:",
                 "",
                 "    byline join --name YOUR-NAME\(location.option)",
                 "    byline init NEWSROOM --name YOUR-NAME\(location.option)",
@@ -19,7 +19,7 @@ struct Overview {
         let lines = try await home.ask { client in
             let first = try await client.status()
             if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
-                try await Progress.during("getting to know who is here") {
+                try await Progress.during("finding out who is here") {
                     try await Self.awaitKnowledge(of: client)
                 }
             }
@@ -27,11 +27,12 @@ struct Overview {
             async let locks = client.locks()
             async let members = client.presence()
             let status = try await client.status()
-            let warning = status.warnings.isEmpty ? [] : ["All is not well: see `byline status`."]
+            let warning =
+                status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."]
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + warning
         }
-        try Output.lines(lines + ["", "`byline help` lists what else there is."])
+        try Output.lines(lines + ["", "Run `byline help` to list all commands."])
     }
 
     /// Waits until a newly started daemon has synced with its peers, or times out if it finds none.
@@ -51,7 +52,7 @@ struct Overview {
     /// Returns a line such as "The Daily Example: Grace and Linus are here, 2 others are not."
     private func newsroom(_ status: Status, _ members: [Presence]) -> String {
         if status.cutOff && status.peers == 0 {
-            return "\(status.name): this machine hears none of its colleagues."
+            return "\(status.name): no colleague is reachable from this machine."
         }
         if status.cutOff { return "\(status.name): this machine is cut off from its colleagues." }
         if status.connectivity == .alone && status.members > 1 && status.peers == 0 {
@@ -71,7 +72,7 @@ struct Overview {
 
     private func articles(_ locks: [Lock], _ notices: [Event], _ status: Status) -> [String] {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
-        let held = mine.isEmpty ? "no article" : Wording.list(mine.map(\.article))
+        let held = mine.isEmpty ? "no articles" : Wording.list(mine.map(\.article))
         var lines = ["You hold \(held)."]
         for lock in mine {
             if lock.state == .unverified && status.connectivity == .alone {
@@ -81,16 +82,16 @@ struct Overview {
                 lines.append(
                     waiter.asks
                         ? "\(waiter.who) asks you for \(lock.article) (see `byline answer`)."
-                        : "\(waiter.who) waits for \(lock.article).")
+                        : "\(waiter.who) is waiting for \(lock.article).")
             }
         }
         for lock in locks {
             guard let place = lock.line.firstIndex(where: \.who.isSelf) else { continue }
             lines.append(
-                "You are number \(place + 1) in line for \(lock.article); \(lock.holder) has it.")
+                "You are number \(place + 1) in line for \(lock.article); \(lock.holder) holds it.")
         }
         if !notices.isEmpty {
-            lines.append("There is news for you: see `byline notices`.")
+            lines.append("You have unseen notices: see `byline notices`.")
         }
         return lines
     }

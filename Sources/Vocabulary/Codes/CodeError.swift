@@ -24,27 +24,30 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .length(let count, let needed, _) where count > 4 * needed:
-            "the code has \(count) letters and digits in place of \(needed); if an early Byline "
-                + "made it, upgrade that machine and ask for a new code from `byline invite`"
+            """
+            the code has \(count) letters and digits instead of \(needed); if an old version \
+            of Byline created it, upgrade that machine and ask for a new code from `byline \
+            invite`
+            """
         case .checksum: "the code has a typing mistake; compare it with the original and try again"
         case .length(let count, let needed, let group):
-            "the code has \(count) letters and digits in place of \(needed); "
-                + (group.map { "look at \($0), or copy it again" } ?? "copy it again, whole")
+            "the code has \(count) letters and digits instead of \(needed); "
+                + (group.map { "check \($0), or copy it again" } ?? "copy the whole code again")
         case .slip(let groups):
             groups.isEmpty
-                ? "the code has several typing slips; copy it again"
-                : "the code has a typing slip; look at \(groups.joined(separator: " and "))"
+                ? "the code has several typing mistakes; copy it again"
+                : "the code has a typing mistake; check \(groups.joined(separator: " and "))"
         case .recovery:
-            "this is a newsroom's recovery code, for `byline recover` alone; keep it secret, and "
-                + "ask an admin for a code from `byline invite`"
+            """
+            this is a newsroom's recovery code, which is only for `byline recover`; keep it \
+            secret, and ask an admin for a code from `byline invite`
+            """
         case .invite:
-            "this is the code of an invite; type the one that was printed when the newsroom was "
-                + "founded"
+            "this is an invite code; enter the recovery code that `byline init` printed"
         case .newer:
-            "a later byline made the code; update byline on this machine and try again"
+            "a newer version of Byline created the code; update this machine and try again"
         case .notFound:
-            "the text contains no code, which has eight groups of seven letters and digits; copy "
-                + "it again"
+            "the text contains no code (eight groups of seven letters and digits); copy it again"
         case .several(let count):
             "the text contains \(count) different codes; paste only the one that you want to use"
         }

@@ -7,27 +7,30 @@ struct EditCommand: AsyncParsableCommand {
         commandName: "edit",
         abstract: "Hold an article while a command runs.",
         discussion: """
-            Claims the article, waiting for it if need be, runs COMMAND, and releases the article \
-            when COMMAND ends. The exit status is COMMAND's. Should byline itself be killed, or \
-            lose its daemon, the article is released 10 s later. An article that you hold already \
-            stays yours afterwards: it is released by `byline release`, or with the last COMMAND \
-            that has it open.
+            Claims the article, waiting for it if necessary, runs COMMAND, and releases the \
+            article when COMMAND exits. The exit status is COMMAND's. If byline is killed or loses \
+            its connection to the daemon, the article is released 10 s later. If you already hold \
+            the article, you keep it afterwards, until you run `byline release` or the last \
+            COMMAND that has it open exits.
 
             COMMAND must run until you finish editing. Some editors return at once unless you pass \
             a flag, such as `code --wait` or `gvim --nofork`; byline warns when that happens.
 
-            COMMAND finds BYLINE_ARTICLE, BYLINE_TOKEN, BYLINE_CLAIM (the claim that the token is \
-            of) and BYLINE_HOLDER (you) in its environment. While you type on its terminal, you \
-            are shown as active. SIGINT, SIGQUIT, SIGTERM and SIGHUP are passed on to it. When \
-            the lock is lost, a line on standard error says who has it; COMMAND goes on, unless \
-            --on-loss says otherwise. While your daemon hears too few others, or is away, the \
-            lock is unverified: somebody else may get it. You are told when that begins and when \
-            it ends; --on-unverified stop lets COMMAND do nothing meanwhile, until the lock is \
+            COMMAND's environment contains BYLINE_ARTICLE, BYLINE_TOKEN, BYLINE_CLAIM (the claim \
+            that the token belongs to) and BYLINE_HOLDER (your name). Colleagues see you as active \
+            while you type in its terminal. SIGINT, SIGQUIT, SIGTERM and SIGHUP are forwarded to \
+            COMMAND.
+
+            If you lose the lock, byline names the new holder on standard error. COMMAND keeps \
+            running, unless you pass --on-loss term. While your daemon is unavailable or reaches \
+            too few members, the lock is unverified, and someone else may get it. byline reports \
+            when that begins and ends. --on-unverified stop suspends COMMAND until the lock is \
             verified or lost, or you press Ctrl-C.
 
-            With --on-yield, colleagues see the article as possibly unsaved. Before it moves to \
-            one of them, the shell runs CMD, which has 5 s to save and must exit with 0 only if \
-            it did. CMD may name the revision with `byline saved "$BYLINE_ARTICLE" --revision R`.
+            With --on-yield, colleagues see the article as possibly unsaved. Before the lock moves \
+            to a colleague, byline runs CMD in a shell. CMD has 5 s to save, and must exit with 0 \
+            only if it saved. It can report the revision with `byline saved "$BYLINE_ARTICLE" \
+            --revision R`.
 
             EXAMPLES
               byline edit budget-2025 -- vim budget.md
@@ -37,11 +40,11 @@ struct EditCommand: AsyncParsableCommand {
               byline edit budget-2025 --on-yield ./save-now -- ./editor
 
             EXIT STATUS
-              n    what COMMAND ended with, or 128 + the number of the signal that ended it
-              3    someone else holds the article (-E CODE gives another number)
-              4    too few members acknowledged the claim in time (-E CODE gives another number)
-              5    no daemon answers
-              64   wrong usage
+              n    COMMAND's exit status, or 128 + the number of the signal that ended it
+              3    someone else holds the article (-E CODE changes this status)
+              4    too few members acknowledged the claim in time (-E CODE changes this status)
+              5    the daemon is not responding
+              64   usage error
               126  COMMAND cannot be run
               127  COMMAND was not found
             """)
@@ -68,14 +71,14 @@ struct EditCommand: AsyncParsableCommand {
     @Option(
         name: [.customShort("w"), .customLong("wait")],
         help: ArgumentHelp(
-            "Wait at most this long, such as 30s or 5m. Default: as long as it takes.",
+            "Wait at most this long, such as 30s or 5m. Default: no limit.",
             valueName: "duration"))
     var wait: Length?
 
     @Option(
         name: [.customShort("E"), .customLong("conflict-exit-code")],
         help: ArgumentHelp(
-            "The exit status when the article was not obtained, 0 to 255. Default: 3 or 4.",
+            "The exit status if you don't get the article, 0 to 255. Default: 3 or 4.",
             valueName: "code"))
     var conflictCode: UInt8?
 
@@ -89,7 +92,7 @@ struct EditCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "While the lock is unverified: warn, or stop (SIGSTOP, and SIGCONT when that ends).",
+            "While the lock is unverified: warn, or stop (SIGSTOP, and SIGCONT afterwards).",
             valueName: "warn|stop"))
     var onUnverified = OnUnverified.warn
 
@@ -103,11 +106,11 @@ struct EditCommand: AsyncParsableCommand {
     func validate() throws {
         guard !target.command.isEmpty else {
             throw ValidationError(
-                "there is no command to run; give one after `--`, as in "
+                "no command to run; specify one after `--`, as in "
                     + "`byline edit ARTICLE -- vim story.md`")
         }
         guard !noWait || wait == nil else {
-            throw ValidationError("-n does not wait and -w does; give one of them")
+            throw ValidationError("-n (--no-wait) and -w (--wait) cannot be combined; use one")
         }
     }
 

@@ -6,14 +6,14 @@ internal import Glibc
 struct EmitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "emit",
-        abstract: "Tell the applications of all members an action.",
+        abstract: "Broadcast an action to every member's applications.",
         discussion: """
-            An action has a type, and a payload in JSON if it needs one. Every member's programs \
-            and pages that follow the newsroom get it: once, and in the order of your actions. \
-            Whoever is away gets those of the last day, up to 1,000. An action has at most 16 KiB \
-            of JSON. Numbers arrive exactly as you wrote them.
+            An action has a type and an optional JSON payload of at most 16 KiB. Every member's \
+            programs and pages that subscribe to the newsroom receive each action once, in the \
+            order in which you emitted them. A member who was offline receives the actions of the \
+            last day, up to 1,000. Numbers arrive exactly as you wrote them.
 
-            `byline watch` shows actions. Types that begin with byline/ are the newsroom's own.
+            `byline watch` shows actions. Types that begin with byline/ are reserved.
 
             EXAMPLES
               byline emit cms/published '{"article": "budget-2025"}'
@@ -21,11 +21,11 @@ struct EmitCommand: AsyncParsableCommand {
               byline emit desk/lunch
             """)
 
-    @Argument(help: "What it is: your application's name, and what happened.")
+    @Argument(help: "The action's type: your application's name and an event, as in cms/published.")
     var type: String
 
     @Argument(
-        help: ArgumentHelp("What it says; `-` reads it from standard input.", valueName: "json"))
+        help: ArgumentHelp("The payload; `-` reads it from standard input.", valueName: "json"))
     var payload: String?
 
     @OptionGroup var daemon: DaemonOptions
@@ -33,7 +33,7 @@ struct EmitCommand: AsyncParsableCommand {
     func run() async throws {
         let content = ActionContent(payload: try payload.map(value))
         let id = try await daemon.home.ask { try await $0.emit(type, content) }
-        let remedy = "it was emitted all the same"
+        let remedy = "the action was still emitted"
         if daemon.json { return try Output.json(EmittedID(id: id), orElse: remedy) }
         try Output.lines(["Emitted \(type)."], orElse: remedy)
     }
@@ -46,7 +46,7 @@ struct EmitCommand: AsyncParsableCommand {
             throw Failure(
                 .usage,
                 "the payload is not JSON; quote it for the shell, as in "
-                    + "'{\"article\": \"budget\"}', and a text as in '\"budget\"'")
+                    + "'{\"article\": \"budget\"}', or for a string '\"budget\"'")
         }
     }
 }

@@ -4,16 +4,16 @@ internal import BylineClient
 struct GiveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "give",
-        abstract: "Hand an article that you hold over to a colleague.",
+        abstract: "Hand an article over to a colleague.",
         usage: """
             byline give <article> <member> [--note <note>] [--home <dir>] [--json]
             byline give --all <member> [--note <note>] [--home <dir>] [--json]
             """,
         discussion: """
-            Nobody else can get it in between, not even the first in line. MEMBER is an editor's \
-            name, or a device's where an editor has several; see `byline members`. The exit status \
-            is 3 if the member is not here or you don't hold the article, and 1 if there is no \
-            such member.
+            The article goes directly to MEMBER: nobody can claim it in between, not even the \
+            first in line. MEMBER is an editor's name, or a device name if the editor has several \
+            machines; see `byline members`. The exit status is 3 if the member is not here or you \
+            don't hold the article, and 1 if there is no such member.
 
             If the article has unsaved changes, your programs first get 5 s to save them.
 
@@ -25,7 +25,7 @@ struct GiveCommand: AsyncParsableCommand {
     @Argument(help: ArticleArgument.help, completion: .articles)
     var article: String
 
-    @Argument(help: "Who is to have it; with --all the only word.", completion: .colleagues)
+    @Argument(help: "The recipient. With --all, omit the article.", completion: .colleagues)
     var member: String?
 
     @Flag(name: .long, help: EveryArticle.help)
@@ -40,8 +40,8 @@ struct GiveCommand: AsyncParsableCommand {
         guard (member == nil) == all else {
             throw ValidationError(
                 all
-                    ? "with --all, name only who is to have your articles"
-                    : "name an article and who is to have it, as in `byline give budget Grace`")
+                    ? "with --all, name only the recipient"
+                    : "name an article and a recipient, as in `byline give budget Grace`")
         }
     }
 

@@ -5,19 +5,20 @@ internal import Glibc
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
-        abstract: "See who had which article, when, and how that ended.",
+        abstract: "List who held which article, and when.",
         discussion: """
-            Your daemon notes each change of a lock that it learns of, with the signed entry as \
-            evidence, and keeps it for 90 days (`bylined --history-days`). It also asks the others \
-            for the changes that it missed, once it meets them. FROM is the time on the holder's \
-            clock. LEARNED, in the history of one article, is when your daemon learned of the \
-            change, or the daemon that reported it.
+            Shows each tenure and how it ended. Your daemon records every lock change that it \
+            learns of, with the signed entry as evidence, and keeps it for 90 days (`bylined \
+            --history-days`). It fetches missed changes from other members when it connects to \
+            them. FROM is the time on the holder's clock. LEARNED, shown for a single article, is \
+            when your daemon, or the daemon that reported the change, learned of it.
 
-            The newest come last. Times are in your time zone. --at takes 15:00, "yesterday \
-            15:00", "2025-11-23 15:00" or an RFC 3339 time; --since takes a length such as 30m, \
-            12h, 7d or 2w, or a time or day.
+            The newest entries come last. Times are in your time zone. --at takes 15:00, \
+            "yesterday 15:00", "2025-11-23 15:00" or an RFC 3339 time. --since takes a time, a \
+            day, or a duration such as 30m, 12h, 7d or 2w.
 
-            With --csv, an apostrophe stands before what a spreadsheet would take for a formula.
+            With --csv, values that a spreadsheet would treat as a formula are prefixed with an \
+            apostrophe.
 
             EXAMPLES
               byline history budget-2025
@@ -26,10 +27,10 @@ struct HistoryCommand: AsyncParsableCommand {
               byline history --desk sports --csv > sports.csv
 
             EXIT STATUS
-              0   done, even if nothing matches
-              1   no such editor or desk is known, or the daemon keeps no history
-              5   no daemon answers
-              64  wrong usage, for example an invalid time
+              0   success, even if nothing matches
+              1   the editor or desk is unknown, or the daemon keeps no history
+              5   the daemon is not responding
+              64  usage error, such as an invalid time
             """)
 
     @Argument(help: "The article's id or path. Default: every article.", completion: .articles)
@@ -37,34 +38,34 @@ struct HistoryCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Only what this editor had: a name, or a member's key as --json gives it.",
+            "Show only this editor's locks: a name, or a member key as printed by --json.",
             valueName: "editor"))
     var editor: String?
 
     @OptionGroup var desk: DeskOption
 
-    @Option(help: ArgumentHelp("Only what was held at this time.", valueName: "time"))
+    @Option(help: ArgumentHelp("Show only locks held at this time.", valueName: "time"))
     var at: String?
 
     @Option(
         help: ArgumentHelp(
-            "Only what was held at some time since then.", valueName: "duration|time"))
+            "Show only locks held at any point since this time.", valueName: "duration|time"))
     var since: String?
 
     @Flag(name: .long, help: "Print CSV (RFC 4180) for spreadsheets.")
     var csv = false
 
-    @Flag(name: .long, help: "With --json, add the signed changes that tell of each tenure.")
+    @Flag(name: .long, help: "With --json, include the signed changes that prove each tenure.")
     var evidence = false
 
     @OptionGroup var daemon: DaemonOptions
 
     func validate() throws {
         guard !evidence || daemon.json else {
-            throw ValidationError("--evidence is bytes for programs; ask for --json with it")
+            throw ValidationError("--evidence requires --json")
         }
         guard !(csv && daemon.json) else {
-            throw ValidationError("--csv and --json are two formats; ask for one of them")
+            throw ValidationError("--csv and --json cannot be combined; use one of them")
         }
     }
 
@@ -82,7 +83,7 @@ struct HistoryCommand: AsyncParsableCommand {
             try HistoryText.printTable(history.tenures, ofOneArticle: query.article != nil)
         }
         guard history.isCut else { return }
-        Output.error("byline: older ones were left out; name an article, or a shorter --since")
+        Output.error("byline: older entries were omitted; name an article or shorten --since")
     }
 
     private func query(now: Timestamp) throws -> HistoryQuery {
@@ -90,7 +91,7 @@ struct HistoryCommand: AsyncParsableCommand {
         query.evidence = evidence
         query.article = try article.map(ArticleName.resolved)
         guard editor?.allSatisfy(\.isWhitespace) != true else {
-            throw Obstacle("the editor's name is empty; `byline members` lists them")
+            throw Obstacle("the editor's name is empty; `byline members` lists the editors")
         }
         query.editor = editor
         query.desk = try desk.normalized
@@ -101,10 +102,10 @@ struct HistoryCommand: AsyncParsableCommand {
 
     private func time(_ text: String, now: Timestamp) throws(Obstacle) -> Timestamp {
         guard let time = PointInTime.read(text, now: now) else {
-            throw Obstacle("--at \"\(text)\" is no time; write it as \(PointInTime.forms)")
+            throw Obstacle("--at \"\(text)\" is not a valid time; use \(PointInTime.forms)")
         }
         guard time <= now else {
-            throw Obstacle("--at \"\(text)\" is yet to come; `byline locks` tells who has what now")
+            throw Obstacle("--at \"\(text)\" is in the future; `byline locks` shows current locks")
         }
         return time
     }
@@ -116,11 +117,13 @@ struct HistoryCommand: AsyncParsableCommand {
         let time = PointInTime.read(text, now: now) ?? PointInTime.day(text, now: now)
         guard let time else {
             throw Obstacle(
-                "--since \"\(text)\" is neither a length up to ten years, such as 30m, 12h, 7d or "
-                    + "2w, nor a time; correct it")
+                """
+                --since \"\(text)\" is not valid; use a time, or a duration of up to ten years \
+                such as 30m, 12h, 7d or 2w
+                """)
         }
         guard time <= now else {
-            throw Obstacle("--since \"\(text)\" is yet to come; name a time before now")
+            throw Obstacle("--since \"\(text)\" is in the future; use a time in the past")
         }
         return time
     }
@@ -129,8 +132,8 @@ struct HistoryCommand: AsyncParsableCommand {
         let article = query.article
         let what =
             query.at == nil
-            ? "No lock\(article.map { " of \($0)" } ?? "") is in the history that was asked for"
-            : "Nobody had \(article ?? "any article that was asked for") then"
+            ? "No matching lock\(article.map { " of \($0)" } ?? "") is in the history"
+            : "Nobody held \(article ?? "a matching article") at that time"
         let journal =
             begins.map { "your daemon's journal begins on \($0.dayAndMinute)" }
             ?? "your daemon's journal is empty"

@@ -5,15 +5,16 @@ public import Vocabulary
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Found a newsroom on this machine.",
+        abstract: "Create a newsroom.",
         discussion: """
-            Makes your key and the newsroom's first fact. Needs no daemon; start one afterwards.
+            Creates your key and a newsroom with you as its first admin. This needs no daemon; \
+            start the daemon afterwards.
 
-            You choose the policy for good. With `advisory` a claim never waits, not even on a \
-            machine that is cut off. If two editors then hold one article, one of them loses it \
-            when their machines meet. With `quorum` a claim waits until a majority of all members \
-            has acknowledged it. Two editors never hold one article, and a minority can claim \
-            nothing.
+            The policy cannot be changed later. Under `advisory`, a claim never waits, even on a \
+            machine that is cut off. If two editors then hold the same article, one of them loses \
+            it when their machines reconnect. Under `quorum`, a claim waits until a majority of \
+            all members has acknowledged it. Two editors never hold the same article, and a \
+            minority cannot claim anything.
 
             EXAMPLES
               byline init Gazette --name Ada
@@ -41,15 +42,17 @@ struct InitCommand: AsyncParsableCommand {
             "\(NameOptions.checked(newsroom, "the newsroom's name"))",
         ])
         try membership.tell(
-            "Founded the newsroom \(membership.name), policy \(policy.rawValue).",
+            "Created the newsroom \(membership.name), policy \(policy.rawValue).",
             [
-                "Keep this recovery code on paper; it is shown only now. With it `byline recover`",
-                "names a new admin, should this machine be lost:",
+                "Write down this recovery code; it is shown only once. If this machine is lost,",
+                "`byline recover` needs it to appoint a new admin:",
                 "    \(membership.recovery ?? "")",
                 "",
-            ], next: "then invite the others:    byline invite", as: daemon,
-            orElse: "the newsroom is founded, but its recovery code is lost, and kept nowhere; "
-                + "before anybody joins, remove \(membership.home) and run `byline init` again")
+            ], next: "then invite colleagues:    byline invite", as: daemon,
+            orElse: """
+                the newsroom was created, but the only copy of its recovery code is lost; \
+                before anyone joins, remove \(membership.home) and run `byline init` again
+                """)
     }
 }
 

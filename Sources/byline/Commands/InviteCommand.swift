@@ -5,11 +5,11 @@ public import Vocabulary
 struct InviteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "invite",
-        abstract: "Get a code with which others join.",
+        abstract: "Create an invite code.",
         discussion: """
-            The code works once, unless you say how often. Whoever has it can join, so hand it \
-            over in private: read it out, or let the newcomer's phone take the picture. It is the \
-            last word that this command prints, and is told only now.
+            The code works once, unless you pass --uses. Anyone who has it can join, so share it \
+            privately: read it aloud, or let the newcomer scan the QR code with a phone. The code \
+            is the last word of the output, and is shown only once.
 
             EXAMPLES
               byline invite
@@ -21,18 +21,19 @@ struct InviteCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "What the newcomer may do. An admin also invites and removes.",
+            "The new member's role. An admin can also invite and remove members.",
             valueName: "editor|admin"))
     var role = Role.editor
 
     @Option(
-        name: .long, help: ArgumentHelp("How many may join with the code.", valueName: "count"))
+        name: .long,
+        help: ArgumentHelp("How many members can join with the code.", valueName: "count"))
     var uses = 1
 
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "When the code expires: 30s, 10m, 2h, 7d.", valueName: "duration"))
+            "How long the code is valid, such as 30s, 10m, 2h or 7d.", valueName: "duration"))
     var expires = Length.invite
 
     @OptionGroup var daemon: DaemonOptions
@@ -42,14 +43,16 @@ struct InviteCommand: AsyncParsableCommand {
             expiresSeconds: UInt64(expires.seconds), uses: uses, role: role.rawValue)
         let invitation = try await daemon.home.ask { try await $0.invite(request) }
         let remedy =
-            "the code is lost, and nobody can use it; take it back with `byline uninvite`, and "
-            + "make another with `byline invite`"
+            """
+            the code is lost and cannot be used; revoke it with `byline uninvite`, and create \
+            another with `byline invite`
+            """
         if daemon.json { return try Output.json(invitation, orElse: remedy) }
         let guests = role == .admin ? "admin" : "editor"
-        let who = uses == 1 ? "one more \(guests) joins" : "\(uses) more \(guests)s join"
+        let who = uses == 1 ? "one \(guests)" : "\(uses) \(guests)s"
         let picture = Picture.lines(of: invitation.code) ?? []
         try Output.write(
-            (["With this code \(who), until \(invitation.expires.dayAndMinute):"] + picture
+            (["This code lets \(who) join until \(invitation.expires.dayAndMinute):"] + picture
                 + [invitation.code]).map { $0 + "\n" }.joined(), orElse: remedy)
     }
 }

@@ -4,10 +4,10 @@ internal import BylineClient
 struct InvitesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "invites",
-        abstract: "List the invites with which somebody can still join.",
+        abstract: "List the invites that are still valid.",
         discussion: """
-            It lists those of all admins, and not their codes, which nobody keeps. Take back with \
-            `byline uninvite` what nobody needs any more.
+            Lists the invites of all admins. Their codes are not shown, because they are not \
+            stored. Revoke an invite that is no longer needed with `byline uninvite`.
             """)
 
     @OptionGroup var daemon: DaemonOptions
@@ -19,7 +19,7 @@ struct InvitesCommand: AsyncParsableCommand {
 
     static func print(_ invites: [OpenInvite], json: Bool) throws {
         if json { return try Output.json(invites) }
-        guard !invites.isEmpty else { return try Output.lines(["No invite is open."]) }
+        guard !invites.isEmpty else { return try Output.lines(["There are no valid invites."]) }
         let rows = invites.map { invite in
             [
                 Cell(String(invite.invite.prefix(12)), .strong), Cell(invite.role),

@@ -6,15 +6,15 @@ public import Vocabulary
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "join",
-        abstract: "Join a newsroom with a code from `byline invite`.",
+        abstract: "Join a newsroom with an invite code.",
         discussion: """
-            Asks for the code, makes your key, and has a member of the newsroom let it in: one \
-            colleague's daemon must run in the same network. Case, spaces and hyphens in the code \
-            do not matter, and you can paste the whole message that contains it. Start your own \
-            daemon afterwards.
+            Prompts for the code from `byline invite`, creates your key, and asks a member of the \
+            newsroom to admit you. At least one colleague's daemon must be running on the same \
+            network. Case, spaces and hyphens in the code do not matter, and you can paste the \
+            whole message that contains it. Start your own daemon afterwards.
 
-            A machine on which only a program works, such as a build server, joins with --agent: \
-            the others see that nobody sits there, and take articles from it without asking.
+            Use --agent for a machine that only a program uses, such as a build server. Colleagues \
+            see it as an agent, and can take articles from it without confirmation.
 
             EXAMPLES
               byline join --name Grace
@@ -26,29 +26,30 @@ struct JoinCommand: AsyncParsableCommand {
     @Argument(
         help: ArgumentHelp(
             "The code; `-` reads it from standard input.",
-            discussion: "Better leave it out: all users of a machine see a command's arguments."))
+            discussion: "Omit it to be prompted: other users of this machine can read arguments."))
     var code: String?
 
     @OptionGroup var names: NameOptions
-    @Flag(name: .long, help: "A program works on this machine, and no person.")
+    @Flag(name: .long, help: "Join as an agent: a program uses this machine, not a person.")
     var agent = false
 
     @Option(
         name: .long,
-        help: ArgumentHelp("How long to look for a member: 30s, 2m.", valueName: "duration"))
+        help: ArgumentHelp(
+            "How long to search for a member, such as 30s or 2m.", valueName: "duration"))
     var timeout = Length.joining
 
     @Option(
         name: .long, parsing: .singleValue,
         help: ArgumentHelp(
-            "A colleague's daemon, where multicast does not pass; repeat it for more.",
+            "A colleague's daemon, for networks that block multicast. Can be repeated.",
             valueName: "host:port"))
     var peer: [Endpoint] = []
 
     @Option(
         name: .long, parsing: .singleValue,
         help: ArgumentHelp(
-            "The network interface to use; repeat it for more. Default: every one that is up.",
+            "A network interface to use. Can be repeated. Default: every interface that is up.",
             valueName: "name"))
     var interface: [String] = []
 
@@ -71,8 +72,8 @@ struct JoinCommand: AsyncParsableCommand {
         let membership: Membership = try await DaemonProgram.ask(command, with: inherited)
         try membership.tell(
             "Joined the newsroom \(membership.name).",
-            next: "then see who is there:     byline who", as: daemon,
-            orElse: "you have joined all the same; run `\(home.startCommand)`")
+            next: "then see who is online:    byline who", as: daemon,
+            orElse: "you have still joined; run `\(home.startCommand)`")
     }
 
     private func wholeCode() throws(Failure) -> String {
@@ -80,13 +81,15 @@ struct JoinCommand: AsyncParsableCommand {
         case "-"?: return try read(PastedText.readAll())
         case let code?:
             Output.error(
-                "byline: all users of this machine could see the code among the command's "
-                    + "arguments; next time leave it out, and you are asked for it")
+                """
+                byline: other users of this machine could read the code in the command's \
+                arguments; next time, omit it and enter it at the prompt
+                """)
             return try read(code)
         case nil:
             guard isatty(STDIN_FILENO) == 1 else {
                 throw Failure(
-                    .usage, "no code was given; write it to standard input of `byline join -`")
+                    .usage, "no code was given; pass it on standard input to `byline join -`")
             }
             return try askForCode()
         }
@@ -104,7 +107,7 @@ struct JoinCommand: AsyncParsableCommand {
     private func askForCode() throws(Failure) -> String {
         var previous = ""
         while true {
-            guard let typed = PastedText.prompt("The code that `byline invite` printed: ") else {
+            guard let typed = PastedText.prompt("Invite code: ") else {
                 throw Failure(.usage, "no code was given")
             }
             defer { previous = typed }

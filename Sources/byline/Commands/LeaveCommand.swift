@@ -4,10 +4,11 @@ internal import BylineClient
 struct LeaveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "leave",
-        abstract: "Leave the newsroom for good.",
+        abstract: "Leave the newsroom permanently.",
         discussion: """
-            What you hold is free, and this machine's key never comes back. To join again, move \
-            the home aside and use a new code. An admin does not leave, but is removed.
+            Your locks are released, and this machine's key can never rejoin. To join again, move \
+            the home directory aside and use a new invite code. An admin cannot leave and must be \
+            removed instead.
 
             To leave the line for an article, use `byline unwait`.
             """)

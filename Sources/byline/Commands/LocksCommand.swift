@@ -5,14 +5,16 @@ internal import Glibc
 struct LocksCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "locks",
-        abstract: "See which articles are held, by whom, and since when.",
+        abstract: "List the held articles and their holders.",
         discussion: """
-            An article that is not listed is free. `orphaned` says that its holder is gone: anyone \
-            may claim it, unless it has unsaved changes. A \
-            holder who did nothing for two minutes is `idle`. `unverified` says \
-            that your daemon cannot tell whether you still hold it. `pending` (policy quorum) is \
-            nobody's yet: the claim waits for the acks of a majority. Of your own articles you see \
-            how many colleagues have confirmed that it is yours.
+            An article that is not listed is free. `orphaned` means that the holder is gone: \
+            anyone may claim the article, unless it has unsaved changes. `idle` means that the \
+            holder has been inactive for two minutes. `unverified` means that your daemon cannot \
+            confirm that you still hold the article. `pending` (policy quorum) means that nobody \
+            holds it yet: a majority must first acknowledge the claim.
+
+            SINCE shows when the lock began. For your own articles, SEEN BY shows how many \
+            colleagues have acknowledged your claim.
 
             EXAMPLES
               byline locks

@@ -4,15 +4,15 @@ internal import BylineClient
 struct MembersCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "members",
-        abstract: "List the newsroom's members, here or not.",
+        abstract: "List all members, online or not.",
         discussion: """
-            A provisional member has joined with a code, and works like any other. It becomes one \
-            for good as soon as an admin's machine hears of it.
+            A provisional member has joined with an invite code, and works like any other member. \
+            It becomes permanent as soon as an admin's machine learns of it.
 
-            Under the policy `quorum`, a new member votes once a majority of those who vote has \
-            agreed. Until then it claims articles like any other.
+            Under the policy `quorum`, a new member becomes a voter once a majority of the current \
+            voters has agreed. It can already claim articles before that.
 
-            A member's version is unknown until your daemon has heard from that member's.
+            A member's version is unknown until your daemon has heard from that member's daemon.
             """)
 
     @OptionGroup var daemon: DaemonOptions

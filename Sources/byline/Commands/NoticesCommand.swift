@@ -4,19 +4,19 @@ internal import BylineClient
 struct NoticesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "notices",
-        abstract: "See what you lost, and what you were answered.",
+        abstract: "List unseen notices, such as lost locks and answers.",
         discussion: """
             Lists the articles that you lost, to whom and why, the answers to `byline ask`, and \
-            what admins made of you: an admin, or a member no more. A notice stays \
-            until you have seen it: run this command, press Enter in `byline watch`, or press \
-            Seen on the board. Scripts should pass --keep. A notice outlasts restarts.
+            changes to your membership, such as a promotion or a removal. A notice stays, even \
+            across restarts, until you mark it as seen: run this command, press Enter in `byline \
+            watch`, or press Seen on the board. Scripts should pass --keep.
 
             EXAMPLES
               byline notices
               byline notices --keep --json
             """)
 
-    @Flag(name: .long, help: "Show them again next time.")
+    @Flag(name: .long, help: "Don't mark the notices as seen.")
     var keep = false
 
     @OptionGroup var daemon: DaemonOptions
@@ -24,7 +24,7 @@ struct NoticesCommand: AsyncParsableCommand {
     func run() async throws {
         try await daemon.home.ask { client in
             let notices = try await client.notices()
-            let remedy = "no notice counts as seen"
+            let remedy = "no notice was marked as seen"
             if daemon.json {
                 try Output.json(notices, orElse: remedy)
             } else if notices.isEmpty {

@@ -5,7 +5,7 @@ internal import Vocabulary
 
 /// The `--desk` option, which limits a list to one desk.
 struct DeskOption: ParsableArguments {
-    @Option(name: .long, help: ArgumentHelp("Only articles of this desk.", valueName: "desk"))
+    @Option(name: .long, help: ArgumentHelp("Show only this desk's articles.", valueName: "desk"))
     var desk: String?
 
     var normalized: String? {
@@ -23,7 +23,8 @@ struct AgentOption: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             "The name of the agent, a program that edits by itself.",
-            discussion: "Default: $BYLINE_AGENT, else a person.", valueName: "name"))
+            discussion: "Default: $BYLINE_AGENT; without it, the caller is a person.",
+            valueName: "name"))
     var agent: String?
 
     var name: String? {
@@ -36,22 +37,22 @@ struct RevisionOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The revision of your copy: you are warned if another was saved last.",
+            "The revision of your copy. Warns if a different revision was saved last.",
             valueName: "revision"))
     var revision: String?
 }
 
 struct ClaimOptions: ParsableArguments {
-    @Option(name: .long, help: "The section, such as sports.")
+    @Option(name: .long, help: "The desk (section), such as sports.")
     var desk: String?
 
     @Option(name: .long, help: "The headline.")
     var title: String?
 
-    @Option(name: .long, help: "A note for the others.")
+    @Option(name: .long, help: "A note for your colleagues.")
     var note: String?
 
-    @Flag(name: .long, help: "Claim an absent holder's article although cut off from everyone.")
+    @Flag(name: .long, help: "Claim an absent holder's article even if you are cut off.")
     var offline = false
 
     @OptionGroup var revision: RevisionOption
@@ -87,7 +88,7 @@ struct ArticleArgument: ParsableArguments {
 /// An article, and the command to run while it is held or viewed.
 struct CommandArguments: ParsableArguments {
     @Argument(
-        help: "The article's id or path; one that begins with a dash cannot be given here.",
+        help: "The article's id or path. It cannot begin with a dash here.",
         completion: .articles)
     var article: String
 

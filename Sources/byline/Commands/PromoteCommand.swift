@@ -6,9 +6,9 @@ struct PromoteCommand: AsyncParsableCommand {
         commandName: "promote",
         abstract: "Make a member an admin.",
         discussion: """
-            For admins. An admin invites and removes members, and names other admins. A newsroom \
-            should have two: then the loss of one machine costs nothing. Only `byline remove` \
-            takes it back.
+            For admins only. An admin can invite and remove members, and appoint other admins. A \
+            newsroom should have two admins, in case one machine is lost. The only way to undo a \
+            promotion is `byline remove`.
 
             EXAMPLES
               byline promote Grace

@@ -4,10 +4,11 @@ internal import BylineClient
 struct PromptCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prompt",
-        abstract: "Print what you hold, in a few letters for a shell's prompt or a status bar.",
+        abstract: "Print a summary of your locks for a shell prompt.",
         discussion: """
-            `budget-2025 +2 ?1` says that you hold three articles, and that one colleague asks for \
-            one of them. Prints nothing when you hold none, or when no daemon answers.
+            Prints one short line for a shell prompt or a status bar. `budget-2025 +2 ?1` means \
+            that you hold three articles, and that one colleague has asked for one of them. Prints \
+            nothing if you hold no articles or the daemon is not responding.
 
             EXAMPLES
               PS1='$(byline prompt) '$PS1        in ~/.bashrc

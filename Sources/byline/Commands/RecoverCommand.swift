@@ -5,27 +5,26 @@ internal import Glibc
 struct RecoverCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",
-        abstract: "Name an admin with the newsroom's recovery code.",
+        abstract: "Appoint an admin with the newsroom's recovery code.",
         discussion: """
-            For the day on which no admin is left, or an admin's machine is in the wrong hands. \
-            The code is the one that `byline init` printed when the newsroom was founded. Any \
-            member's machine will do. The new admin is of longer standing than all others, and can \
-            remove them.
+            Use this command if no admin is left, or an admin's machine is compromised. It needs \
+            the recovery code that `byline init` printed, and works on any member's machine. The \
+            new admin is more senior than all existing admins, and can remove them.
 
-            Under the policy `quorum`, it also lets the members who are left vote, once a majority \
-            of those who voted is lost for good. Remove the lost machines first.
+            Under the policy `quorum`, it also makes the remaining members the voters if a \
+            majority of the previous voters is permanently lost. Remove the lost machines first.
 
-            The command asks for the code, or reads it from standard input. Text around the \
+            The command prompts for the code, or reads it from standard input. Text around the \
             code is ignored. The code stays valid.
 
             EXAMPLES
               byline recover                          make yourself an admin
-              byline recover Grace                    make Grace one
+              byline recover Grace                    make Grace an admin
               byline recover --yes < recovery-code
             """)
 
     @Argument(
-        help: "The new admin: an editor's or a device's name, or the beginning of a member's key.")
+        help: "The new admin: an editor name, a device name or a key prefix. Default: you.")
     var member: String?
 
     @OptionGroup var consent: ConsentOption
@@ -45,7 +44,8 @@ struct RecoverCommand: AsyncParsableCommand {
             isatty(STDIN_FILENO) == 1
             ? PastedText.prompt("Recovery code: ", isHidden: true) : try PastedText.readAll()
         guard let typed, !typed.allSatisfy(\.isWhitespace) else {
-            throw Failure(.usage, "no recovery code was given; type the one on the founder's paper")
+            throw Failure(
+                .usage, "no recovery code was given; enter the code that `byline init` printed")
         }
         // Control characters, as in a UTF-16 file, would take six bytes each in the request.
         let words = typed.unicodeScalars.prefix(CommandLimits.pastedCharacters)

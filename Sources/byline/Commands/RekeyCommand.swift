@@ -4,14 +4,16 @@ internal import BylineClient
 struct RekeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rekey",
-        abstract: "Give a member a fresh key, after its machine was stolen or copied.",
+        abstract: "Replace a member's stolen or copied key.",
         discussion: """
-            For admins. The old key is out within a second, on whatever machines it is. You get \
-            a code, which is the last word that this command prints. Hand it to the editor in \
-            person: whoever joins with it goes on in their place, with the articles that nobody \
-            has claimed meanwhile, and with the editor's other machines.
+            For admins only. The old key is revoked within a second, on every machine that has a \
+            copy of it. The last word of the output is an invite code. Give it to the editor in \
+            person: the machine that joins with it takes the member's place. It gets the member's \
+            articles, unless someone has claimed them since, and is linked to the editor's other \
+            machines.
 
-            On the machine that goes on, the editor moves an old home aside, and runs `byline join`.
+            On the machine that will be used, the editor moves any old home directory aside and \
+            runs `byline join`.
 
             EXAMPLES
               byline rekey Grace --reason "the laptop was stolen"
@@ -19,7 +21,7 @@ struct RekeyCommand: AsyncParsableCommand {
 
     @OptionGroup var target: MemberArgument
 
-    @Option(name: .long, help: "The reason, for everybody.")
+    @Option(name: .long, help: "The reason, shown to all members.")
     var reason: String?
 
     @OptionGroup var consent: ConsentOption

@@ -4,14 +4,16 @@ internal import BylineClient
 struct ReleaseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "release",
-        abstract: "Let an article go that you hold.",
+        abstract: "Release articles that you hold.",
         discussion: """
-            If you don't hold the article, nothing changes, and the exit status is 3. --revision \
-            names what you saved last. The next holder is told, and warned if its copy is another. \
-            --note leaves a note for the next holder. Several articles are released all or none.
+            If you don't hold the article, nothing changes, and the exit status is 3. If you name \
+            several articles, all or none are released. --revision records your last save: the \
+            next holder sees it, and is warned if their copy is a different revision. --note \
+            leaves a note for the next holder.
 
-            --all releases every article that you hold on this machine, and every pending claim. A \
-            `byline edit` or browser tab of yours that has one open is told.
+            --all releases every article that you hold on this machine, and withdraws every \
+            pending claim. Any `byline edit` or browser tab of yours that has one of them open is \
+            notified.
 
             EXAMPLES
               byline release budget-2025
@@ -24,7 +26,8 @@ struct ReleaseCommand: AsyncParsableCommand {
     var article: String?
 
     @Argument(
-        help: ArgumentHelp("More articles; 16 in all.", valueName: "more"), completion: .articles)
+        help: ArgumentHelp("More articles, up to 16 in total.", valueName: "more"),
+        completion: .articles)
     var more: [String] = []
 
     @Flag(name: .long, help: EveryArticle.help)
@@ -33,7 +36,10 @@ struct ReleaseCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "What you saved last, as your CMS names it: a number, a hash; at most 128 bytes.",
+            """
+            The revision that you saved last, such as your CMS's number or hash; at most 128 \
+            bytes.
+            """,
             valueName: "revision"))
     var revision: String?
 
@@ -46,14 +52,16 @@ struct ReleaseCommand: AsyncParsableCommand {
         guard (article == nil) == all else {
             throw ValidationError(
                 all
-                    ? "--all means every article, and one is named; leave one of them out"
-                    : "no article is named; name one, or give --all")
+                    ? "--all cannot be combined with an article; omit one of them"
+                    : "no article was given; name one, or use --all")
         }
         guard !all || revision == nil else {
-            throw ValidationError("--revision is of one article; name that instead of --all")
+            throw ValidationError(
+                "--revision applies to a single article; name it instead of --all")
         }
         guard more.isEmpty || revision == nil else {
-            throw ValidationError("--revision is for one article; release them one by one")
+            throw ValidationError(
+                "--revision applies to a single article; release the articles one at a time")
         }
     }
 

@@ -4,14 +4,15 @@ internal import BylineClient
 struct RemoveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "remove",
-        abstract: "Remove a member from the newsroom for good.",
+        abstract: "Remove a member from the newsroom permanently.",
         discussion: """
-            For admins. The others cut the member's links within a second, free what it holds, and \
-            change the newsroom's key. Members who are away learn of it when they come back. \
-            Everybody is told, with your reason; so is the editor who was removed.
+            For admins only. Within a second, the other members disconnect from the member, \
+            release its locks and change the newsroom key. Offline members learn of the removal \
+            when they reconnect. Every member, including the removed one, is notified and sees \
+            your reason.
 
-            A removed machine never comes back with its old key. Its editor can join anew, with a \
-            new code from `byline invite`. You cannot remove an admin of longer standing than you.
+            A removed key can never rejoin. Its editor can join again with a new code from `byline \
+            invite`. You cannot remove an admin who is more senior than you.
 
             Under the policy `quorum`, a majority of the current voters must agree, and the \
             removed member does not count. If too few are here, new claims block until enough are \
@@ -24,7 +25,7 @@ struct RemoveCommand: AsyncParsableCommand {
 
     @OptionGroup var target: MemberArgument
 
-    @Option(name: .long, help: "The reason, for everybody.")
+    @Option(name: .long, help: "The reason, shown to all members.")
     var reason: String?
 
     @OptionGroup var consent: ConsentOption

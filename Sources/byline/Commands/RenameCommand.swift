@@ -5,9 +5,9 @@ internal import Vocabulary
 struct RenameCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rename",
-        abstract: "Change your name, or this machine's.",
+        abstract: "Change your name or this machine's name.",
         discussion: """
-            Everybody is told. Your locks stay as they are.
+            All members are notified. You keep your locks.
 
             EXAMPLES
               byline rename "Grace Hopper"
@@ -24,7 +24,7 @@ struct RenameCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard name != nil || device != nil else {
-            throw ValidationError("nothing is to be renamed; give your new name, or --device")
+            throw ValidationError("no new name was given; specify your new name, or --device NAME")
         }
     }
 

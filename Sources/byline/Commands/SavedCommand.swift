@@ -4,11 +4,12 @@ internal import BylineClient
 struct SavedCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "saved",
-        abstract: "Report that you have saved an article, and keep it.",
+        abstract: "Report a save of an article and keep the lock.",
         discussion: """
             Colleagues see when you saved, and `byline check` refuses older revisions from now on. \
-            This undoes `byline unsaved`, and lets a take-over that waits for your save continue. \
-            Unsaved changes that a browser tab or another program has reported stay unsaved.
+            This clears `byline unsaved`, and lets a take-over that is waiting for your save \
+            continue. It does not clear unsaved changes that a browser tab or another program has \
+            reported.
 
             If you don't hold the article, nothing changes, and the exit status is 3.
 
@@ -22,7 +23,7 @@ struct SavedCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The new revision, as your CMS names it: a number, a hash; at most 128 bytes.",
+            "The new revision, such as your CMS's number or hash; at most 128 bytes.",
             valueName: "revision"))
     var revision: String?
 

@@ -4,11 +4,11 @@ internal import BylineClient
 struct StatusCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
-        abstract: "See how your daemon is doing.",
+        abstract: "Show your daemon's state and warnings.",
         discussion: """
-            Two daemons with equal state digests hold exactly the same.
+            Two daemons with the same state digest have exactly the same replicated state.
 
-            EXAMPLE
+            EXAMPLES
               byline status --json
             """)
 
@@ -22,7 +22,7 @@ struct StatusCommand: AsyncParsableCommand {
             [Cell("you"), Cell("\(status.identity.editor) on \(status.identity.device)")],
             [Cell("member"), Cell(status.identity.member, .faint)],
             [Cell("peers"), Cell(peers(status), status.cutOff ? .warning : .good)],
-            [Cell("roster"), Cell("\(status.members) in all")],
+            [Cell("roster"), Cell("\(status.members) in total")],
             [Cell("discovery"), Cell(status.discovery)],
             [Cell("pending"), Cell(Wording.articles(status.pending, orElse: "nothing"))],
             [Cell("state digest"), Cell(status.stateDigest, .faint)],
@@ -38,7 +38,7 @@ struct StatusCommand: AsyncParsableCommand {
 
     private func peers(_ status: Status) -> String {
         if status.cutOffReason == .listening { return "listening for colleagues" }
-        if status.cutOff && status.peers == 0 { return "cut off: hears nobody" }
+        if status.cutOff && status.peers == 0 { return "cut off: no colleague is reachable" }
         if status.connectivity == .alone && status.peers == 0, let contact = status.lastContact {
             return "alone in the office; last contact \(Clock.ago(contact, now: Clock.now()))"
         }

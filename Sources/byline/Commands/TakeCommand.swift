@@ -5,19 +5,19 @@ internal import Glibc
 struct TakeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "take",
-        abstract: "Take an article over from whoever holds it.",
+        abstract: "Take an article over from its holder.",
         discussion: """
-            The holder is told at once that you have the article, and why. If the holder did \
-            something in the last two minutes, you are asked to confirm. Without a terminal to ask \
-            on, the exit status is 3. --yes confirms in advance.
+            The holder is notified immediately, with your reason. If the holder was active in the \
+            last two minutes, the command asks you to confirm. Without a terminal, it exits with \
+            status 3 instead. --yes skips the prompt.
 
             If the holder has unsaved changes, the holder's programs first get up to 5 s to save \
-            them, unless you give --now. You are told whether they did.
+            them, unless you pass --now. The command reports whether they did.
 
-            An agent (--agent) takes an article from a person only with --force. You take an \
-            article from an agent without being asked.
+            An agent (--agent) needs --force to take an article from a person. Taking an article \
+            from an agent needs no confirmation.
 
-            Under the policy `quorum` the article is yours once a majority has acknowledged your \
+            Under the policy `quorum`, you hold the article once a majority has acknowledged your \
             claim; see `byline claim`.
 
             EXAMPLES
@@ -28,19 +28,19 @@ struct TakeCommand: AsyncParsableCommand {
 
     @OptionGroup var argument: ArticleArgument
 
-    @Flag(name: .long, help: "Don't ask, though the holder may be at work.")
+    @Flag(name: .long, help: "Skip the confirmation prompt, even if the holder may be active.")
     var yes = false
 
     @Flag(name: .long, help: "Don't wait for the holder to save.")
     var now = false
 
-    @Flag(name: .long, help: "Let an agent take it from a person.")
+    @Flag(name: .long, help: "Let an agent take the article from a person.")
     var force = false
 
-    @Option(name: .long, help: "The reason, for the holder.")
+    @Option(name: .long, help: "The reason, shown to the holder.")
     var reason: String?
 
-    @Option(name: .long, help: "A note for the others.")
+    @Option(name: .long, help: "A note for your colleagues.")
     var note: String?
 
     @OptionGroup var revision: RevisionOption
@@ -48,13 +48,13 @@ struct TakeCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "Wait this long for the acks that a claim needs (policy quorum).",
+            "How long to wait for acknowledgements (policy quorum).",
             valueName: "duration"))
     var wait = Length.acks
 
     @OptionGroup var agent: AgentOption
 
-    @Flag(name: .long, help: "Take over although cut off from everyone.")
+    @Flag(name: .long, help: "Take the article over even if you are cut off.")
     var offline = false
 
     @OptionGroup var daemon: DaemonOptions
@@ -107,7 +107,7 @@ struct TakeCommand: AsyncParsableCommand {
     /// Prompts on standard error, so that standard output contains only the result.
     private static func confirm(_ lock: Lock) throws(Failure) {
         let now = Clock.now()
-        let active = lock.lastActive.map { ", and was at work \(Clock.ago($0, now: now))" } ?? ""
+        let active = lock.lastActive.map { ", and was active \(Clock.ago($0, now: now))" } ?? ""
         let question = "\(Wording.heldBy(lock, now: now))\(active). Take it over? [y/N] "
         Output.prompt(question.withoutControls)
         let reply = readLine(strippingNewline: true)?.lowercased()

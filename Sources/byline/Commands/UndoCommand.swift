@@ -4,11 +4,12 @@ internal import BylineClient
 struct UndoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "undo",
-        abstract: "Take back an article that you lost in the last 10 minutes.",
+        abstract: "Take back an article lost in the last 10 minutes.",
         discussion: """
-            This is a take-over without a confirmation. The holder's programs may save first, and \
-            the holder is told that you took the article back. Load the article again if you are \
-            told of a save. If there is nothing to take back, the exit status is 3.
+            This is a take-over without the confirmation prompt. The holder's programs may save \
+            first, and the holder is notified that you took the article back. If the command \
+            reports a save, reload the article. If there is nothing to take back, the exit status \
+            is 3.
 
             EXAMPLES
               byline undo
@@ -24,7 +25,7 @@ struct UndoCommand: AsyncParsableCommand {
         let named = try article.map(ArticleName.resolved)
         let answer = try await daemon.home.ask { client in
             guard let undoable = try await client.status().undoable else {
-                throw Failure(.other, "the daemon is too old for this; run `byline daemon restart`")
+                throw Failure(.other, "the daemon is too old for undo; run `byline daemon restart`")
             }
             guard let article = named ?? undoable.first else {
                 let text = "you have lost no article in the last 10 minutes"

@@ -4,23 +4,24 @@ internal import BylineClient
 struct UninviteCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "uninvite",
-        abstract: "Take an invite back, so that nobody else joins with it.",
+        abstract: "Revoke an invite.",
         discussion: """
-            Whoever has joined with it stays. Machines that this one cannot reach let somebody in \
-            until they hear of it; whoever comes so is out again as soon as they do.
+            Members who have already joined with the invite stay. A machine that this one cannot \
+            reach keeps accepting the code until it learns of the revocation. Anyone who joins \
+            that way is then removed.
 
-            EXAMPLE
+            EXAMPLES
               byline uninvite 3f9a12bc
             """)
 
-    @Argument(help: "The invite, or its first digits, as `byline invites` lists it.")
+    @Argument(help: "The invite's id from `byline invites`, or a prefix of it.")
     var invite: String
 
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
         let left = try await daemon.home.ask { try await $0.withdraw(invite: invite) }
-        if !daemon.json { try Output.lines(["Nobody else joins with it."]) }
+        if !daemon.json { try Output.lines(["Revoked the invite."]) }
         try InvitesCommand.print(left, json: daemon.json)
     }
 }

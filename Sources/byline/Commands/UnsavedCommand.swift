@@ -4,11 +4,11 @@ internal import BylineClient
 struct UnsavedCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "unsaved",
-        abstract: "Report that an article that you hold has unsaved changes.",
+        abstract: "Report unsaved changes in an article that you hold.",
         discussion: """
-            Until you run `byline saved`, colleagues see "unsaved changes", a take-over gives you \
-            5 s to save, and nobody gets the article by an ordinary claim, even if your machine is \
-            off. The hook on-yield runs when those 5 s begin.
+            Until you run `byline saved`, colleagues see "unsaved changes", and an ordinary claim \
+            cannot get the article, even if your machine is off. A take-over first gives you 5 s \
+            to save. The on-yield hook runs at the start of those 5 s.
 
             If you don't hold the article, nothing changes, and the exit status is 3.
 
@@ -20,7 +20,7 @@ struct UnsavedCommand: AsyncParsableCommand {
 
     @OptionGroup var argument: ArticleArgument
 
-    @Flag(name: .long, help: "Answer a yield: the changes cannot be saved, so don't wait for them.")
+    @Flag(name: .long, help: "Tell a waiting hand-over that the changes cannot be saved.")
     var cannotSave = false
 
     @Flag(name: .long, help: "Withdraw the report, because you have discarded the changes.")
@@ -31,7 +31,7 @@ struct UnsavedCommand: AsyncParsableCommand {
     func validate() throws {
         guard !cannotSave || !clear else {
             throw ValidationError(
-                "--cannot-save and --clear contradict each other; give one of them")
+                "--cannot-save and --clear cannot be combined; use one of them")
         }
     }
 

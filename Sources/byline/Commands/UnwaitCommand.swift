@@ -6,10 +6,11 @@ struct UnwaitCommand: AsyncParsableCommand {
         commandName: "unwait",
         abstract: "Leave the line for an article.",
         discussion: """
-            A `byline claim --wait` or `byline edit` of yours that waits for it ends with exit \
-            status 3. If you are not in line, nothing changes, and the exit status is 3 here, too.
+            Any `byline claim --wait` or `byline edit` of yours that is waiting for the article \
+            exits with status 3. If you are not in line, nothing changes, and this command exits \
+            with status 3.
 
-            EXAMPLE
+            EXAMPLES
               byline unwait budget-2025
             """)
 

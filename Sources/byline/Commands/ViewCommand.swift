@@ -6,20 +6,20 @@ internal import UnixSignals
 struct ViewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "view",
-        abstract: "Let the others see that you read an article.",
+        abstract: "Show colleagues that you are reading an article.",
         discussion: """
-            Claims nothing: `byline who` shows that you view the article, while COMMAND runs, or \
-            until you press Ctrl-C.
+            Does not claim the article. `byline who` lists you as viewing it while COMMAND runs, \
+            or until you press Ctrl-C.
 
             EXAMPLES
               byline view budget-2025
               byline view budget-2025 -- less budget.md
 
             EXIT STATUS
-              n    what COMMAND ended with, or 128 + the number of the signal that ended it
-              0    interrupted, without a COMMAND
-              5    no daemon answers
-              64   wrong usage
+              n    COMMAND's exit status, or 128 + the number of the signal that ended it
+              0    interrupted, if there is no COMMAND
+              5    the daemon is not responding
+              64   usage error
               126  COMMAND cannot be run
               127  COMMAND was not found
             """)
@@ -48,7 +48,7 @@ struct ViewCommand: AsyncParsableCommand {
                     return await ChildProcess.run(target.command, with: inherited)
                 }
                 Output.error(
-                    "byline: the others see that you view \(article) until you press Ctrl-C")
+                    "byline: colleagues see you viewing \(article) until you press Ctrl-C")
                 for await _ in signals { break }
                 return 0
             }

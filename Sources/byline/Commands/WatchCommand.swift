@@ -5,20 +5,20 @@ internal import UnixSignals
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Follow what happens in the newsroom.",
+        abstract: "Show a live view of the newsroom.",
         discussion: """
-            On a terminal you see who has what and who is here, as it changes, and what happened \
-            last, until you press Ctrl-C. With --plain, and where a file or a program reads, each \
-            claim, release, take-over and loss is a line, as is each member who comes or goes, and \
-            what applications emit. --json prints one object a line, starting with a snapshot. \
-            --desk limits locks to one desk, but shows all your losses.
+            On a terminal, shows the locks, the members who are here and the latest events, until \
+            you press Ctrl-C. With --plain, or if the output is a file or a pipe, prints one line \
+            for each claim, release, take-over, lost lock, arrival, departure and emitted action. \
+            --json prints one object per line, starting with a snapshot. --desk limits the locks \
+            to one desk, but still shows every lock that you lose.
 
-            First come the losses and answers that you have not seen, and the colleagues who wait \
-            for your answer. In the live view, a notice stays at the top until you press Enter. \
+            The output starts with your unseen lost locks and answers, and the requests that you \
+            have not answered. In the live view, a notice stays at the top until you press Enter. \
             Printing a notice never marks it as seen: run `byline notices` for that.
 
-            When the daemon restarts, as for an upgrade, you are told so, and then what happened \
-            meanwhile.
+            If the daemon restarts, for example during an upgrade, the command reports the restart \
+            and then the changes that it missed.
 
             EXAMPLES
               byline watch
@@ -27,7 +27,7 @@ struct WatchCommand: AsyncParsableCommand {
               byline watch --json | jq 'select(.event == "lost")'
             """)
 
-    @Flag(name: .long, help: "Print a line for each event, on a terminal, too.")
+    @Flag(name: .long, help: "Print one line per event, even on a terminal.")
     var plain = false
 
     @OptionGroup var desk: DeskOption

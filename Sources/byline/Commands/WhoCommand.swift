@@ -4,12 +4,12 @@ internal import BylineClient
 struct WhoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "who",
-        abstract: "See who is here and what each is editing.",
+        abstract: "Show who is online and what they are editing.",
         discussion: """
-            A member is `here`, `quiet` (not heard for a moment), or `gone`. A member who did \
-            nothing for two minutes is `idle`. EDITING lists the articles that it holds, VIEWING \
-            those that it only reads: see `byline view`. Programs are shown as agents. --desk \
-            lists only the members who edit articles of that desk.
+            A member is `here`, `quiet` (briefly not heard from) or `gone`. A member who has been \
+            inactive for two minutes is `idle`. EDITING lists the articles that a member holds, \
+            and VIEWING those that it is only reading; see `byline view`. Programs are shown as \
+            agents. --desk lists only the members who are editing that desk's articles.
 
             EXAMPLES
               byline who
@@ -25,7 +25,7 @@ struct WhoCommand: AsyncParsableCommand {
         let members = try await daemon.home.ask { try await $0.presence(desk: desk) }
         if daemon.json { return try Output.json(members) }
         guard !members.isEmpty else {
-            return try Output.lines(["Nobody edits an article\(Wording.ofDesk(desk))."])
+            return try Output.lines(["Nobody is editing an article\(Wording.ofDesk(desk))."])
         }
         let now = Clock.now()
         let ordered = members.sorted { (Self.place($0), $0.editor) < (Self.place($1), $1.editor) }

@@ -4,11 +4,11 @@ internal import BylineClient
 struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Explain who holds an article, and whether you may save it.",
+        abstract: "Explain an article's lock and whether you may save.",
         discussion: """
-            Says who holds the article and by which rule, which claims lost, and whether this \
-            machine may save. It changes nothing, and the exit status is 0 whoever holds the \
-            article; scripts that save use `byline check`.
+            Shows who holds the article and by which rule, which claims lost, and whether this \
+            machine may save. The command changes nothing, and exits with status 0 regardless of \
+            who holds the article. Scripts that save should use `byline check`.
 
             EXAMPLES
               byline why budget-2025

@@ -5,21 +5,21 @@ internal import Glibc
 /// The member argument of a command.
 struct MemberArgument: ParsableArguments {
     @Argument(
-        help: "The member: its editor's name, its device's, or the beginning of its key.")
+        help: "The member: an editor name, a device name or a key prefix.")
     var member: String
 }
 
 /// The `--yes` flag, which confirms an irreversible change in advance.
 struct ConsentOption: ParsableArguments {
-    @Flag(name: .long, help: "Don't ask whether that is meant.")
+    @Flag(name: .long, help: "Skip the confirmation prompt.")
     var yes = false
 
     /// Prompts on standard error, so that standard output contains only the result.
     func confirm(_ meaning: String) throws(Failure) {
         guard isatty(STDIN_FILENO) == 1 else {
-            throw Failure(.other, "\(meaning). Nothing changed; --yes says that this is meant")
+            throw Failure(.other, "\(meaning). Nothing changed; pass --yes to confirm")
         }
-        Output.prompt("\(meaning.asSentence) Go on? [y/N] ")
+        Output.prompt("\(meaning.asSentence) Continue? [y/N] ")
         let reply = readLine(strippingNewline: true)?.lowercased()
         guard reply == "y" || reply == "yes" else { throw Failure(.other, "nothing changed") }
     }
@@ -43,11 +43,11 @@ extension DaemonOptions {
         }
         let remedy =
             answer.invitation == nil
-            ? "it is done all the same, and `byline members` shows it"
-            : "the key is out all the same, and the code is lost; make one with `byline invite`"
+            ? "the change was still made; `byline members` shows it"
+            : "the key was still revoked, but the code is lost; create one with `byline invite`"
         if json { return try Output.json(answer, orElse: remedy) }
         let code = answer.invitation.map {
-            ["The code is good until \($0.expires.dayAndMinute):", $0.code]
+            ["The code is valid until \($0.expires.dayAndMinute):", $0.code]
         }
         try Output.lines([answer.text.asSentence] + (code ?? []), orElse: remedy)
     }

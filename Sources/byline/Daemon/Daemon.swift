@@ -6,8 +6,8 @@ struct HomeOption: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "The directory of the newsroom's state.",
-            discussion: "Default: $BYLINE_HOME, else your own state directory.",
+            "The daemon's home: the directory with its state and socket.",
+            discussion: "Default: $BYLINE_HOME, otherwise your own state directory.",
             valueName: "dir"))
     var home: String?
 
@@ -23,8 +23,10 @@ struct HomeOption: ParsableArguments {
         let client = DaemonClient(socketPath: home.socket)
         client.onOtherVersion { version in
             Output.error(
-                "byline: warning: this is byline \(Version.current), and the daemon is "
-                    + "\(version); install one version, and run `byline daemon restart`")
+                """
+                byline: warning: this is byline \(Version.current), but the daemon is \
+                \(version); install the same version of both, and run `byline daemon restart`
+                """)
         }
         do {
             return try await question(client)
@@ -45,8 +47,10 @@ struct HomeOption: ParsableArguments {
             // The daemon exited, or was suspended with Ctrl-Z, during the request.
             return Failure(
                 .noDaemon,
-                "the daemon at \(home.socket) does not answer any more; start it again with "
-                    + "`\(home.startCommand)`, and end it first if it still runs")
+                """
+                the daemon at \(home.socket) stopped responding; stop it if it is still \
+                running, then start it with `\(home.startCommand)`
+                """)
         case .api(let status, let body):
             return Failure(status == 400 ? .usage : .other, body.message)
         case .notPermitted, .foreign, .badAnswer, .tooSlow:

@@ -3,7 +3,7 @@ internal import BylineClient
 
 /// Implements `--all`: one request for each article that this member holds or has claimed.
 enum EveryArticle {
-    static let help: ArgumentHelp = "All that you hold here, instead of one article."
+    static let help: ArgumentHelp = "Apply to every article that you hold on this machine."
 
     /// Sends the request for each article in turn, and prints each result.
     ///
@@ -24,7 +24,7 @@ enum EveryArticle {
         if daemon.json {
             try Output.json(answers, orElse: LockAnswer.remedy)
         } else if answers.isEmpty {
-            try Output.lines(["You hold no article."])
+            try Output.lines(["You hold no articles."])
         }
         for answer in answers { try answer.report(isSilent: daemon.json) }
         guard answers.allSatisfy(\.outcome.isSuccess) else { throw Failure(.notHeld, nil) }

@@ -51,7 +51,7 @@ struct Absence {
     mutating func begin() {
         guard !isAway else { return }
         isAway = true
-        tell("the daemon went away; this command goes on once it is back")
+        tell("lost the connection to the daemon; this command continues when it is back")
     }
 
     mutating func end() {

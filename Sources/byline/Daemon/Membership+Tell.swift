@@ -26,7 +26,9 @@ extension HomeLocation {
 
     /// The error message for a home without a newsroom, with instructions to create or join one.
     var invitation: String {
-        "\(state) holds no newsroom yet; found one with `byline init` or join one with "
-            + "`byline join`"
+        """
+        \(state) has no newsroom yet; create one with `byline init` or join one with `byline \
+        join`
+        """
     }
 }

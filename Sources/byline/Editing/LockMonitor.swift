@@ -34,7 +34,7 @@ struct LockMonitor: Sendable {
             let doesStop = options.onUnverified == .stop
             if doesStop { child.stop() }
             let outcome =
-                doesStop ? "and \(command) stopped until that ends" : "so somebody else may get it"
+                doesStop ? "so \(command) is suspended for now" : "so someone else may get it"
             say("\(article) is unverified, \(outcome): \(why)")
         }
         func trust() {
@@ -80,22 +80,22 @@ struct LockMonitor: Sendable {
         }
     }
 
-    private static let cutOff = "this machine cannot tell who holds it; `byline check` says why"
+    private static let cutOff = "this machine cannot confirm the holder; `byline check` says why"
 
     private func lostMeanwhile() async -> String {
         let lock = try? await client.lock(of: article)
         let who = lock.map { "; " + Wording.heldBy($0, now: Clock.now()) } ?? ""
-        return "you lost \(article): the daemon was away, and released it\(who)"
+        return "you lost \(article): it was released while the daemon was unavailable\(who)"
     }
 
     private func lose(_ how: String) async {
         say(how)
         switch options.onLoss {
         case .warn:
-            say("\(command) goes on; save your work elsewhere than over \(article)")
+            say("\(command) is still running; save your work elsewhere, not over \(article)")
             child.goOn()
         case .term:
-            say("ending \(command)")
+            say("terminating \(command)")
             child.send(SIGTERM)
             // The sleep is cancelled if the command exits in time.
             guard (try? await Task.sleep(for: CommandLimits.termination)) != nil else { return }

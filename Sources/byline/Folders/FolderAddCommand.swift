@@ -7,14 +7,16 @@ struct FolderAddCommand: AsyncParsableCommand {
         commandName: "add",
         abstract: "Watch a folder, or change how it is watched.",
         discussion: """
-            Run it on every editor's machine. The file .byline in the folder holds its name, with \
-            which the ids of its articles begin; it is written if it is missing. All machines must \
-            use the same name, so the names that colleagues use are offered.
+            Run this command on every editor's machine. The file .byline in the folder contains \
+            the folder's name, which is the prefix of its article ids. The file is created if it \
+            is missing. All machines must use the same name, so the command offers the names that \
+            colleagues use.
 
-            In a copy, Byline puts marker files beside the documents that colleagues hold, so that \
-            your editor program warns you. The sync tool must ignore them. Byline checks the rules \
-            of Syncthing, Nextcloud and git, and offers to add what is missing. With any other \
-            tool, --copy confirms that it ignores .~lock.*, .*.sw? and .#*.
+            With --copy, Byline puts marker files beside the documents that colleagues hold, so \
+            that your editor program warns you. The sync tool must ignore these files. Byline \
+            checks the ignore rules of Syncthing, Nextcloud and git, and offers to add missing \
+            rules. With any other tool, passing --copy confirms that it ignores .~lock.*, .*.sw? \
+            and .#*.
 
             EXAMPLES
               byline folder add ~/Articles --copy
@@ -27,7 +29,7 @@ struct FolderAddCommand: AsyncParsableCommand {
 
         static func help(for value: Mode) -> ArgumentHelp? {
             value == .copy
-                ? "Every machine has its own files, and a sync tool or git carries the changes."
+                ? "Every machine has its own files, kept in sync by a sync tool or git."
                 : "All editors open the same files, for example on a file server."
         }
     }
@@ -37,7 +39,8 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     @Flag var mode: Mode?
 
-    @Option(name: .long, help: "The name for a new .byline. Default: the directory's.")
+    @Option(
+        name: .long, help: "The folder name for a new .byline file. Default: the directory's name.")
     var name: String?
 
     @Flag(name: .long, help: "Add the sync tool's ignore rules without asking.")
@@ -57,17 +60,19 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     @Option(
         name: .long,
-        help: ArgumentHelp("Days for which versions are kept. Default: 14.", valueName: "days"))
+        help: ArgumentHelp("How many days to keep versions. Default: 14.", valueName: "days"))
     var keepDays: UInt32?
 
     @Option(
         name: .long,
-        help: ArgumentHelp("MiB for the versions of all folders. Default: 1024.", valueName: "mib"))
+        help: ArgumentHelp(
+            "Total size of all folders' versions, in MiB. Default: 1024.", valueName: "mib"))
     var keepMib: UInt32?
 
     @Option(
         name: .long,
-        help: ArgumentHelp("MiB of the largest file that is kept. Default: 50.", valueName: "mib"))
+        help: ArgumentHelp(
+            "Largest file to keep versions of, in MiB. Default: 50.", valueName: "mib"))
     var keepFileMib: UInt32?
 
     @OptionGroup var home: HomeOption
@@ -111,10 +116,10 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     private func askForMode() throws(Failure) -> FolderMode {
         let choice =
-            "all editors open the same files (share), or does each machine have its own, carried "
-            + "by a sync tool or git (copy)"
+            "all editors open the same files (share), or does each machine have its own, synced "
+            + "by a tool or git (copy)"
         guard let answer = Prompt.ask("Do \(choice)? [share/copy]")?.lowercased() else {
-            throw Failure(.usage, "do \(choice)? Say so with --share or --copy")
+            throw Failure(.usage, "do \(choice)? Specify --share or --copy")
         }
         guard
             let mode = Mode.allCases.first(where: {

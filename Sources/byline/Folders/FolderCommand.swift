@@ -3,11 +3,11 @@ internal import ArgumentParser
 struct FolderCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "folder",
-        abstract: "Lock the documents of a folder whenever you open them.",
+        abstract: "Lock a folder's documents when you open them.",
         discussion: """
             In a folder that you have added, opening a document in LibreOffice, Vim, nano, Emacs \
             or Kate claims it, and closing it releases it. Every command that takes an article \
-            also takes the path of a file there.
+            also accepts the path of a file in such a folder.
 
             EXAMPLES
               byline folder add ~/Articles --copy

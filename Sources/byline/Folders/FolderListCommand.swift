@@ -5,10 +5,10 @@ internal import Folders
 struct FolderListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "Show your folders, their warnings, and the latest alerts about files.",
+        abstract: "Show your folders, their warnings and latest alerts.",
         discussion: """
             Also lists the documents on a share that are open outside Byline: they have a marker \
-            of another user or machine, but nobody has claimed them.
+            file from another user or machine, but nobody has claimed them.
 
             EXAMPLES
               byline folder list

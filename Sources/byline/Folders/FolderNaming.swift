@@ -39,13 +39,17 @@ struct FolderNaming {
         guard !offers.isEmpty else { return try validated(own) }
         let list = offers.enumerated().map { "  \($0 + 1)  \($1.name) (\($1.editors))\n" }.joined()
         let question =
-            "Colleagues use these folders:\n\(list)Type the number of the one that this is, or a "
-            + "name for a new folder:"
+            """
+            Colleagues use these folders:\n\(list)Enter the number of the matching folder, or \
+            a name for a new folder:
+            """
         guard let answer = Prompt.ask(question), !answer.isEmpty else {
             throw Failure(
                 .usage,
-                "colleagues use \(offerList); say with --name which of them this is, or give a new "
-                    + "folder its own name")
+                """
+                colleagues use \(offerList); use --name to select one of these folders or to \
+                name a new one
+                """)
         }
         guard let number = Int(answer), (1...offers.count).contains(number) else {
             return try FolderName.validated(answer)
@@ -58,8 +62,10 @@ struct FolderNaming {
         guard candidate.existing != nil, !offers.isEmpty,
             !offers.contains(where: { $0.name == name })
         else { return nil }
-        return "no colleague uses the name \(name), but \(offerList); if this is the same folder, "
-            + "write that name into its \(Folder.nameFile)"
+        return """
+            no colleague uses the name \(name); they use \(offerList); if this is one of those \
+            folders, write that name into its \(Folder.nameFile)
+            """
     }
 
     private var offerList: String {

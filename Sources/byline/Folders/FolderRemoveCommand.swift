@@ -7,8 +7,8 @@ struct FolderRemoveCommand: ParsableCommand {
         commandName: "remove",
         abstract: "Stop watching a folder.",
         discussion: """
-            Its open documents are released, and the markers that Byline put there are removed. \
-            The documents, the file .byline and your kept versions stay.
+            Releases the folder's open documents, and removes the marker files that Byline put \
+            there. The documents, the file .byline and your kept versions are not deleted.
 
             EXAMPLES
               byline folder remove ~/Articles

@@ -10,10 +10,10 @@ struct FolderWatchCommand: AsyncParsableCommand {
         commandName: "watch",
         abstract: "Run the folder watcher in the foreground.",
         discussion: """
-            With systemd, the unit byline-folders.service runs this at every login. It prints a \
-            line for each thing that happens, follows `byline folder add` and `remove`, and \
-            outlasts restarts of the daemon. If it is started again within 10 s of its end, the \
-            locks of open documents are not interrupted.
+            With systemd, the unit byline-folders.service runs this command at every login. It \
+            prints one line per event, picks up changes made by `byline folder add` and `remove`, \
+            and keeps running when the daemon restarts. If the watcher is restarted within 10 s, \
+            open documents keep their locks.
 
             EXAMPLES
               byline folder watch
@@ -64,7 +64,8 @@ struct FolderWatchCommand: AsyncParsableCommand {
         } while .now < end
         throw Failure(
             .other,
-            "a folder watcher already runs for this home; `byline folder list` shows its state")
+            "a folder watcher is already running for this home; `byline folder list` shows its state"
+        )
     }
 
     /// Starts a shell that removes the planted markers if this process is killed.

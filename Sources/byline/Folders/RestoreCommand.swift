@@ -8,7 +8,7 @@ struct RestoreCommand: ParsableCommand {
         abstract: "Write a kept version of a file beside it.",
         discussion: """
             The copy gets a new name, such as budget.restored-1a2b3c4d.odt. The document itself is \
-            never changed. `byline versions` lists what is kept.
+            never changed. `byline versions` lists the kept versions.
 
             EXAMPLES
               byline restore budget.odt 1a2b3c4d
@@ -16,7 +16,7 @@ struct RestoreCommand: ParsableCommand {
 
     @OptionGroup var file: FileArgument
 
-    @Argument(help: "The version, or its first digits.")
+    @Argument(help: "The version's id, or a prefix of it.")
     var version: String
 
     @OptionGroup var daemon: DaemonOptions

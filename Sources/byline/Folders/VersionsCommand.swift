@@ -5,11 +5,11 @@ internal import Folders
 struct VersionsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "versions",
-        abstract: "List the copies of a file that this machine has kept.",
+        abstract: "List the kept copies of a file on this machine.",
         discussion: """
             The folder watcher keeps a private copy of each version that you opened or saved, and \
-            of both sides of an overwrite. `byline restore` writes one beside the document. The \
-            file itself may have been deleted.
+            of both sides of an overwrite. `byline restore` writes a copy beside the document. \
+            This also works for a file that has been deleted.
 
             EXAMPLES
               byline versions budget.odt

@@ -34,7 +34,7 @@ enum DaemonProgram {
         let bytes = Array(text.utf8)
         guard write(writer, bytes, bytes.count) == bytes.count,
             dup2(reader, STDIN_FILENO) == STDIN_FILENO
-        else { throw Failure(.other, "no pipe can be made: \(String(cString: strerror(errno)))") }
+        else { throw Failure(.other, "cannot create a pipe: \(String(cString: strerror(errno)))") }
         close(reader)
         close(writer)
     }
@@ -42,7 +42,7 @@ enum DaemonProgram {
     private static func pipe() throws(Failure) -> (reader: Int32, writer: Int32) {
         var ends: [Int32] = [0, 0]
         guard Glibc.pipe(&ends) == 0 else {
-            throw Failure(.other, "no pipe can be made: \(String(cString: strerror(errno)))")
+            throw Failure(.other, "cannot create a pipe: \(String(cString: strerror(errno)))")
         }
         return (ends[0], ends[1])
     }

@@ -10,7 +10,7 @@ extension Data {
             let count = read(descriptor, &part, part.count)
             if count < 0, errno == EINTR { continue }
             guard count >= 0 else {
-                throw Failure(.other, "nothing can be read: \(String(cString: strerror(errno)))")
+                throw Failure(.other, "cannot read the input: \(String(cString: strerror(errno)))")
             }
             guard count > 0 else { return }
             append(contentsOf: part[..<count])

@@ -5,10 +5,10 @@ enum Desktop {
     static func open(_ url: String) async throws(Obstacle) {
         let environment = ProcessInfo.processInfo.environment
         guard ["DISPLAY", "WAYLAND_DISPLAY"].contains(where: { environment[$0]?.isEmpty == false })
-        else { throw Obstacle("there is no desktop here (DISPLAY and WAYLAND_DISPLAY)") }
+        else { throw Obstacle("no desktop was found (DISPLAY and WAYLAND_DISPLAY are not set)") }
         switch await statusOfOpener(url) {
         case 0: return
-        case 127: throw Obstacle("there is no xdg-open (Debian has it in xdg-utils)")
+        case 127: throw Obstacle("xdg-open is not installed (Debian package xdg-utils)")
         default: throw Obstacle("xdg-open could not open a browser")
         }
     }

@@ -10,7 +10,7 @@ enum RawArguments {
             else { continue }
             throw Obstacle(
                 "argument \(index), \"\(String(cString: argument))\", is not UTF-8; type it "
-                    + "anew, or set a UTF-8 locale")
+                    + "again, or set a UTF-8 locale")
         }
         // Arguments after `--` are not options of this program.
         for argument in CommandLine.arguments.dropFirst().prefix(while: { $0 != "--" })
@@ -19,7 +19,7 @@ enum RawArguments {
             let length = String(argument.dropFirst("--wait=".count))
             if Length(argument: length) != nil { continue }
             throw Obstacle(
-                "--wait takes a length of time such as 90s, 30m or 1.5h, unlike \"\(length)\"")
+                "--wait takes a duration such as 90s, 30m or 1.5h, not \"\(length)\"")
         }
     }
 }

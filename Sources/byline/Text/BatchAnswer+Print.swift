@@ -27,7 +27,7 @@ extension BatchAnswer {
         guard lost.isEmpty else {
             let names = Wording.list(lost.compactMap(\.article))
             return BatchAnswer(
-                .refused, "you did not get \(names), and keep the rest", answers: results)
+                .refused, "you did not get \(names), but you keep the rest", answers: results)
         }
         guard results.allSatisfy({ $0.outcome == .held }) else {
             return BatchAnswer(.pending, text, answers: results)

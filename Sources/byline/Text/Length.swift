@@ -27,7 +27,7 @@ struct Length: ExpressibleByArgument, CustomStringConvertible {
 
     var description: String {
         let seconds = duration.components.seconds
-        if duration == Length.endless.duration { return "as long as it takes" }
+        if duration == Length.endless.duration { return "no limit" }
         return seconds.isMultiple(of: 86_400) ? "\(seconds / 86_400)d" : "\(seconds)s"
     }
 

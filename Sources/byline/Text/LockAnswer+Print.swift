@@ -2,7 +2,7 @@ internal import BylineClient
 
 extension LockAnswer {
     /// The advice to print if the command succeeded but writing to standard output failed.
-    static let remedy = "what you asked for is done all the same, and `byline locks` shows it"
+    static let remedy = "the command still succeeded; `byline locks` shows the result"
 
     /// Prints the result of a claim, release or take-over.
     ///

@@ -6,7 +6,7 @@ internal import Vocabulary
 struct NameOptions: ParsableArguments {
     @Option(
         name: .long,
-        help: ArgumentHelp("Your name, as the others will see it.", valueName: "editor"))
+        help: ArgumentHelp("Your name, as colleagues will see it.", valueName: "editor"))
     var name: String
 
     @Option(
@@ -28,7 +28,7 @@ struct NameOptions: ParsableArguments {
         let name = try Text(
             typed: typed.trimmed, what, limit: VocabularyLimits.nameBytes)
         guard !Look(name).isBlank else {
-            throw Obstacle("\(what) has no character that anybody sees; give another")
+            throw Obstacle("\(what) has no visible characters; choose another")
         }
         return name
     }

@@ -62,7 +62,7 @@ enum Output {
         } catch {
             // A user who quits a pager does not need an error message.
             let isEnough = error.isReaderGone && remedy == nil
-            let message = "\(error); \(remedy ?? "make it writable, and ask again")"
+            let message = "\(error); \(remedy ?? "make it writable and try again")"
             throw Failure(.output, isEnough ? nil : message)
         }
     }

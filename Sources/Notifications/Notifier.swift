@@ -155,8 +155,7 @@ public final class Notifier: Sendable {
         guard dropped > 0 else { return }
         // Many machines have no desktop, so this is not an error.
         logger.debug(
-            "dropped \(dropped) notifications that no desktop accepted; use --no-notify to "
-                + "disable them",
+            "dropped \(dropped) notifications that no desktop accepted; --no-notify disables them",
             metadata: ["why": "\(problem)"])
     }
 }

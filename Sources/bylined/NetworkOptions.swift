@@ -30,8 +30,7 @@ struct NetworkOptions: ParsableArguments {
     var peers: [Endpoint] = []
 
     @Option(
-        help: "How to discover other daemons: auto, avahi (the system's mDNS service), embedded, "
-            + "or off.")
+        help: "How to discover other daemons: auto, avahi (the system's service), embedded or off.")
     var discovery = DiscoveryMode.auto
 }
 

@@ -84,6 +84,7 @@ extension Views {
         let lock = lock(claim)
         let doubt = lock.state == .unverified ? ", unverified" : ""
         let why = state.doubt(about: claim).map { explanation(of: $0, about: claim) } ?? aloneNote
+        // `byline` rewrites the time after the last " at ", so `why` must not contain that word.
         let last = lock.lastRevision.map {
             let at = $0.at.minute(now: timestamp(state.now.wall))
             return "; the last revision is \($0.revision), saved by \($0.by) at \(at)"

@@ -87,7 +87,7 @@ extension Views {
 
     private func lastKnown(_ lock: Claim) -> String {
         let heard = state.detector.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
-        return "\(holder(of: lock)) held \(lock.article) at the last contact\(heard ?? ""), "
+        return "\(holder(of: lock)) held \(lock.article) when last seen\(heard ?? ""), "
             + "and may still be working on it"
     }
 
@@ -108,7 +108,7 @@ extension Views {
                 + "messages"
         case .syncing: "this machine has not synced with a colleague yet"
         case .noMajority: "this machine cannot reach a majority of the newsroom"
-        case .suspectedPartition: "this machine lost contact with several colleagues at once"
+        case .suspectedPartition: "this machine lost several colleagues simultaneously"
         case .unreachable: "this machine has found a colleague's daemon but cannot reach it"
         case .awaitingGateway:
             "this machine cannot reach any colleague and is waiting for the router to answer"

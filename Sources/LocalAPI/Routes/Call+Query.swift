@@ -75,8 +75,8 @@ extension Call {
         guard let text = fields[name] else { return nil }
         guard let time = Timestamp(text) else {
             throw .badRequest(
-                "the query's \(name) is not an RFC 3339 time: \"\(text.prefix(64))\"; write one like "
-                    + "2025-11-23T14:03:07Z")
+                "the query's \(name) is not an RFC 3339 time: \"\(text.prefix(64))\"; write one "
+                    + "like 2025-11-23T14:03:07Z")
         }
         return time
     }

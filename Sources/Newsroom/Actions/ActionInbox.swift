@@ -1,21 +1,21 @@
 internal import Replication
 
-/// Which entries of one author's counting instance hold actions that are not told yet.
+/// The entries of one author's current instance whose actions have not been delivered yet.
 ///
-/// They wait for the gaps below them to close: each is above the instance's gap-free prefix, so
-/// there are never more than `ReplicationLimits.versionsAhead`.
+/// They wait for the gaps below them to close. Each is above the instance's gap-free prefix, so
+/// there are at most `ReplicationLimits.versionsAhead`.
 struct ActionInbox: Hashable, Sendable {
-    /// One entry, by its version; its slot may have been overwritten since.
+    /// An entry, identified by its version. Its slot may have been overwritten since.
     struct Arrival: Hashable, Sendable {
         let version: Version
         let slot: ActionSlot
     }
 
     let instance: Instance
-    /// By rising version.
+    /// The waiting entries, in ascending version order.
     private(set) var arrivals: [Arrival] = []
 
-    /// Takes in what came: nearly always above all that waits, and then without moving any of it.
+    /// Inserts an arrival in order. It nearly always belongs at the end, so no elements move.
     mutating func insert(_ arrival: Arrival) {
         let before = arrivals.lastIndex { $0.version < arrival.version }
         arrivals.insert(arrival, at: before.map { $0 + 1 } ?? 0)

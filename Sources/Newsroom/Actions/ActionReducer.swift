@@ -1,15 +1,17 @@
 internal import Replication
 
 extension NewsroomState {
-    /// Brings an own action to the disk. There it is answered, and said (`say`): a crash may not
-    /// leave an action that some have seen and its author forgot.
+    /// Writes this member's action to disk. It is answered and published (`publishAction`) only
+    /// once it is durable, so that a crash cannot make the author forget an action that others have
+    /// seen.
     mutating func emit(_ type: Text, _ payload: [UInt8], _ out: inout Outbox) {
         let limits = [
             (type.utf8.count, NewsroomLimits.actionTypeBytes),
             (payload.count, NewsroomLimits.actionPayloadBytes),
         ]
         for (size, limit) in limits where size > limit { return out.answer(.full(limit: limit)) }
-        // At the end of the number space no stamp rises, and what does not rise is not delivered.
+        // Stamps stop rising at the end of their range, and an action without a higher stamp is not
+        // delivered.
         guard clock.now < .max else {
             return out.answer(.full(limit: Int(LamportStamp.max.value)))
         }
@@ -20,27 +22,27 @@ extension NewsroomState {
         out.answer(.emitted(action.id), resting: .onAllWrites)
     }
 
-    /// Writes an own action for all, now that it is on disk. Transactions are in the order of the
-    /// stamps, and so are the versions.
+    /// Replicates this member's action once it is durable. Transactions complete in stamp order, so
+    /// versions are in stamp order too.
     mutating func say(_ action: ApplicationAction, _ out: inout Outbox) {
-        // Said by the next run, with all that this member keeps.
+        // The next run publishes it, along with this member's other stored entries.
         guard !isStopping else { return }
         let slot = actionWindow.append(action, at: moment)
         let said = write(.action(action), .action(slot), &out)
         push([said] + overwrite(actionWindow.makeRoom(), &out), except: nil, &out)
     }
 
-    /// Writes the whole window again, under the original stamps: for a new instance, or above a
-    /// new floor. It is not sent: that is up to 1 MiB, most of it known to most; who lacks any of
-    /// it asks, once a beacon shows the new version.
+    /// Rewrites the whole window with the original stamps, for a new instance or above a new floor.
+    /// The entries are not pushed, because they total up to 1 MiB and most peers have most of them.
+    /// A peer that lacks any requests them when a beacon shows the new version.
     mutating func rewriteActions(_ out: inout Outbox) {
         for own in actionWindow.renumber() {
             _ = write(.action(own.action), .action(own.slot), &out)
         }
     }
 
-    /// Overwrites own actions that are older than the window. The floor would cost more: it has
-    /// all that is left written again.
+    /// Overwrites this member's expired actions. Raising the floor would cost more, because all
+    /// remaining entries would have to be rewritten.
     mutating func expireActions(_ out: inout Outbox) {
         push(overwrite(actionWindow.expire(at: moment), &out), except: nil, &out)
     }
@@ -51,9 +53,9 @@ extension NewsroomState {
         return old.map { write(.expiredAction, .action($0.slot), &out) }
     }
 
-    /// Tells subscribers on this machine, once each and in each author's order, the actions below
-    /// which nothing is missing. The next run tells the whole window again: how far a subscriber
-    /// was told, it knows itself.
+    /// Delivers the actions that have no gap below them to local subscribers, once each and in each
+    /// author's order. After a restart the whole window is delivered again, so a subscriber must
+    /// track its own position.
     mutating func deliverActions(_ out: inout Outbox) {
         guard !out.authors.isEmpty else { return }
         for author in out.authors.sorted() {
@@ -64,9 +66,9 @@ extension NewsroomState {
         }
     }
 
-    /// The actions in all members' windows that subscribers on this machine were told, by stamp:
-    /// whoever begins to listen now begins with these, and misses none of those that follow. Of too
-    /// many it is the newest.
+    /// The delivered actions in all members' windows, in stamp order. A new subscriber starts with
+    /// these and misses none that follow. If they exceed the size limit, only the newest are
+    /// included.
     public var toldActions: [ApplicationAction] {
         let all = roster.orderedIDs.flatMap { actionWindow.told(of: $0, at: moment) }
             .sorted { $0.id < $1.id }

@@ -1,29 +1,31 @@
 internal import Replication
 
-/// An own action that is to be written, and the slot under which it is replicated.
+/// An action of this member that needs writing, and the slot under which it is replicated.
 struct OwnAction: Hashable {
     let slot: ActionSlot
     let action: ApplicationAction
 }
 
-/// Application actions: the own ones, and what subscribers were told in this run.
+/// This member's recent application actions, and the actions delivered to subscribers since the
+/// daemon started.
 public struct ActionWindow: Hashable, Sendable {
     typealias Log = InstanceLog<EntryKey, NewsroomPayload>
 
     private var own = RecentActions()
     private var nextPlace = 0
-    /// What subscribers were told, by author. An author that was started again has said its window
-    /// anew only some time later.
+    /// The delivered actions, by author. They are kept here because a restarted author republishes
+    /// its window only after a delay.
     private var told: [MemberID: RecentActions] = [:]
-    /// Up to which stamp they were told, by author.
+    /// The stamp of the last delivered action, by author.
     private var cursors: [MemberID: LamportStamp] = [:]
-    /// Actions that are held and not told yet, by author.
+    /// The received actions that have not been delivered yet, by author.
     private var inboxes: [MemberID: ActionInbox] = [:]
 
-    /// Takes up the window that the last run left; gives the last action that is too old by now.
+    /// Restores the previous run's window. Returns the stamp of the newest action that has expired
+    /// since.
     mutating func restore(_ boot: Boot, at now: Time) -> LamportStamp? {
         let newest = boot.ownActions.sorted { $0.id < $1.id }.suffix(NewsroomLimits.actionWindow)
-        // No other clock spans two runs; both readings are this machine's.
+        // Only the wall clock spans a restart. Both readings are from this machine.
         func age(_ action: ApplicationAction) -> Span {
             let age = now.wall.millisecondsSinceEpoch &- action.emitted.millisecondsSinceEpoch
             return .milliseconds(max(0, age))
@@ -41,16 +43,17 @@ public struct ActionWindow: Hashable, Sendable {
         return ActionSlot(wrapping: nextPlace - 1)
     }
 
-    /// Gives every own action its slot anew, from the first on; gives all to write, oldest first.
+    /// Reassigns the slots of this member's actions from the first slot on. Returns all of them for
+    /// writing, oldest first.
     mutating func renumber() -> [OwnAction] {
         nextPlace = own.all.count
         return first(nextPlace)
     }
 
-    /// Takes out the oldest own actions until all have no more bytes than they may.
+    /// Removes and returns this member's oldest actions until the window is within its byte limit.
     mutating func makeRoom() -> [OwnAction] { takeFirst(own.excess) }
 
-    /// Takes out own actions that are older than the window, some at a time.
+    /// Removes and returns a batch of this member's expired actions.
     mutating func expire(at moment: Moment) -> [OwnAction] {
         let oldest = own.all.prefix(NewsroomLimits.actionsExpiredAtOnce)
         return takeFirst(oldest.prefix { own.isOld($0, at: moment) }.count)
@@ -61,7 +64,8 @@ public struct ActionWindow: Hashable, Sendable {
         return first(count)
     }
 
-    /// Slots are filled in turn, and emptied in the same order.
+    /// Returns the oldest `count` actions with their slots. Slots are filled and emptied in
+    /// rotation.
     private func first(_ count: Int) -> [OwnAction] {
         own.all.prefix(count).enumerated().map { place, recent in
             let slot = ActionSlot(wrapping: nextPlace - own.all.count + place)
@@ -69,7 +73,8 @@ public struct ActionWindow: Hashable, Sendable {
         }
     }
 
-    /// Notes which changed keys of an author hold actions; gives whether some are to be told.
+    /// Queues the actions among an author's changed keys. Returns whether any are ready for
+    /// delivery.
     mutating func note(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
             (inboxes[author], told[author]) = (nil, nil)
@@ -91,13 +96,14 @@ public struct ActionWindow: Hashable, Sendable {
         return inboxes[author]?.arrivals.first.map { $0.version <= log.contiguous } ?? false
     }
 
-    /// Takes out an author's actions below which nothing is missing, in its order.
+    /// Removes and returns an author's actions that have no gap below them, in the author's order.
     mutating func takeReady(
         of author: MemberID, in log: Log, at moment: Moment
     ) -> [ApplicationAction] {
         var ready: [ApplicationAction] = []
         for arrival in inboxes[author]?.take(upTo: log.contiguous) ?? [] {
-            // Overwritten meanwhile, or stamps that do not rise: its author's own loss.
+            // Skip an action that was overwritten or whose stamp does not rise. The author caused
+            // either.
             guard let entry = log.entries[.action(arrival.slot)],
                 entry.version == arrival.version, case .action(let action) = entry.payload.body,
                 action.id.lamport > cursors[author] ?? .zero
@@ -110,7 +116,7 @@ public struct ActionWindow: Hashable, Sendable {
         return ready
     }
 
-    /// An author's actions that subscribers were told, as far as they are not too old by now.
+    /// Returns an author's delivered actions that have not expired.
     func told(of author: MemberID, at moment: Moment) -> [ApplicationAction] {
         guard let recent = told[author] else { return [] }
         return recent.all.drop { recent.isOld($0, at: moment) }.map(\.action)

@@ -1,19 +1,20 @@
-/// Something that an application on one member's machine tells those on all others: any
-/// Redux-style action. Byline reads neither its type nor its payload.
+/// A Redux-style action that an application broadcasts to every member's applications. Byline
+/// interprets neither its type nor its payload.
 public struct ApplicationAction: Hashable, Sendable, Codable {
-    /// The action's id: each author's actions are told in the order of their stamps.
+    /// The action's id. Each author's actions are delivered in stamp order.
     public let id: StampID
-    /// What it is, such as `chat/said`; at most `NewsroomLimits.actionTypeBytes`.
+    /// The action's type, such as `chat/said`, of at most `NewsroomLimits.actionTypeBytes`.
     public let type: Text
-    /// What it says, in the application's own format; at most `NewsroomLimits.actionPayloadBytes`.
+    /// The content, in the application's own format, of at most
+    /// `NewsroomLimits.actionPayloadBytes`.
     public let payload: [UInt8]
-    /// When, by the author's wall clock.
+    /// The time of emission, by the author's wall clock.
     public let emitted: WallTime
 
-    /// Bytes of type and payload.
+    /// The size of the type and payload, in bytes.
     var size: Int { type.utf8.count + payload.count }
 
-    /// An action by all its parts.
+    /// Creates an action.
     public init(id: StampID, type: Text, payload: [UInt8], emitted: WallTime) {
         self.id = id
         self.type = type
@@ -22,22 +23,22 @@ public struct ApplicationAction: Hashable, Sendable, Codable {
     }
 }
 
-/// A place in a member's window of actions. Its author fills them in turn, so a later action
-/// replaces the one a window earlier, and the namespace stays bounded.
+/// A position in a member's window of actions. Slots are filled in rotation, so a new action
+/// replaces the one a full window earlier, and the namespace stays bounded.
 public struct ActionSlot: Hashable, Comparable, Sendable, Codable {
-    /// From 0 to below `NewsroomLimits.actionWindow`.
+    /// The slot's number, in `0..<NewsroomLimits.actionWindow`.
     public let number: UInt16
 
-    /// The slot with this number, or nil beyond the window.
+    /// Creates a slot, or returns nil if the number is outside the window.
     public init?(_ number: UInt16) {
         guard number < NewsroomLimits.actionWindow else { return nil }
         self.number = number
     }
 
-    /// The slot of the action with this place among all, the window being filled in turn.
+    /// Creates the slot for the action with this sequence number, wrapping around the window.
     init(wrapping place: Int) { number = UInt16(place % NewsroomLimits.actionWindow) }
 
-    /// By number.
+    /// Orders by number.
     public static func < (left: ActionSlot, right: ActionSlot) -> Bool {
         left.number < right.number
     }

@@ -1,24 +1,24 @@
 internal import Replication
 
-/// One member's newest actions, oldest first: as many as a window holds.
+/// One member's newest actions, oldest first, up to the size of a window.
 struct RecentActions: Hashable, Sendable {
     struct Recent: Hashable, Sendable {
         let action: ApplicationAction
-        /// Since when its age counts.
+        /// The time from which the action's age counts.
         let since: Moment
     }
 
     private(set) var all: [Recent] = []
     private var bytes = 0
 
-    /// Takes in the newest; the oldest goes for it where there are as many as may be.
+    /// Appends an action, and drops the oldest if the window is full.
     mutating func append(_ action: ApplicationAction, at moment: Moment) {
         if all.count == NewsroomLimits.actionWindow { removeFirst(1) }
         all.append(Recent(action: action, since: moment))
         bytes += action.size
     }
 
-    /// How many of the oldest are beyond the window's bytes.
+    /// The number of oldest actions that must be dropped to meet the window's byte limit.
     var excess: Int {
         var rest = bytes
         return all.prefix { recent in
@@ -27,7 +27,7 @@ struct RecentActions: Hashable, Sendable {
         }.count
     }
 
-    /// Drops the oldest beyond the window's bytes.
+    /// Drops the oldest actions until the window is within its byte limit.
     mutating func trim() { removeFirst(excess) }
 
     func isOld(_ recent: Recent, at moment: Moment) -> Bool {

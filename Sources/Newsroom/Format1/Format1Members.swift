@@ -1,10 +1,10 @@
 public import Replication
 
-/// What a running node does about members from format 1.
+/// Handling of members that joined under format 1.
 extension NewsroomState {
     /// Signs admissions for the members that this admin invited under format 1. They are members
-    /// without them. But format 1 ranked redemptions by their own stamps, so that an old code could
-    /// displace a member; an admission prevents that.
+    /// even without one. However, format 1 ranked redemptions by their own stamps, so an old code
+    /// could displace a member. An admission prevents that.
     mutating func admitFormat1Members(_ out: inout Outbox) {
         guard isAdmin else { return }
         let redemptions = roster.orderedIDs.compactMap { id -> FactID? in
@@ -17,7 +17,7 @@ extension NewsroomState {
         stage(redemptions.map { sign(.admission(Admission(of: $0)), out.signing) }, &out)
     }
 
-    /// Notes a member whose daemon still speaks format 1. Its greeting has the newsroom's 32-byte
+    /// Records a member whose daemon still uses format 1. Its greeting has the newsroom's 32-byte
     /// id in place of a tag.
     mutating func noteFormat1Greeting(_ hello: Hello, from other: MemberID) {
         guard roster.includes(other), hello.tag == newsroom.genesis(among: facts.facts)?.id.digest
@@ -25,8 +25,8 @@ extension NewsroomState {
         format1Peers.insert(other)
     }
 
-    /// Whether a newcomer is refused because it cannot read this newsroom's facts of format 1. It
-    /// would know only some of the members, and claim articles that the others hold.
+    /// Returns whether a newcomer is refused because it cannot read this newsroom's format 1 facts.
+    /// It would know only some of the members, and claim articles that the others hold.
     mutating func turnsAway(_ hello: Hello, on link: Link) -> Bool {
         guard hello.proof != nil, hello.readsFormat1 != true, facts.format1ID != nil else {
             return false
@@ -35,7 +35,7 @@ extension NewsroomState {
         return true
     }
 
-    /// The address of a newcomer that was refused as too old lately, and has not joined since.
+    /// The address of a newcomer that was recently refused as too old and has not joined since.
     public var outdatedNewcomer: Endpoint? {
         guard let link = turnedAway, !roster.includes(link.member),
             moment - link.since < NewsroomLimits.outdatedNewcomerShown
@@ -43,6 +43,6 @@ extension NewsroomState {
         return link.endpoint
     }
 
-    /// Whether a member's daemon is known to be too old to work with this one.
+    /// Returns whether a member's daemon is known to be too old to work with this one.
     public func isTooOld(_ other: MemberID) -> Bool { format1Peers.contains(other) }
 }

@@ -1,13 +1,14 @@
 internal import Replication
 
-/// What a journal tells of who had which article. A pure function of what was signed: nodes whose
-/// journals hold the same entries tell the same, up to the times at which they learned of things.
+/// Derives from a journal who held which article. It is a pure function of the signed entries, so
+/// nodes with the same entries derive the same history, except for the times at which they learned
+/// of them.
 public enum History {
-    /// All tenures, the newest last, by their beginnings.
+    /// Returns all tenures in order of their start, newest last.
     ///
-    /// Stamps tell what happened before what (Lamport 1978): a release that was written before the
-    /// next claim, and so has the lower stamp, is a release; one above it is a withdrawal. Claims
-    /// that never were certified are nobody's under the policy `quorum`. The entries come in the
+    /// Stamps give the happened-before order (Lamport 1978). A release with a lower stamp than the
+    /// next claim is an ordinary release, and one with a higher stamp is a withdrawal. Under the
+    /// policy `quorum`, claims that were never certified are ignored. `entries` must be in the
     /// order in which this node learned of them.
     public static func tenures(of entries: [JournalEntry], under rules: LockRules) -> [PastTenure] {
         var articles: [ArticleID: [StampID: JournaledClaim]] = [:]
@@ -29,21 +30,21 @@ public enum History {
     }
 }
 
-/// All that the journal has of one claim.
+/// All of the journal's entries for one claim.
 struct JournaledClaim {
-    /// The claim as it was made, without what was written of it later.
+    /// The claim as originally made, without later updates.
     let claim: Claim
     private(set) var isCertified = false
     /// The change that released it.
     private(set) var release: JournalEntry?
-    /// Whom the release left the article to. One written again, because nobody took it, names
-    /// nobody; it was given all the same.
+    /// The member that the release gave the article to. It is kept even if the release was
+    /// rewritten without a recipient because nobody took the article.
     private(set) var heir: MemberID?
     private(set) var changes: [JournalEntry] = []
     let learned: WallTime
-    /// The place of that in the journal.
+    /// The journal index of the claim's first entry.
     let place: Int
-    /// Whether it was held when it was first heard of.
+    /// Whether the claim was held when this node first learned of it.
     let wasSeenHeld: Bool
 
     init(_ entry: JournalEntry, place: Int) {
@@ -69,14 +70,14 @@ struct JournaledClaim {
 
 /// The history of one article.
 struct ArticleHistory {
-    /// Claims of one member that went on from one to the next.
+    /// Consecutive claims of one member that form one tenure.
     private typealias Chain = [JournaledClaim]
 
     private let claims: [JournaledClaim]
-    /// The same in the order in which they decide against others: by term, then as within a term.
+    /// The same claims, sorted by term and then by precedence within a term.
     private let ranked: [JournaledClaim]
-    /// The lowest stamp from each place of `ranked` on. An article may have been claimed ten
-    /// thousand times: no search may go through all of them.
+    /// The lowest stamp in each suffix of `ranked`. An article may have ten thousand claims, so a
+    /// search must be able to stop early.
     private let lowest: [LamportStamp]
     private let rules: LockRules
 
@@ -112,7 +113,7 @@ struct ArticleHistory {
         }
     }
 
-    /// A claim that is made again keeps the time since which its member has the article.
+    /// The claims grouped into tenures. A repeated claim keeps the start time of its tenure.
     private var chains: [Chain] {
         var chains: [Chain] = []
         var newest: [MemberID: Int] = [:]
@@ -135,13 +136,13 @@ struct ArticleHistory {
         let since = last.claim.since
         guard let release = last.release else {
             if let winner = winner(over: last, before: nil) { return ending(last, won: winner) }
-            // Its member claimed anew, so it had given this one up.
+            // The same member made a new claim, so it had released this one.
             guard let next, next.claim.member == last.claim.member else { return nil }
             return PastTenure.End(
                 .released, by: nil, at: max(next.claim.since, since), learned: next.learned)
         }
-        // A release that records a save, and no loss, is its editor's own act, whatever rival it
-        // did not know.
+        // A release that records a save and no loss was the editor's own act, even if an unknown
+        // rival existed.
         let saved = release.claim.savedRevision
         if saved == nil || release.claim.loss != nil,
             let winner = winner(over: last, before: release.entry.lamport)
@@ -162,7 +163,7 @@ struct ArticleHistory {
 
     private func ending(_ last: JournaledClaim, won winner: JournaledClaim) -> PastTenure.End {
         let isNamed = winner.claim.supersedes.contains(last.claim.id)
-        // Of two that did not know of each other, the loser had it until it heard.
+        // If neither knew of the other, the loser held the article until it learned of the winner.
         let heard = isNamed ? nil : last.release?.learned
         return PastTenure.End(
             isNamed ? .takenOver : .lost, by: winner.claim,
@@ -171,7 +172,7 @@ struct ArticleHistory {
             revision: last.release?.claim.savedRevision?.name)
     }
 
-    /// The first claim of another member, made before a stamp, that decides against `last`.
+    /// Returns the first claim of another member that beats `last` and was made before `stamp`.
     private func winner(
         over last: JournaledClaim, before stamp: LamportStamp?
     ) -> JournaledClaim? {
@@ -189,7 +190,7 @@ struct ArticleHistory {
         return nil
     }
 
-    /// Where the claims of a term, or of a higher one, begin in `ranked`.
+    /// Returns the first index in `ranked` whose claim has this term or a higher one.
     private func firstPlace(of term: Term) -> Int {
         var (low, high) = (0, ranked.count)
         while low < high {
@@ -199,9 +200,9 @@ struct ArticleHistory {
         return low
     }
 
-    /// Whether a release that has a higher stamp than `winner` answers it. One that a later run of
-    /// the daemon wrote may only repeat an older release, unless this node saw the claim held when
-    /// it heard of the winner.
+    /// Returns whether a release with a higher stamp than `winner` was a reaction to it. A release
+    /// from a later run of the daemon may merely repeat an older one, unless this node saw the
+    /// claim held when it learned of the winner.
     private func isWithdrawal(
         _ release: NewsroomEntry, of claim: JournaledClaim, for winner: JournaledClaim
     ) -> Bool {

@@ -1,12 +1,13 @@
 package import Replication
 
-/// Brings to this node's journal what those of its colleagues hold and it lacks, and answers those
-/// who ask the same of it.
+/// Fetches the changes that this node's journal lacks from its peers' journals, and serves their
+/// requests in return.
 ///
-/// One member is asked at a time, and one is answered. The exchange decides; effects ask the
-/// journal, and its answers come back as events. There are no timers: a tick looks what is due.
+/// The node queries one peer at a time and answers one at a time. This type makes the decisions:
+/// effects query the journal, and the results return as events. It has no timers, and checks its
+/// deadlines on each tick.
 struct HistoryExchange: Hashable, Sendable {
-    /// A question of a member's.
+    /// A request from a peer.
     private struct Question: Hashable {
         let message: HistoryMessage
         let link: LinkID
@@ -14,17 +15,18 @@ struct HistoryExchange: Hashable, Sendable {
     }
 
     private var comparison: JournalComparison?
-    /// When the other side of each link was asked last.
+    /// The time of the last comparison over each link.
     private var compared: [LinkID: Moment] = [:]
-    /// Questions that wait for the journal, the oldest first; one a member.
+    /// The requests that are waiting for the journal, oldest first, at most one per member.
     private var questions: [Question] = []
-    /// The question that the journal answers, and since when.
+    /// The request that the journal is answering, and the time at which it started.
     private var answering: Question?
     private var answeringSince = Moment.distantPast
-    /// Until when the questions of members wait who were answered a moment ago.
+    /// The time until which each recently answered member's requests are delayed.
     private var rests: [MemberID: Moment] = [:]
 
-    /// Asks whom it is time to ask, over links that have settled.
+    /// Sends the requests that are due over the settled `links`, and serves the next waiting
+    /// request.
     mutating func tick(
         _ links: [LinkID: MemberID], of members: @autoclosure () -> Set<MemberID>,
         under policy: LockPolicy, at now: Moment
@@ -53,7 +55,7 @@ struct HistoryExchange: Hashable, Sendable {
     ) -> [Effect] {
         switch message {
         case .marksRequest, .changesRequest:
-            // Whoever asks anew does not wait for the last answer any more.
+            // A new request replaces the member's earlier one.
             questions.removeAll { $0.member == member }
             questions.append(Question(message: message, link: link, member: member))
             return answerNext(at: now)
@@ -95,7 +97,8 @@ struct HistoryExchange: Hashable, Sendable {
         return [.journal(.answer(question.message, on: question.link))]
     }
 
-    /// A member that asks without end has a tenth of the journal's time at most.
+    /// Ends the current answer and delays that member's next request, so that one member gets at
+    /// most a tenth of the journal's time.
     private mutating func rest(at now: Moment) {
         guard let done = answering else { return }
         answering = nil
@@ -105,8 +108,8 @@ struct HistoryExchange: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Compares journals with the members that links lead to, once those have settled: what a
-    /// member's state brings by itself is in the journal before.
+    /// Compares journals with linked peers. It waits for each link to settle, so that the entries
+    /// that ordinary replication delivers are journaled first.
     mutating func exchangeHistory(_ out: inout Outbox) {
         guard var exchange = history else { return }
         let settled = linkTable.links.filter { _, link in
@@ -118,7 +121,8 @@ extension NewsroomState {
         for effect in effects { out.add(effect) }
     }
 
-    /// Everybody who is or was a member, by the facts: whoever was removed wrote history, too.
+    /// All current and former members, according to the facts. Removed members are part of the
+    /// history too.
     package var everyMember: Set<MemberID> {
         var everybody = Set(roster.members.keys)
         for fact in facts.facts.values {  // order-free: a set

@@ -1,39 +1,42 @@
 internal import Replication
 
-/// What two daemons say to each other of their journals, so that one that was away learns what it
-/// missed.
+/// A message with which two daemons sync their journals, so that a node learns what it missed while
+/// it was away.
 ///
-/// Each journal numbers its changes; whoever asks remembers, for each peer, up to which of its
-/// numbers it has compared. It is shown a mark of each later change (16 bytes or so), and asks for
-/// those that it lacks: so what both learned of themselves costs no more than its marks.
+/// Each journal numbers its changes; a change's number is its *place*. For each peer, the requester
+/// remembers the last place that it compared. It receives a *mark* (a place and a hash, about 16
+/// bytes) for each later change, and requests the changes that it lacks. A change that both nodes
+/// already have therefore costs only its mark.
 public enum HistoryMessage: Hashable, Sendable, Codable {
-    /// Asks for the marks that follow a place.
+    /// Requests the marks that follow a cursor.
     case marksRequest(JournalCursor)
-    /// They are these.
+    /// The response to `marksRequest`.
     case marks(HistoryMarks)
-    /// Asks for the changes at these places of a journal.
+    /// Requests the changes at these places of a journal.
     case changesRequest(journal: UInt64, places: [UInt64])
-    /// They are these, those that are not kept any more left out.
+    /// The response to `changesRequest`. It omits changes that are no longer stored.
     case changes(journal: UInt64, [HistoryChange])
 }
 
-/// Up to where a journal was compared with another one.
+/// The position up to which a peer's journal has been compared.
 public struct JournalCursor: Hashable, Sendable, Codable {
-    /// The journal that `after` is a place of; one of another number was begun anew.
+    /// The id of the journal that `after` refers to. A different id means that the journal was
+    /// recreated.
     public let journal: UInt64
-    /// The place that was compared last; 0 before the first.
+    /// The last place that was compared, or 0 before the first.
     public let after: UInt64
-    /// What that journal learned of before was passed over: it is too old to be kept.
+    /// The retention cutoff. Changes that the peer learned of before this time were skipped as too
+    /// old.
     public let since: WallTime
 
-    /// A cursor by its parts.
+    /// Creates a cursor.
     public init(journal: UInt64, after: UInt64, since: WallTime) {
         self.journal = journal
         self.after = after
         self.since = since
     }
 
-    /// Before the first change of whatever journal it is.
+    /// Returns a cursor before the first change of any journal.
     static func beginning(since: WallTime) -> JournalCursor {
         JournalCursor(journal: 0, after: 0, since: since)
     }
@@ -41,30 +44,30 @@ public struct JournalCursor: Hashable, Sendable, Codable {
 
 /// A page of marks.
 public struct HistoryMarks: Hashable, Sendable, Codable {
-    /// One change: where it is, and 64 bits by which equal ones are known.
+    /// A change's place, and a 64-bit hash that identifies equal changes.
     public struct Mark: Hashable, Sendable, Codable {
-        /// Its place in the journal.
+        /// The change's place in the journal.
         public let place: UInt64
-        /// The first 8 bytes of a hash of what it says.
+        /// The first 8 bytes of a hash of the change's content.
         public let mark: UInt64
 
-        /// A mark by its parts.
+        /// Creates a mark.
         public init(place: UInt64, mark: UInt64) {
             self.place = place
             self.mark = mark
         }
     }
 
-    /// The journal's number.
+    /// The journal's id.
     public let journal: UInt64
-    /// By rising place, at most `NewsroomLimits.historyMarks`.
+    /// At most `NewsroomLimits.historyMarks` marks, in ascending order of place.
     public let marks: [Mark]
-    /// Up to where the journal has now been shown.
+    /// The last place that this page covers.
     public let next: UInt64
-    /// Whether that is its end.
+    /// Whether this page reaches the end of the journal.
     public let isLast: Bool
 
-    /// A page by its parts.
+    /// Creates a page.
     public init(journal: UInt64, marks: [Mark], next: UInt64, isLast: Bool) {
         self.journal = journal
         self.marks = marks
@@ -73,19 +76,19 @@ public struct HistoryMarks: Hashable, Sendable, Codable {
     }
 }
 
-/// A change of another daemon's journal. Nothing of it is verified yet.
+/// An unverified change from a peer's journal.
 public struct HistoryChange: Hashable, Sendable, Codable {
-    /// Its place there.
+    /// The change's place in the peer's journal.
     public let place: UInt64
-    /// When that daemon learned of it, by its clock.
+    /// The time at which the peer learned of the change, by the peer's clock.
     public let learned: WallTime
-    /// What the claimant signed. A recorded run goes without it: no state holds it, and whoever was
-    /// away for long is told megabytes.
+    /// The claimant's signed statement. Recorded runs omit it, because the state does not hold it
+    /// and a node that was away for long receives megabytes of them.
     public private(set) var statement = SignedStatement(content: [], signature: [])
 
     private enum CodingKeys: CodingKey { case place, learned }
 
-    /// A change by its parts.
+    /// Creates a change.
     public init(place: UInt64, learned: WallTime, statement: SignedStatement) {
         self.place = place
         self.learned = learned

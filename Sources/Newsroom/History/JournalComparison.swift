@@ -1,11 +1,11 @@
 internal import Replication
 
-/// Learns from a member's journal what this one lacks: asks for the marks of what follows the place
-/// that was compared last, then for the changes whose marks are unknown here.
+/// Fetches the changes that this journal lacks from one peer. It requests the marks after the last
+/// compared place, and then the changes whose marks are unknown.
 struct JournalComparison: Hashable, Sendable {
     private enum Step: Hashable, Sendable {
         case journal
-        /// The member is asked this, once it is time for a question.
+        /// The next request to send, once the pause between requests has passed.
         case question(HistoryMessage)
         case answer(HistoryMessage)
         case over
@@ -13,18 +13,18 @@ struct JournalComparison: Hashable, Sendable {
 
     let link: LinkID
     private(set) var outcome: ComparedJournal
-    /// Everybody whose entries count.
+    /// The members whose entries are accepted.
     private let members: Set<MemberID>
     private let policy: LockPolicy
     private var step = Step.journal
     private var asked: Moment
-    /// Where the page of marks that is being compared begins, and where it ends.
+    /// The start and end of the page of marks that is being compared.
     private var start = JournalCursor.beginning(since: .unknown)
     private var end = JournalCursor.beginning(since: .unknown)
     private var isLast = false
-    /// Changes of that page that are not known here, and not asked for yet.
+    /// The places of that page's missing changes that have not been fetched yet.
     private var lacking: [UInt64] = []
-    /// Nobody has learned of anything after this time.
+    /// The latest time at which a peer can have learned of a change.
     private var latest = WallTime.unknown
 
     init(
@@ -57,13 +57,13 @@ struct JournalComparison: Hashable, Sendable {
         return nil
     }
 
-    /// Takes what the member answers; gives what this journal is to do about it.
+    /// Handles the peer's response, and returns the resulting task for this node's journal.
     mutating func receive(_ answer: HistoryMessage) -> JournalTask? {
         guard case .answer(let question) = step else { return nil }
         step = .journal
         switch (question, answer) {
         case (.marksRequest, .marks(let page)):
-            // A journal that was begun anew is told from its beginning.
+            // A recreated journal is sent from its beginning.
             let first = page.journal == start.journal ? start.after : 0
             guard page.next > first || page.isLast && page.next == first,
                 page.marks.allSatisfy({ $0.place > first })
@@ -76,8 +76,8 @@ struct JournalComparison: Hashable, Sendable {
             guard asked == journal, told.count == changes.count, told.isSubset(of: places) else {
                 break
             }
-            // An answer tells them in order, until it is full: what is left out before its last is
-            // gone, and so is all where it tells nothing.
+            // A response lists the changes in order until it is full. A change omitted before its
+            // last one is no longer stored, and an empty response means that none of them is.
             let last = changes.last.flatMap { places.firstIndex(of: $0.place) }
             lacking.removeFirst(last.map { $0 + 1 } ?? places.count)
             return .adopt(
@@ -88,18 +88,18 @@ struct JournalComparison: Hashable, Sendable {
         return nil
     }
 
-    /// The change with a time at which it can have been learned of; nil if it is too old.
+    /// Returns the change with its `learned` time capped at `latest`, or nil if it is too old.
     private func dated(_ change: HistoryChange) -> HistoryChange? {
         guard change.learned >= start.since else { return nil }
         return HistoryChange(
             place: change.place, learned: min(change.learned, latest), statement: change.statement)
     }
 
-    /// Begins where the last comparison ended.
+    /// Starts the comparison where the last one ended.
     ///
-    /// The journal's own date speaks against a clock that is wrong: what is not asked for today is
-    /// not asked for tomorrow. Where it did not, because the journal was new, the member's journal
-    /// is compared from its beginning once the clock is right.
+    /// The journal's own date guards against a wrong clock, because changes that are skipped now
+    /// are not requested later. If a new journal had no date and too much was skipped, the peer's
+    /// journal is compared from its beginning once the clock is right.
     mutating func begin(at last: JournalCursor?, date: WallTime?, keeping: Span, now: WallTime) {
         let date = date ?? now
         latest = max(now, date)
@@ -129,7 +129,8 @@ struct JournalComparison: Hashable, Sendable {
         goOn()
     }
 
-    /// This journal failed: what it did not take is asked for the next time.
+    /// Ends the comparison after a journal failure. The next one requests the changes that were not
+    /// stored.
     mutating func fail() { step = .over }
 
     private mutating func goOn() {
@@ -139,7 +140,7 @@ struct JournalComparison: Hashable, Sendable {
             return
         }
         start = end
-        // What was refused may be good once this node knows all facts: it is asked for again.
+        // A refused change may become valid once this node has all facts, so it is requested again.
         if outcome.refused == 0 { outcome.cursor = end }
         outcome.isWhole = isLast
         step = isLast ? .over : .question(.marksRequest(end))

@@ -2,16 +2,17 @@ public import Replication
 
 /// One change of a claim, with the signed entry by which this node learned of it.
 public struct JournalEntry: Hashable, Sendable {
-    /// What the member signed: the evidence.
+    /// The member's signed entry, which is the evidence.
     public let entry: NewsroomEntry
-    /// What it says of the article.
+    /// The claim in the entry.
     public let claim: Claim
-    /// Whether a majority of the roster had acknowledged the claim, as this node judged then.
+    /// Whether a majority of the roster had acknowledged the claim, as this node determined at the
+    /// time.
     public let isCertified: Bool
-    /// When this node learned of it, by its wall clock.
+    /// The time at which this node learned of the change, by its wall clock.
     public let learned: WallTime
 
-    /// A change by its parts; nil unless the entry is about a claim.
+    /// Creates a journal entry, or returns nil if `entry` is not a claim.
     public init?(_ entry: NewsroomEntry, isCertified: Bool, learned: WallTime) {
         guard case .claim(let claim) = entry.payload.body else { return nil }
         self.entry = entry
@@ -20,9 +21,9 @@ public struct JournalEntry: Hashable, Sendable {
         self.learned = learned
     }
 
-    /// A change that another member's journal told, once all signatures hold; nil unless the entry
-    /// is about a claim, and of one of `members`, whose acks count, too, where `policy` asks for a
-    /// certificate.
+    /// Creates a journal entry for a change from a peer's journal, whose signatures must already be
+    /// verified. Returns nil unless `entry` is a claim by one of `members`. If `policy` requires a
+    /// certificate, acks count from the same set of members.
     package init?(
         _ entry: NewsroomEntry, certificate: Certificate?, of members: Set<MemberID>,
         under policy: LockPolicy, learned: WallTime
@@ -40,8 +41,8 @@ public struct JournalEntry: Hashable, Sendable {
         self.init(entry, isCertified: isEstablished, learned: learned)
     }
 
-    /// Whether this entry tells the change better than `other`, which tells the same: a daemon that
-    /// starts writes its claims again, and the first entry tells best what came before what.
+    /// Returns whether this entry is better evidence than `other` of the same change. A daemon
+    /// rewrites its claims when it starts, and the earliest entry best shows the order of events.
     package func precedes(_ other: JournalEntry) -> Bool {
         (entry.instance, entry.version) < (other.entry.instance, other.entry.version)
     }
@@ -53,8 +54,8 @@ extension [JournalEntry] {
 }
 
 extension NewsroomState {
-    /// Has an entry journaled if it changes what is known of its claim. The same claim written
-    /// again, by a restarted daemon or above collected tombstones, is no change.
+    /// Journals an entry if it changes what is known about its claim. A claim that is merely
+    /// rewritten, after a restart or above collected tombstones, is not a change.
     func journal(
         _ entry: NewsroomEntry, from before: Contender?, to after: Contender, _ out: inout Outbox
     ) {
@@ -68,9 +69,9 @@ extension NewsroomState {
         if let change { out.journal.append(change) }
     }
 
-    /// Whether a claim that nothing in the journal ended stands, as far as this node can tell:
-    /// there is no word of the end when a claimant is removed, or drops what it claimed beyond the
-    /// horizon ago.
+    /// Returns whether a claim without an end in the journal may still be held, as far as this node
+    /// knows. No end is recorded when the claimant is removed, or drops a claim that is older than
+    /// the horizon.
     public func mayStand(_ claim: Claim) -> Bool {
         guard roster.members[claim.member] != nil else { return false }
         guard replica.namespaces[claim.member]?.current != nil else { return true }

@@ -1,53 +1,55 @@
 public import Replication
 
-/// What this node's journal is to do. It does one task after the other.
+/// A task for this node's journal, which performs tasks one at a time.
 public enum JournalTask: Hashable, Sendable {
-    /// Keep changes that this node learned of.
+    /// Store changes that this node learned of.
     case note([JournalEntry])
-    /// Answer a member's question, which came over this link.
+    /// Answer a peer's request that arrived over this link.
     case answer(HistoryMessage, on: LinkID)
-    /// Tell how far the journal of this member was compared.
+    /// Load the cursor for this member's journal.
     case recall(MemberID)
-    /// Tell which of these changes this journal lacks.
+    /// Report which of these changes this journal lacks.
     case compare([HistoryMarks.Mark])
-    /// Verify changes that a member's journal tells, and keep those of `members` that are new.
+    /// Verify changes from a peer's journal, and store the new ones whose authors are in the given
+    /// set.
     case adopt([HistoryChange], from: MemberID, of: Set<MemberID>, under: LockPolicy)
-    /// Keep how far a member's journal was compared.
+    /// Store the cursor for a member's journal.
     case conclude(ComparedJournal)
-    /// List the entries that record saves, which an earlier version kept nowhere else.
+    /// List the entries that record saves, which earlier versions stored only in the journal.
     case listSaves
 }
 
-/// What came of a `JournalTask`; `note` and `conclude` have no answer.
+/// The result of a `JournalTask`. `note` and `conclude` have none.
 public enum JournalAnswer: Hashable, Sendable, Codable {
-    /// This is for the member that asked over the link; nil if the journal cannot answer.
+    /// The response to send over the link, or nil if the journal cannot answer.
     case told(HistoryMessage?, on: LinkID)
-    /// A comparison begins here; nil if that member's journal was never compared. The journal keeps
-    /// a change for `keeping`, and goes by a date of its own, once it has one.
+    /// The cursor at which a comparison starts, or nil if that member's journal was never compared.
+    /// `keeping` is the journal's retention period, and `date` is the date that the journal goes
+    /// by, once it has one.
     case recalled(JournalCursor?, date: WallTime?, keeping: Span)
-    /// The changes at these places of the other journal are not known here.
+    /// The places in the peer's journal whose changes this journal lacks.
     case lacking([UInt64])
-    /// So many changes are new here, and so many bear a signature that does not hold, or are
-    /// another thing that no honest journal tells. `saves` are the valid ones that record a save.
+    /// The numbers of new and refused changes. A change is refused if its signature is invalid or
+    /// an honest journal would not send it. `saves` lists the valid entries that record a save.
     case adopted(new: Int, refused: Int, saves: [NewsroomEntry]? = nil)
     /// The entries that record saves, oldest first.
     case saves([NewsroomEntry])
-    /// The disk refused, or what it holds is damaged.
+    /// A disk operation failed, or the stored data is damaged.
     case failed
 }
 
-/// What came of comparing a member's journal with this one.
+/// The result of comparing a member's journal with this node's.
 public struct ComparedJournal: Hashable, Sendable {
-    /// Whose journal it is.
+    /// The member whose journal was compared.
     public let member: MemberID
-    /// Where the next comparison begins; nil if this one did not.
+    /// The cursor for the next comparison, or nil if this one never started.
     public internal(set) var cursor: JournalCursor?
-    /// Changes that were not known here.
+    /// The number of changes that were new to this node.
     public internal(set) var taken = 0
-    /// Changes that no honest journal tells.
+    /// The number of changes refused because an honest journal would not send them.
     public internal(set) var refused = 0
-    /// Questions asked.
+    /// The number of requests sent.
     public internal(set) var questions = 0
-    /// Whether all of that journal has now been compared.
+    /// Whether the comparison reached the end of the member's journal.
     public internal(set) var isWhole = false
 }

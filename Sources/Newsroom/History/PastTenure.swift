@@ -1,16 +1,16 @@
 public import Replication
 
-/// Who had an article, from when, and how that ended.
+/// A tenure in the history: who held an article, from when, and how the tenure ended.
 public struct PastTenure: Hashable, Sendable {
-    /// The claim as it was made last; one that is made again goes on with its tenure.
+    /// The tenure's latest claim. A repeated claim continues the same tenure.
     public let claim: Claim
-    /// The claim that began it.
+    /// The claim that started the tenure.
     public let first: StampID
-    /// When this node learned of it, by its wall clock.
+    /// The time at which this node learned of the tenure, by its wall clock.
     public let learned: WallTime
-    /// The changes that tell of it, in the order in which this node learned of them.
+    /// The tenure's journal entries, in the order in which this node learned of them.
     public let changes: [JournalEntry]
-    /// How it ended; nil while nothing is known to have ended it.
+    /// The tenure's end, or nil if none is known.
     public var end: End?
 
     /// When the claimant got the article, by its wall clock.
@@ -18,22 +18,24 @@ public struct PastTenure: Hashable, Sendable {
 
     /// The end of a tenure.
     public struct End: Hashable, Sendable {
-        /// How.
+        /// How the tenure ended.
         public let way: Way
-        /// The claim that came instead, if one did.
+        /// The claim that replaced it, if any.
         public let by: Claim?
-        /// Whom the holder left the article to, if it did.
+        /// The member that the holder gave the article to, if any.
         public let heir: MemberID?
-        /// When, by the wall clock of whoever ended it where that is known, else of this node.
+        /// The end time, by the wall clock of the member who ended the tenure if known, or else by
+        /// this node's.
         public let at: WallTime?
-        /// When this node learned of it, by its wall clock.
+        /// The time at which this node learned of the end, by its wall clock.
         public let learned: WallTime?
         /// The last save that the holder recorded in this tenure.
         public let revision: Text?
-        /// The state of the holder's text at the end, and the holder's note; nil without both.
+        /// The state of the holder's text at the end, and the holder's note. It is nil if there is
+        /// neither.
         public var handover: Handover?
 
-        /// An end by its parts.
+        /// Creates an end.
         public init(
             _ way: Way, by claim: Claim?, at: WallTime?, learned: WallTime?,
             heir: MemberID? = nil, revision: Text? = nil
@@ -49,21 +51,23 @@ public struct PastTenure: Hashable, Sendable {
 
     /// The ways in which a tenure ends.
     public enum Way: String, Hashable, Sendable, CaseIterable {
-        /// The holder gave the article up.
+        /// The holder released the article.
         case released
-        /// The holder left it to whom it chose, to whoever asked, or to the first in line.
+        /// The holder gave the article to a chosen member, a member who asked, or the first in
+        /// line.
         case given
-        /// Somebody claimed it who knew of the holder, and named its claim.
+        /// Another member claimed the article and named the holder's claim as superseded.
         case takenOver
-        /// Two claimed without knowing of each other, and the other claim decided.
+        /// Two members claimed without knowing of each other, and the other claim won.
         case lost
-        /// Somebody else had it next; whether by release or by take-over is not known here.
+        /// Another member held the article next. This node does not know whether by release or by
+        /// take-over.
         case succeeded
-        /// There is no word of how.
+        /// Nothing is known about how the tenure ended.
         case unknown
     }
 
-    /// Whether somebody had the article then, by the wall clocks that people read.
+    /// Returns whether the tenure includes a time, according to the members' wall clocks.
     public func covers(_ time: WallTime) -> Bool {
         since <= time && (end?.at.map { time < $0 } ?? true)
     }

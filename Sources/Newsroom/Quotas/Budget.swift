@@ -1,27 +1,27 @@
-/// What comes back with time (a token bucket): so much at once, and as much again in each period.
+/// A token bucket that allows a burst of its full size and refills completely in each period.
 struct Budget: Hashable, Sendable {
     private let size: UInt64
     private let milliseconds: UInt64
-    /// What was spent and has not come back, times the milliseconds of the period: exact at any
-    /// pace.
+    /// The amount spent and not yet refilled, multiplied by the period in milliseconds so that it
+    /// is exact at any rate.
     private var debt: UInt64 = 0
     private var settled: Moment
 
-    /// A full budget of `size`, at most 2^32, which comes back whole within `period`.
+    /// Creates a full bucket of `size`, at most 2^32, that refills completely within `period`.
     init(_ size: UInt64, each period: Span, at now: Moment) {
         self.size = size
         milliseconds = UInt64(period.milliseconds)
         settled = now
     }
 
-    /// What of it is spent.
+    /// Returns the amount spent and not yet refilled.
     func spent(at now: Moment) -> UInt64 {
         (debt(at: now) + milliseconds - 1) / milliseconds
     }
 
     func left(at now: Moment) -> UInt64 { size - spent(at: now) }
 
-    /// Spends so much, or all that is left.
+    /// Spends `amount`, or everything that is left if that is less.
     mutating func spend(_ amount: UInt64, at now: Moment) {
         debt = min(debt(at: now) + min(amount, size) * milliseconds, size * milliseconds)
         settled = now

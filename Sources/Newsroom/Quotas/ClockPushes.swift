@@ -1,10 +1,11 @@
 public import Replication
 
-/// How far each member's words moved this node's clock, and how far they may.
+/// Tracks and limits how far each member's messages advance this node's Lamport clock.
 public struct ClockPushes: Hashable, Sendable {
     private struct Push: Hashable, Sendable {
         var budget: Budget
-        /// What it moved the clock by lately, which tells work from a member that drives the clock.
+        /// The member's recent advances, which distinguish normal work from an attempt to drive the
+        /// clock up.
         var lately: Budget
         var total: UInt64 = 0
 
@@ -17,10 +18,11 @@ public struct ClockPushes: Hashable, Sendable {
 
     private var pushes: [MemberID: Push] = [:]
 
-    /// By how much each member moved the clock in this run.
+    /// How far each member has advanced the clock since the daemon started.
     public var totals: [MemberID: UInt64] { pushes.mapValues(\.total) }
 
-    /// Moves a clock towards `stamp` as far as the member's budget goes; true if it got there.
+    /// Advances a clock towards `stamp` as far as the member's budget allows. Returns whether it
+    /// reached `stamp`.
     mutating func push(
         _ clock: inout LamportClock, to stamp: LamportStamp, by member: MemberID, at now: Moment
     ) -> Bool {
@@ -36,7 +38,8 @@ public struct ClockPushes: Hashable, Sendable {
         return step == distance
     }
 
-    /// The members that moved the clock further than work does, the one that did most first.
+    /// Returns the members that recently advanced the clock more than normal work does, largest
+    /// total first.
     func drivers(at now: Moment) -> [MemberID] {
         // order-free: sorted
         pushes.filter { $0.value.lately.spent(at: now) > NewsroomLimits.clockDriven }

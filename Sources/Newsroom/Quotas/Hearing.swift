@@ -1,14 +1,16 @@
 public import Replication
 
-/// Every stamp and term that comes from another machine passes here: at the end of the numbers
-/// tokens would rise no more, for ever.
+/// Limits every stamp and term that comes from another machine. If the stamp range were exhausted,
+/// tokens could never rise again.
 ///
-/// One member's word moves the clock by `NewsroomLimits.clockAdvance` at most, and by as much a
-/// minute. An entry beyond the clock is not taken in; anti-entropy brings it again. So what is
-/// honestly ahead, as after a partition, comes some minutes later, and the last number is centuries
-/// away. No term is above the clock either, so terms need no budget of their own.
+/// One member can advance the clock by at most `NewsroomLimits.clockAdvance` at once, and by the
+/// same amount per minute. An entry beyond the clock is not merged, and anti-entropy delivers it
+/// again. Entries that are legitimately ahead, as after a partition, therefore arrive some minutes
+/// late, and exhausting the range would take centuries. No term exceeds the clock either, so terms
+/// need no budget of their own.
 extension NewsroomState {
-    /// Moves the clock towards what a member said; false if that is further than its budget goes.
+    /// Advances the clock towards a member's stamp. Returns false if the stamp is beyond the
+    /// member's budget.
     @discardableResult
     mutating func hear(
         _ stamp: LamportStamp, from other: MemberID, under rules: LockRules
@@ -24,8 +26,8 @@ extension NewsroomState {
         return true
     }
 
-    /// Whether an entry is taken in now: its member's quota has room, and the clock is above all
-    /// its numbers, or comes to be.
+    /// Returns whether an entry may be merged now: its member's quota has room, and the clock has
+    /// reached, or can be advanced to, the entry's stamps and term.
     mutating func admits(_ entry: NewsroomEntry, under rules: LockRules) -> Bool {
         guard quotas.spendEntry(of: entry.member, at: moment) else {
             refuse(.entries, of: entry.member)
@@ -48,7 +50,7 @@ extension NewsroomState {
         return hear(max(entry.lamport, claim.id.lamport, term), from: entry.member, under: rules)
     }
 
-    /// The delta up to the first entry that is not taken in now.
+    /// Returns the delta cut off before the first entry that may not be merged now.
     mutating func admitted(_ delta: NewsroomDelta, under rules: LockRules) -> NewsroomDelta {
         let known = delta.entries.prefix {
             replica.knows($0) || admits($0, under: rules)
@@ -59,8 +61,8 @@ extension NewsroomState {
             upTo: min(delta.upTo, known.last?.version ?? delta.from), entries: Array(known))
     }
 
-    /// Takes in a greeting's clock. A newcomer has none of its own yet: it takes the newsroom's,
-    /// which may be years ahead, from whoever greets it first.
+    /// Advances the clock towards a greeting's stamp. A newcomer has no clock yet, so it adopts the
+    /// newsroom's, which may be years ahead, from the first peer that greets it.
     mutating func hearGreeting(
         _ stamp: LamportStamp, from other: MemberID, under rules: LockRules
     ) {
@@ -72,20 +74,21 @@ extension NewsroomState {
         }
     }
 
-    /// The members whose words move this node's clock further than work does, and how far they
-    /// moved it in this run; the one that did most first.
+    /// The members that advance this node's clock more than normal work does, each with its total
+    /// since the daemon started, largest first.
     public var clockDrivers: [(member: MemberID, advance: UInt64)] {
         let totals = clockPushes.totals
         return clockPushes.drivers(at: moment).map { ($0, totals[$0] ?? 0) }
     }
 
-    /// Whether this node's clock is so far ahead that nobody who is here takes in what it says.
+    /// Whether this node's clock is so far ahead that no present member accepts its entries.
     public var isFarAhead: Bool {
-        // Twice, for whoever was just moved itself: the others follow within a second.
+        // Twice the limit, because this clock may just have been advanced by one full step. The
+        // other members catch up within a second.
         let reach = NewsroomLimits.clockAdvance * 2
         guard clock.now.value > reach else { return false }
         var isHeard = false
-        // order-free: any of them
+        // order-free: an existence test
         for (other, peer) in detector.peers where peer.status == .here {
             guard let beacon = detector.newestBeacons[other] else { continue }
             if beacon.lamport.advanced(by: reach) >= clock.now { return false }

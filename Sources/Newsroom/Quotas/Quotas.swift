@@ -1,28 +1,31 @@
 public import Replication
 
-/// What one member may use of this node. Each has its own room, so nobody's use takes another's.
+/// A resource of this node that is limited per member, so that one member cannot use up another's
+/// share.
 public enum Quota: String, Hashable, Sendable, CaseIterable {
-    /// Entries taken in, of `NewsroomLimits.entriesAtOnce`; the rest comes by anti-entropy.
+    /// Merged entries, limited by `NewsroomLimits.entriesAtOnce`. Anti-entropy delivers the rest
+    /// later.
     case entries
-    /// Claims and all else that it keeps, of `ReplicationLimits.entriesPerMember`.
+    /// The member's claims and other live entries, limited by `ReplicationLimits.entriesPerMember`.
     case claims
-    /// Claims of it that were acknowledged, of `NewsroomLimits.promisesToOne`.
+    /// The member's claims that this node acknowledged, limited by `NewsroomLimits.promisesToOne`.
     case promises
-    /// Articles that it left to this member unasked, of `NewsroomLimits.openGifts`.
+    /// Articles that the member gave to this one unasked, limited by `NewsroomLimits.openGifts`.
     case gifts
 }
 
-/// How much of its quotas each member has used.
+/// Each member's use of its quotas.
 public struct Quotas: Hashable, Sendable {
     private var entries: [MemberID: Budget] = [:]
-    /// Until when others are not asked for a member's entries, which would not be taken in.
+    /// The time until which a member's entries are not requested, because they would be refused.
     private var rests: [MemberID: Moment] = [:]
-    /// The articles that members left to this one unasked, and that it has not given up since.
+    /// The articles that each member gave to this one unasked, and that this one has not released
+    /// since.
     private var gifts: [MemberID: Set<ArticleID>] = [:]
-    /// The articles that this member held at its start, by the members whose claims they
-    /// superseded. The disk does not record which of them were gifts.
+    /// The articles that this member held at startup, by the members whose claims they superseded.
+    /// The disk does not record which of them were gifts.
     private var possibleGifts: [MemberID: Set<ArticleID>] = [:]
-    /// When a member last wanted more than its quota.
+    /// The last time each member exceeded each quota.
     private var excesses: [MemberID: [Quota: Moment]] = [:]
 
     mutating func spendEntry(of member: MemberID, at now: Moment) -> Bool {
@@ -44,7 +47,7 @@ public struct Quotas: Hashable, Sendable {
         rests[member].map { now < $0 } ?? false
     }
 
-    /// Notes the own claims that the disk kept over a restart.
+    /// Records this member's claims that were restored from disk after a restart.
     mutating func restore(_ claims: [Claim]) {
         for claim in claims where claim.isHeld {
             for named in claim.supersedes where named.member != claim.member {
@@ -53,8 +56,8 @@ public struct Quotas: Hashable, Sendable {
         }
     }
 
-    /// Whether this member accepts another gift. An article from before the restart counts as a
-    /// gift until the previous holder's release is known again.
+    /// Returns whether this member accepts another gift from `giver`. An article from before the
+    /// restart counts as a gift until the previous holder's release is known again.
     func hasRoom(forGiftOf giver: MemberID, in table: LockTable) -> Bool {
         let known = gifts[giver] ?? []
         // order-free: a count
@@ -68,14 +71,14 @@ public struct Quotas: Hashable, Sendable {
         gifts[giver, default: []].insert(article)
     }
 
-    /// This member has an article no more, whoever gave it.
+    /// Stops counting an article as anyone's gift, because this member no longer holds it.
     mutating func giveUp(_ article: ArticleID) {
         Self.remove(article, from: &gifts)
         Self.remove(article, from: &possibleGifts)
     }
 
     private static func remove(_ article: ArticleID, from sets: inout [MemberID: Set<ArticleID>]) {
-        // order-free: each on its own
+        // order-free: independent
         for (giver, articles) in sets where articles.contains(article) {
             sets[giver] = articles.count > 1 ? articles.subtracting([article]) : nil
         }
@@ -98,13 +101,13 @@ public struct Quotas: Hashable, Sendable {
 }
 
 extension NewsroomState {
-    /// Refuses what a member wants beyond its quota, and notes who it was.
+    /// Counts a refusal for exceeding a quota, and records which member exceeded it.
     mutating func refuse(_ quota: Quota, of other: MemberID) {
         overQuota[quota, default: 0] += 1
         quotas.exceed(quota, by: other, at: moment)
     }
 
-    /// The members that wanted more than their quotas within the last day, by id, and of what.
+    /// The members that exceeded a quota within the last day, sorted by id, each with those quotas.
     public var membersOverQuota: [(member: MemberID, quotas: [Quota])] {
         roster.orderedIDs.compactMap { other in
             let exceeded = Quota.allCases.filter {

@@ -8,7 +8,8 @@ public struct SaveReport: Hashable, Sendable, Codable {
     public let base: Text?
     /// The claim that permitted the save; nil for the one that this member holds.
     public let claim: StampID?
-    /// The state of the program's text after the save, which is unsaved if the editor typed on.
+    /// The state of the program's text after the save. It is unsaved if the editor continued
+    /// typing.
     public let changes: ChangeReport
 
     /// Creates a report.
@@ -26,8 +27,8 @@ public struct SaveReport: Hashable, Sendable, Codable {
 extension NewsroomState {
     /// Records a save in this member's claim.
     ///
-    /// A report that names its claim counts even if that claim has just ended: the store has the
-    /// text, so the next holder must learn that its copy is outdated.
+    /// A report that names its claim counts even if that claim has just ended: the text has been
+    /// stored, so the next holder must learn that its copy is outdated.
     mutating func recordSave(of article: ArticleID, _ report: SaveReport, _ out: inout Outbox) {
         if let pending = ownPending(article) { return out.answer(.pending(pending)) }
         guard var mine = lockTable.claim(of: article, by: member),
@@ -59,14 +60,14 @@ extension NewsroomState {
         out.answer(.saved(mine))
     }
 
-    /// Whether a later report came first. A text that was reverted to an earlier revision differs
-    /// in that its base is the last revision.
+    /// Returns whether a later report arrived before this one. A revert to an earlier revision is
+    /// recognized by its base, which is the last revision.
     private func isOvertaken(_ name: Text, from base: Text?, of article: ArticleID) -> Bool {
         guard let base, base != lastRevision(of: article)?.name else { return false }
         return revisions.knows(name, of: article)
     }
 
-    /// Whether the article's last revision has this name and was saved under this claim.
+    /// Returns whether the article's last revision has this name and was saved under this claim.
     func isLastSave(_ name: Text, under claim: Claim) -> Bool {
         guard let last = lastRevision(of: claim.article), last == claim.revision else {
             return false
@@ -75,10 +76,11 @@ extension NewsroomState {
             && last.position?.lamport ?? .zero > claim.id.lamport
     }
 
-    /// The revision for the entry that is written next.
+    /// Returns the revision for the next entry to be written.
     ///
-    /// A save that names a refused copy declares that copy the newest. It was saved where this node
-    /// did not see it, so it is its own base and not derived from the last known revision.
+    /// A save that names a refused copy declares that copy the newest. This node did not see that
+    /// copy being saved, so the copy is its own base and is not derived from the last known
+    /// revision.
     func makeRevision(_ name: Text, from base: Text? = nil, under claim: Claim) -> Revision {
         let last = lastRevision(of: claim.article)
         let copy = workingCopies[claim.article].flatMap {

@@ -1,9 +1,9 @@
 public import Replication
 
-/// A saved version of an article's text. Byline keeps no texts: the name, which the CMS chooses,
-/// tells the next holder whether its copy is the newest.
+/// A saved version of an article's text. Byline stores only its name, which the CMS chooses. The
+/// next holder uses the name to check whether its copy is the newest.
 public struct Revision: Hashable, Sendable, Codable {
-    /// Where a save stands among the saves of its article: by term, then by stamp.
+    /// The order of a save among the saves of its article: by term, then by stamp.
     public struct Position: Hashable, Comparable, Sendable, Codable {
         /// The term of the claim under which it was saved.
         public let term: Term
@@ -16,7 +16,7 @@ public struct Revision: Hashable, Sendable, Codable {
             self.lamport = lamport
         }
 
-        /// Earlier saves first.
+        /// Orders earlier saves first.
         public static func < (left: Position, right: Position) -> Bool {
             (left.term, left.lamport) < (right.term, right.lamport)
         }
@@ -24,7 +24,7 @@ public struct Revision: Hashable, Sendable, Codable {
 
     /// The revision from which a text was made.
     public struct Base: Hashable, Sendable, Codable {
-        /// Its name.
+        /// The base revision's name.
         public let name: Text
         /// The stamp of its save; nil if the saver's node had no record of that save.
         public let lamport: LamportStamp?
@@ -38,13 +38,14 @@ public struct Revision: Hashable, Sendable, Codable {
 
     /// The name: a number, a hash, or whatever the CMS uses.
     public let name: Text
-    /// Who saved it.
+    /// The member who saved it.
     public let member: MemberID
     /// When it was reported, by that member's wall clock.
     public let at: WallTime
-    /// Nil from daemons before 0.3.0, which also drop it when they carry a revision forward.
+    /// The save's position. It is nil from daemons before 0.3.0, which also drop it when they carry
+    /// a revision forward.
     public var position: Position?
-    /// Nil if nothing is known of an earlier revision.
+    /// The revision that this one was made from, or nil if no earlier revision is known.
     public var base: Base?
 
     /// Creates a revision.
@@ -58,7 +59,7 @@ public struct Revision: Hashable, Sendable, Codable {
         self.base = base
     }
 
-    /// Whether both describe one save, with or without its position.
+    /// Returns whether both describe the same save, with or without its position.
     func isSameSave(as other: Revision) -> Bool {
         (name, member, at) == (other.name, other.member, other.at)
     }
@@ -71,7 +72,7 @@ extension Claim {
         if let position = revision.position {
             return position.term == term && position.lamport > id.lamport ? revision : nil
         }
-        // Earlier versions give no position, but both times are from the saver's own clock.
+        // Earlier versions send no position, but both times are from the saver's own clock.
         guard revision.at >= since else { return nil }
         revision.position = Revision.Position(term: term, lamport: id.lamport)
         return revision

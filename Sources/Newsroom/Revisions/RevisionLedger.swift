@@ -4,7 +4,7 @@ internal import Replication
 /// that reported them is replaced or expires, or its member is removed.
 /// See Architecture.md, Revisions.
 struct RevisionLedger: Hashable, Sendable {
-    /// By article, in the order of their positions.
+    /// Each article's saves, sorted by position.
     private(set) var saves: [ArticleID: [Save]] = [:]
     private var countByReporter: [MemberID: Int] = [:]
     private var lastExpiry: Moment?
@@ -13,7 +13,7 @@ struct RevisionLedger: Hashable, Sendable {
         for save in stored { insert(save) }
     }
 
-    /// The last save: the one with the highest position, or one that was made from it.
+    /// Returns the last save: the one with the highest position, or one that was made from it.
     ///
     /// An editor who is alone may open a text that a colleague saved while this machine was off.
     /// Her claim then has a lower term than that save, although her text is newer. Her save names
@@ -32,15 +32,16 @@ struct RevisionLedger: Hashable, Sendable {
             return base.name == earlier.revision.name && earlier.precedes(save)
         }
         if let parent = parent(of: save) { return parent.id == earlier.id }
-        // The base is missing here too, so nothing links the two saves, and the term of a saver who
-        // was away says nothing. Only the wall clocks are left until the base arrives.
+        // This node lacks the base too, so nothing links the two saves, and the term of a saver who
+        // was away is meaningless. Fall back to wall clocks until the base arrives.
         guard save.revision.at > earlier.revision.at else { return false }
         let ancestors = sequence(first: earlier, next: parent(of:))
         return !ancestors.prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
     }
 
-    /// The save that another was made from. Without a stamp it is the first of that name, because a
-    /// later one is a revert. So is one that the same member saved afterwards.
+    /// Returns the save that `save` was made from. If the base has no stamp, this is the first save
+    /// of that name, because a later one is a revert. A save that the same member made after `save`
+    /// is also a revert.
     private func parent(of save: Save) -> Save? {
         guard let base = save.revision.base else { return nil }
         return saves[save.article]?.first {
@@ -50,7 +51,7 @@ struct RevisionLedger: Hashable, Sendable {
         }
     }
 
-    /// Whether a revision was saved, or was the base of a save.
+    /// Returns whether a revision was saved, or was the base of a save.
     func knows(_ name: Text, of article: ArticleID) -> Bool {
         saves[article]?.contains { $0.revision.name == name || $0.revision.base?.name == name }
             ?? false
@@ -62,7 +63,7 @@ struct RevisionLedger: Hashable, Sendable {
 
     func highestTerm(of article: ArticleID) -> Term { saves[article]?.last?.position.term ?? .zero }
 
-    /// Adds a save; gives the saves that made room for it, or nil if nothing changed.
+    /// Adds a save. Returns the saves that were evicted for it, or nil if nothing changed.
     mutating func add(_ save: Save) -> [Save]? {
         let known = saves[save.article] ?? []
         guard
@@ -81,7 +82,8 @@ struct RevisionLedger: Hashable, Sendable {
         return dropped == [save] ? nil : dropped
     }
 
-    /// An eighth of the quota at once, so that a flood does not pay for a search with every save.
+    /// Returns a member's oldest saves for eviction. It takes an eighth of the quota at once, so
+    /// that a flood does not cause a search for every save.
     private func oldest(reportedBy member: MemberID) -> [Save] {
         // order-free: sorted
         let all = saves.values.joined().filter { $0.reporter == member }
@@ -93,7 +95,8 @@ struct RevisionLedger: Hashable, Sendable {
         !saves.isEmpty && lastExpiry.map { now - $0 >= NewsroomLimits.collectPause } ?? true
     }
 
-    /// Forgets the articles that were not saved for as long as history is kept; gives their saves.
+    /// Removes and returns the saves of articles that were not saved within the history's retention
+    /// period.
     mutating func expire(at now: Time) -> [Save] {
         lastExpiry = now.monotonic
         let expired = saves.keys.sorted().flatMap { article -> [Save] in
@@ -109,7 +112,8 @@ struct RevisionLedger: Hashable, Sendable {
 
     // MARK: Forks
 
-    /// The forks of an article in which `member` has a save, and which its editor has not seen.
+    /// Returns the forks of an article in which `member` has a save, and which its editor has not
+    /// seen.
     func unseenForks(of article: ArticleID, for member: MemberID) -> [RevisionFork] {
         let all = saves[article] ?? []
         return all.filter { $0.revision.member == member && !$0.isForkSeen }.compactMap { own in

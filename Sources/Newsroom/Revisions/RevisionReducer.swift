@@ -2,11 +2,12 @@ internal import Replication
 
 /// How an editor's copy relates to the last known revision of its article.
 public enum CopyStatus: Hashable, Sendable {
-    /// It is the last revision, or nothing is known that it could be compared with.
+    /// The copy is the last revision, or there is nothing to compare it with.
     case current
-    /// This node has never seen it, but may have missed its save. It may be saved over.
+    /// This node has never seen the revision, but may have missed its save. Saving is permitted.
     case possiblyNewer(last: Revision)
-    /// This node has never seen it, and knows of no time in which it could have missed its save.
+    /// This node has never seen the revision, and knows of no period in which it could have missed
+    /// the save.
     case unknown(last: Revision)
     /// A later revision was saved.
     case superseded(by: Revision)
@@ -32,10 +33,10 @@ struct WorkingCopy: Hashable, Sendable {
 extension NewsroomState {
     // MARK: Reading
 
-    /// The last revision of an article that this node knows of.
+    /// Returns the last revision of an article that this node knows of.
     public func lastRevision(of article: ArticleID) -> Revision? {
         let last = revisions.last(of: article)?.revision
-        // An earlier version may carry forward a save whose own entry this node never received.
+        // An older daemon may carry forward a save whose own entry this node never received.
         guard let carried = lockTable.contests[article]?.deciding?.claim.revision,
             carried.position == nil, !revisions.contains(carried, of: article),
             last.map({ carried.at > $0.at }) ?? true
@@ -43,7 +44,7 @@ extension NewsroomState {
         return carried
     }
 
-    /// The names of an article's recorded revisions and of their bases, oldest first.
+    /// Returns the names of an article's recorded revisions and their bases, oldest first.
     public func knownRevisions(of article: ArticleID) -> [Text] {
         var seen: Set<Text> = []
         return (revisions.saves[article] ?? [])
@@ -51,15 +52,15 @@ extension NewsroomState {
             .filter { seen.insert($0).inserted }
     }
 
-    /// Compares a copy with what was saved.
+    /// Compares a copy with the recorded saves.
     ///
-    /// - Parameter copy: the revision that the text was made from; nil where that is not known.
+    /// - Parameter copy: the revision that the text was made from, or nil if it is unknown.
     public func status(ofCopy copy: Text?, of article: ArticleID) -> CopyStatus {
         guard let copy, let last = lastRevision(of: article), last.name != copy else {
             return .current
         }
         if revisions.knows(copy, of: article) { return .superseded(by: last) }
-        // A colleague who arrives and knows no more does not make an accepted copy stale.
+        // An accepted copy does not become stale when a colleague without newer saves connects.
         let isAccepted = workingCopies[article] == WorkingCopy(name: copy, comparedWith: last)
         let isBehind = verification.mayHaveMissedSaves && connectivity != .connected
         return isBehind || isAccepted
@@ -73,7 +74,7 @@ extension NewsroomState {
 
     // MARK: The working copy
 
-    /// Remembers the revision that the holder says it works from, unless that is outdated.
+    /// Records the revision that the holder reports it is working from, unless that is outdated.
     mutating func noteWorkingCopy(_ copy: Text?, of article: ArticleID) {
         guard let copy, lockTable.claim(of: article, by: member)?.isHeld == true else { return }
         let status = status(ofCopy: copy, of: article)
@@ -84,12 +85,13 @@ extension NewsroomState {
             name: copy, comparedWith: lastRevision(of: article), isAccepted: isAccepted)
     }
 
-    // MARK: Learning
+    // MARK: Recording saves
 
-    /// Keeps the save that an entry reports, and notifies the editor if it forks one of their own.
+    /// Records the save that an entry reports, and notifies the editor if it forks one of their
+    /// own.
     mutating func learnSave(from entry: NewsroomEntry, _ out: inout Outbox) {
         guard let save = Save(in: entry, learned: now.wall),
-            // Entries from a peer's journal have not passed the clock's budget.
+            // Entries from a peer's journal have not been checked against the clock advance limit.
             save.position.term.number <= clock.now.value, save.position.lamport <= clock.now,
             !revisions.contains(save.revision, of: save.article)
         else { return }
@@ -103,7 +105,8 @@ extension NewsroomState {
         }
     }
 
-    /// Takes the saves that the journal found: in a peer's journal, or in its own after an upgrade.
+    /// Records the saves that the journal found in a peer's journal, or in its own after an
+    /// upgrade.
     mutating func learnSaves(from answer: JournalAnswer, _ out: inout Outbox) {
         switch answer {
         case .adopted(_, _, let entries):

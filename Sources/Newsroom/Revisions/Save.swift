@@ -4,7 +4,7 @@ public import Replication
 public struct Save: Hashable, Sendable, Codable {
     /// The article.
     public let article: ArticleID
-    /// What was saved. It has a position.
+    /// The saved revision, which always has a position.
     public let revision: Revision
     /// The member whose signed entry reported it, and against whose quota it counts.
     public let reporter: MemberID
@@ -21,7 +21,8 @@ public struct Save: Hashable, Sendable, Codable {
         self.learned = learned
     }
 
-    /// The save that an entry reports, as its author's own or carried forward with its position.
+    /// Creates the save that an entry reports, which is either its author's own or carried forward
+    /// with its position.
     init?(in entry: NewsroomEntry, learned: WallTime) {
         guard case .claim(let claim) = entry.payload.body,
             let revision = claim.savedRevision ?? claim.revision, let position = revision.position,
@@ -32,7 +33,7 @@ public struct Save: Hashable, Sendable, Codable {
             article: claim.article, revision: revision, reporter: entry.member, learned: learned)
     }
 
-    /// Identifies it among the saves of its article.
+    /// The id of the save among the saves of its article.
     public var id: StampID { StampID(lamport: position.lamport, member: revision.member) }
 
     var position: Revision.Position {
@@ -43,8 +44,8 @@ public struct Save: Hashable, Sendable, Codable {
         (position, revision.member) < (other.position, other.revision.member)
     }
 
-    /// Whether two members made different texts from one revision. A name can recur when a text is
-    /// reverted, so the stamps of the bases must agree where both are known.
+    /// Returns whether two members made different texts from one revision. A name can recur when a
+    /// text is reverted, so the stamps of the bases must agree if both are known.
     func forks(_ other: Save) -> Bool {
         guard revision.member != other.revision.member, let base = revision.base,
             let otherBase = other.revision.base, base.name == otherBase.name,
@@ -56,11 +57,11 @@ public struct Save: Hashable, Sendable, Codable {
 
 /// Two saves from one base revision, one of them this member's.
 public struct RevisionFork: Hashable, Sendable {
-    /// This member's save. Its id is that of the notice.
+    /// This member's save. Its id is also the notice's id.
     public let own: Save
     /// The colleague's save.
     public let other: Save
 
-    /// When this node knew of both.
+    /// The time at which this node knew of both saves.
     public var at: WallTime { max(own.learned, other.learned) }
 }

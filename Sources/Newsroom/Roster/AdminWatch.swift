@@ -1,9 +1,10 @@
 internal import Replication
 
-/// Whether anybody is there who can invite and remove. A newsroom does not miss its admins before
-/// it needs one; so when one was heard last is kept over all runs.
+/// Tracks whether an admin is available to invite and remove members. A missing admin goes
+/// unnoticed until one is needed, so the time of the last contact is persisted across restarts.
 extension NewsroomState {
-    /// That this daemon runs, and with it an admin's, if one is heard.
+    /// Returns the records that note that this daemon is running and, if so, that an admin is
+    /// present.
     mutating func signsOfLife() -> [Record] {
         let alive = Record.alive(now.wall)
         guard !isAdmin, hearsAdmin else { return [alive] }
@@ -11,7 +12,7 @@ extension NewsroomState {
         return [alive, .adminHeard(now.wall)]
     }
 
-    /// Since when no admin was heard, once that is long enough to do something about it.
+    /// The time of the last contact with an admin, once it is long enough ago to need action.
     public var adminsMissingSince: WallTime? {
         guard !isOutsider, !isAdmin, !hearsAdmin,
             let since = adminHeard ?? roster.members[member]?.joined, since != .unknown

@@ -1,10 +1,10 @@
 internal import Replication
 
-/// Who is let in, and who countersigns it.
+/// Admission of newcomers.
 extension NewsroomState {
-    /// Admits newcomers, if this member is the admin to do it: the inviter, or while that one is
-    /// away the first of the admins who are here. It is asked after every action, so of two that
-    /// redeemed one use the first that was heard of is admitted.
+    /// Admits provisional members if this admin is responsible: it is the inviter or, while the
+    /// inviter is away, the first admin that is present. This runs after every action, so if two
+    /// keys redeem one use, the first to become known is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
         guard !roster.provisional.isEmpty, isAdmin, standing.isActive, !cloneWatch.isYielding,
             staged == nil, !isDiskRefusing
@@ -13,8 +13,8 @@ extension NewsroomState {
         if !signed.isEmpty { stage(signed, &out) }
     }
 
-    /// Signs the admissions of those newcomers who are provisional. Each admission may take the
-    /// last use of an invite from the newcomers after it.
+    /// Signs admissions for the newcomers that are provisional. An admission may take an invite's
+    /// last use, which excludes later newcomers in the list.
     mutating func admissions(of newcomers: [MemberID], _ signing: any Signing) -> [Fact] {
         var known = facts
         return newcomers.compactMap { newcomer in
@@ -36,8 +36,8 @@ extension NewsroomState {
         return !isHere(inviter) && !roster.orderedIDs.contains { $0 < member && isHere($0) }
     }
 
-    /// Takes in facts: from a member, all that are new; from a stranger only those that make it a
-    /// member. Passes on what was new.
+    /// Merges facts and relays the new ones. All new facts are accepted from a member, but from a
+    /// stranger only those that prove its membership.
     mutating func adopt(_ new: [Fact], from id: LinkID?, _ out: inout Outbox) {
         let stranger = id.flatMap { linkTable.links[$0]?.member }.flatMap {
             !roster.includes($0) ? $0 : nil
@@ -50,8 +50,9 @@ extension NewsroomState {
         merge(new, from: id, stranger: stranger, &out)
     }
 
-    /// An expired invite admits nobody who comes in person; once another member has admitted the
-    /// joiner, its facts stand, so that all agree whatever their clocks say.
+    /// Returns whether a stranger presents an expired invite and has no admission. Once a joiner
+    /// has been admitted elsewhere, its facts are accepted, so that all nodes agree regardless of
+    /// their clocks.
     private func isExpired(_ new: [Fact], _ stranger: MemberID) -> Bool {
         guard standing != .joining else { return false }
         let isExpired = invites(redeemedIn: new, by: stranger).contains { fact in
@@ -60,7 +61,7 @@ extension NewsroomState {
         return isExpired && !facts.isAdmitted(stranger, by: new)
     }
 
-    /// The invites whose keys countersigned a stranger's redemptions.
+    /// Returns the invites whose keys countersigned a stranger's redemptions.
     private func invites(redeemedIn new: [Fact], by stranger: MemberID?) -> [Fact] {
         new.compactMap { fact in
             guard case .member(let redemption) = fact.body, fact.author == stranger,
@@ -72,19 +73,20 @@ extension NewsroomState {
         }
     }
 
-    /// Refuses a stranger. Whoever brings an invite of this newsroom learns why it lets nobody in.
+    /// Refuses a stranger. If it presented an invite of this newsroom, sends the reason why the
+    /// invite does not admit it.
     mutating func refuseStranger(_ id: LinkID, _ new: [Fact], _ out: inout Outbox) {
         drop(.refusedLink)
         let stranger = linkTable.links[id]?.member
         if let stranger, roster.removed[stranger] != nil { return refuse(id, .removed, &out) }
         let brought = invites(redeemedIn: new, by: stranger)
         guard let invite = brought.first(where: { facts.facts[$0.id] != nil }) else {
-            // What it has said before is left out as it is read again.
+            // Facts that the stranger sent earlier are filtered out when they are decoded again.
             let loss = stranger.flatMap { facts.loss(of: $0) }
             return refuse(id, loss ?? (brought.isEmpty ? .notAMember : .inviteUsed), &out)
         }
         introduce(on: id, &out)
-        // The invite counts no more if its author was removed.
+        // An invite is void once its author has been removed.
         if let removal = roster.removed[invite.author].flatMap({ facts.facts[$0.removal] }) {
             out.send(.facts(facts.credential(of: removal.author) + [removal]), to: [id])
             return refuse(id, .removed, &out)

@@ -1,19 +1,19 @@
 public import Replication
 
-/// The fact that a newsroom begins with; its digest is the newsroom's id.
+/// The first fact of a newsroom. Its digest is the newsroom's id.
 public struct Genesis: Hashable, Sendable, Codable {
     /// The newsroom's name.
     public let name: Text
-    /// The lock policy, for good.
+    /// The lock policy, which never changes.
     public let policy: LockPolicy
     /// The public key that can grant an admin when the last one is lost.
     public let recoveryKey: Bytes32
-    /// The founder's names; its key is the fact's author.
+    /// The founder's names. The founder's key is the fact's author.
     public let founder: Names
     /// The founder's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
 
-    /// A genesis by its parts.
+    /// Creates a genesis.
     public init(
         name: Text, policy: LockPolicy, recoveryKey: Bytes32, founder: Names, sealingKey: Bytes32
     ) {
@@ -25,25 +25,28 @@ public struct Genesis: Hashable, Sendable, Codable {
     }
 }
 
-/// An admin's word that whoever holds a key may join.
+/// An admin's statement that the holder of an invite key may join.
 public struct Invite: Hashable, Sendable, Codable {
     /// The Ed25519 public key of the invite, whose private half is in the code.
     public let inviteKey: Bytes32
-    /// What the joiner may do.
+    /// The joiner's role.
     public let role: Role
-    /// Later redemptions, by the redeemer's and the admitting member's clock, are refused.
+    /// The expiry time. A redemption is refused if it is later by the redeemer's or the admitting
+    /// member's clock.
     public let expires: WallTime
-    /// How many may join with it.
+    /// The number of members who may join with the invite.
     public let uses: Int
-    /// The newest removals that its author knew, by rising id. A newcomer takes no facts that lack
-    /// one of them: else whoever was removed could play the newsroom to it.
+    /// The newest removals that the author knew, in ascending id order. A newcomer rejects a set of
+    /// facts that lacks any of them, so that a removed member cannot pose as the newsroom.
     public internal(set) var removals: [FactID]
-    /// By the invite's key, over its author: nobody else can show a newcomer an invite with it.
+    /// The invite key's signature over the author, so that nobody else can show a newcomer an
+    /// invite with this key.
     public let signature: [UInt8]
-    /// Whose place the joiner takes, if it is for an editor who goes on under a fresh key.
+    /// The member that the joiner replaces, if the invite is for an editor who continues under a
+    /// new key.
     public let succession: Succession?
 
-    /// An invite by its parts.
+    /// Creates an invite.
     public init(
         inviteKey: Bytes32, role: Role, expires: WallTime, uses: Int, removals: [FactID] = [],
         signature: [UInt8], succession: Succession? = nil
@@ -58,21 +61,22 @@ public struct Invite: Hashable, Sendable, Codable {
     }
 }
 
-/// A new member's own word, countersigned with the invite's key: an invite redeemed. Its author
-/// is the joiner.
+/// A joiner's statement that it redeems an invite, countersigned with the invite's key. The joiner
+/// is the fact's author.
 public struct Redemption: Hashable, Sendable, Codable {
     /// The invite.
     public let invite: FactID
-    /// The invite's public key, so that the countersignature can be checked before the invite came.
+    /// The invite's public key, so that the countersignature can be verified before the invite
+    /// arrives.
     public let inviteKey: Bytes32
     /// The joiner's names.
     public let names: Names
-    /// When, by the joiner's wall clock.
+    /// The time of the redemption, by the joiner's wall clock.
     public let redeemed: WallTime
     /// The joiner's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
 
-    /// A redemption by its parts.
+    /// Creates a redemption.
     public init(
         invite: FactID, inviteKey: Bytes32, names: Names, redeemed: WallTime, sealingKey: Bytes32
     ) {
@@ -84,19 +88,20 @@ public struct Redemption: Hashable, Sendable, Codable {
     }
 }
 
-/// An admin's word that a redemption stands: its author is a member for good, whoever else redeems
-/// the invite.
+/// An admin's confirmation of a redemption. The redemption's author becomes a permanent member,
+/// even if other keys redeem the same invite.
 public struct Admission: Hashable, Sendable, Codable {
-    /// The newcomer's own fact.
+    /// The confirmed redemption.
     public let redemption: FactID
 
-    /// The admission of whoever signed this redemption.
+    /// Creates an admission for the author of a redemption.
     public init(of redemption: FactID) { self.redemption = redemption }
 }
 
-/// What a fact says. Facts are judged again and again, so a copy is to cost little.
+/// The content of a fact. It is indirect to keep copies cheap, because facts are evaluated
+/// repeatedly.
 public indirect enum FactBody: Hashable, Sendable, Codable {
-    /// The newsroom's beginning.
+    /// The newsroom was founded.
     case genesis(Genesis)
     /// An admin's invite.
     case invite(Invite)
@@ -104,44 +109,44 @@ public indirect enum FactBody: Hashable, Sendable, Codable {
     case member(Redemption)
     /// An admin countersigned a redemption.
     case admission(Admission)
-    /// An admin took an invite back: whoever was not admitted by then is not let in with it.
+    /// An admin withdrew an invite. It admits nobody who was not already admitted.
     case withdrawal(FactID)
-    /// A member is an admin from now on.
+    /// A member became an admin.
     case grant(Grant)
-    /// A key does not belong here any more.
+    /// A key was removed from the newsroom.
     case removal(Removal)
-    /// Its author is called so from now on.
+    /// The author changed its names.
     case rename(Names)
     /// The newsroom has a new key.
     case newsroomKey(KeyRotation)
-    /// Who is to vote next (policy `quorum`).
+    /// The proposed next set of voters (policy `quorum`).
     case configuration(Configuration)
-    /// A voter acknowledges nothing until the next configuration is decided.
+    /// A voter stops acknowledging claims until the next configuration is decided.
     case seal(Seal)
     /// A voter accepts a configuration.
     case acceptance(Acceptance)
-    /// A kind that this version does not know: kept and relayed, not judged.
+    /// A kind that this version does not know. It is stored and relayed, but not evaluated.
     case unknown
 }
 
-/// A signed fact about who belongs to the newsroom, and who votes there.
+/// A signed statement about the newsroom's members or voters.
 public struct Fact: Hashable, Sendable, Codable {
     /// The digest of the signed bytes.
     public let id: FactID
-    /// Who signed it.
+    /// The signer.
     public let author: MemberID
-    /// The author's clock.
+    /// The author's Lamport stamp.
     public let lamport: LamportStamp
-    /// What it says.
+    /// The content.
     public let body: FactBody
     /// The signed bytes.
     public let statement: SignedStatement
-    /// The 32-byte newsroom id that a fact of format 1 signs; nil for any other.
+    /// The 32-byte newsroom id that a format 1 fact signs, or nil for any other fact.
     public var format1Newsroom: Bytes32?
 
     var isFormat1: Bool { format1Newsroom != nil }
 
-    /// A fact by all its parts; `id` must be the digest of the statement's content.
+    /// Creates a fact. `id` must be the digest of the statement's content.
     public init(
         id: FactID, author: MemberID, lamport: LamportStamp, body: FactBody,
         statement: SignedStatement

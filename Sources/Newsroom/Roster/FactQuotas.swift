@@ -1,22 +1,23 @@
 internal import Replication
 
-/// How much of what each says is kept for ever: nobody's quota takes another's room, so no flood of
-/// facts closes the roster.
+/// Limits the number of facts that are kept permanently. The quotas are separate, so a flood of
+/// facts cannot block other roster changes.
 ///
-/// What is left out is a function of the whole set, whatever order it came in, so that all nodes
-/// keep the same. Of one quota go first the facts on which nothing rests, those with the highest
-/// ids first: a digest cannot be chosen freely, so a flood soon changes nothing any more.
+/// Which facts are dropped depends only on the whole set, not on arrival order, so all nodes keep
+/// the same facts. Within a quota, facts that nothing depends on are dropped first, highest id
+/// first. A digest cannot be chosen freely, so a flood soon stops changing the set.
 struct FactQuotas {
     private enum Quota: Hashable {
         /// The redemptions of an invite.
         case invite(FactID)
-        /// An author's rotations of the newsroom's key: only its newest can ever count.
+        /// An author's rotations of the newsroom key. Only the newest can take effect.
         case rotation(MemberID)
-        /// What an author says of who votes next: only its newest word of each kind can count.
+        /// An author's facts about the next configuration. Only the newest of each kind can take
+        /// effect.
         case vote(MemberID, VoteKind)
-        /// What was said of who votes, and is decided.
+        /// Facts about configurations that are already decided.
         case decided
-        /// All else that an author says.
+        /// All other facts of an author.
         case author(MemberID)
     }
 
@@ -27,7 +28,7 @@ struct FactQuotas {
     private let voters: VoterChain
     private let counted: Set<FactID>
 
-    /// Judges what is kept of `facts`, from which these follow.
+    /// Creates the quotas for `facts`. The other arguments must be derived from the same facts.
     init(_ facts: [FactID: Fact], _ roster: Roster, _ voters: VoterChain, counted: Set<FactID>) {
         self.facts = facts
         self.roster = roster
@@ -35,7 +36,7 @@ struct FactQuotas {
         self.counted = counted
     }
 
-    /// The facts that are beyond their quota, in order.
+    /// Returns the sorted ids of the facts that exceed their quota.
     func surplus() -> [FactID] {
         var groups: [Quota: [Fact]] = [:]
         for fact in facts.values {  // order-free: sorted below
@@ -69,8 +70,8 @@ struct FactQuotas {
         return isDecided ? .decided : .vote(fact.author, kind)
     }
 
-    /// Nil for whoever is and was nobody here: of its facts only those stay on which something
-    /// rests.
+    /// Returns a quota's size, or nil if it has none, as for an author that never was a member. In
+    /// that case only the facts that something depends on are kept.
     private func limit(of quota: Quota) -> Int? {
         switch quota {
         case .invite(let id):

@@ -1,41 +1,42 @@
 public import Replication
 
-/// The facts that a node holds, and what follows from them.
+/// The facts that a node holds, and the roster and voters derived from them.
 public struct FactSet: Hashable, Sendable {
-    /// The newsroom that they are about.
+    /// The newsroom that the facts belong to.
     public let newsroom: NewsroomID
-    /// The facts.
+    /// The facts, by id.
     public private(set) var facts: [FactID: Fact] = [:]
-    /// Who belongs to the newsroom.
+    /// The newsroom's members.
     public private(set) var roster = Roster.empty
-    /// Who votes under the policy `quorum`.
+    /// The voters under the policy `quorum`.
     public private(set) var voters = VoterChain.none
-    /// The facts on which somebody's membership, role, removal or invite rests.
+    /// The facts that a membership, role, removal or invite depends on.
     private var countedForRoster: Set<FactID> = []
-    /// Those whom a removed admin invited and nobody let in otherwise, each with the removal.
+    /// The keys that were invited by a removed admin and not admitted in any other way, each with
+    /// that admin's removal.
     private var fallen: [MemberID: FactID] = [:]
-    /// The digest of the fact ids, in order: equal on nodes that hold the same facts.
+    /// The digest of the sorted fact ids. It is equal on nodes that hold the same facts.
     public private(set) var digest = Bytes32.zero
-    /// The digest of the member ids, in order.
+    /// The digest of the sorted member ids.
     public private(set) var rosterDigest = Bytes32.zero
-    /// The digest of the keys that may know the newsroom's and should not, in order: those that
-    /// were removed, and those whose invite admitted others.
+    /// The digest of the sorted keys that may know the newsroom key but should not: removed keys,
+    /// and keys whose invite admitted others instead.
     public private(set) var removedDigest = Bytes32.zero
 
-    /// The facts on which anything rests.
+    /// The facts that the roster or the voter chain depends on.
     var counted: Set<FactID> { countedForRoster.union(voters.counted) }
 
-    /// No facts yet.
+    /// Creates an empty set.
     package init(newsroom: NewsroomID) { self.newsroom = newsroom }
 
-    /// All facts, by their stamps: a long list is sent in parts, and each part then means something
-    /// to whoever has the ones before.
+    /// All facts in stamp order. A long list is sent in parts, and this order lets the receiver
+    /// evaluate each part with only the earlier ones.
     public var ordered: [Fact] {
         // order-free: sorted
         facts.values.sorted { ($0.lamport, $0.id) < ($1.lamport, $1.id) }
     }
 
-    /// The rotation that the newsroom's key comes from; nil while it is the founding's.
+    /// The rotation that produced the current newsroom key, or nil for the initial key.
     public var keyRotation: (author: MemberID, rotation: KeyRotation)? {
         guard let fact = roster.newsroomKey.flatMap({ facts[$0] }),
             case .newsroomKey(let rotation) = fact.body
@@ -43,14 +44,14 @@ public struct FactSet: Hashable, Sendable {
         return (fact.author, rotation)
     }
 
-    /// Whether somebody may know the newsroom's key who was removed.
+    /// Whether a removed or refused key's holder may know the current newsroom key.
     public var needsRotation: Bool {
         keyRotation.map { $0.rotation.removed != removedDigest }
             ?? !(roster.removed.isEmpty && roster.refused.isEmpty)
     }
 
-    /// Adds facts: all, for one whose meaning hangs on another may come before it. Gives those that
-    /// were new, in their order.
+    /// Adds facts and returns the new ones, in the given order. Every fact is kept, because a fact
+    /// may arrive before another that it depends on.
     public mutating func merge(_ new: [Fact], hash: ([UInt8]) -> Bytes32) -> [Fact] {
         var unknown: [Fact] = []
         for fact in new where facts[fact.id] == nil {
@@ -61,11 +62,12 @@ public struct FactSet: Hashable, Sendable {
         return unknown
     }
 
-    /// Takes in facts from a member, or from this machine, within everybody's quota.
+    /// Adds facts from a peer or from this machine, and enforces the fact quotas.
     ///
-    /// - Parameter own: whose machine this is. What it joined with stays, though nobody may have
-    ///   told it yet why it is a member.
-    /// - Returns: what was new and is kept, in its order, and what is kept no more.
+    /// - Parameter own: this node's member. The facts with which it joined are kept, even if it has
+    ///   not yet received the facts that prove its membership.
+    /// - Returns: the new facts that were kept, in the given order, and the ids of previously held
+    ///   facts that were dropped.
     mutating func take(
         _ new: [Fact], for own: MemberID, isBounded: Bool = true, hash: ([UInt8]) -> Bytes32
     ) -> (added: [Fact], left: [FactID]) {
@@ -89,10 +91,10 @@ public struct FactSet: Hashable, Sendable {
         return VoterChain(founding: founding, genesis, facts: facts, called: roster.admitted)
     }
 
-    /// Leaves out what throw-away keys say, before anything is judged: that is work.
+    /// Filters out facts signed by throwaway keys before the costly evaluation.
     private func mayCount(_ new: [Fact]) -> [Fact] {
         guard let genesis = roster.genesis else { return new }
-        // What voters decided rests on their word, wherever they are now.
+        // Decided configurations depend on their voters' facts, even if those voters have left.
         var authors = Set(voters.current?.configuration.voters ?? [])
         authors.insert(MemberID(genesis.recoveryKey))
         for fact in new {
@@ -108,14 +110,14 @@ public struct FactSet: Hashable, Sendable {
         }
     }
 
-    /// Whether a member joined with this fact.
+    /// Returns whether a fact is the member's own, or an invite that the member redeemed.
     private func bears(_ member: MemberID, _ id: FactID) -> Bool {
         facts[id]?.author == member || invites(redeemedBy: member).contains { $0.id == id }
     }
 
-    /// Judges all facts anew, once these came or went.
+    /// Evaluates all facts again after `changed` were added or dropped.
     private mutating func judge(after changed: [Fact], hash: ([UInt8]) -> Bytes32) {
-        // Who belongs here does not hang on what is said of who votes.
+        // Facts about voters do not affect the roster.
         if changed.contains(where: { $0.succeeding == nil }) { judgeRoster(hash: hash) }
         voters = judgedVoters
         digest = hash(facts.keys.sorted().flatMap(\.digest.bytes))
@@ -131,13 +133,13 @@ public struct FactSet: Hashable, Sendable {
         removedDigest = hash(outsiders.flatMap(\.key.bytes))
     }
 
-    /// What a stranger brings that makes it a member: of it only what members say and the
-    /// redemptions that stand, not what throw-away keys may say. If others have the uses of its
-    /// invite, only its redemption, so that admins learn of it.
+    /// Returns the facts to accept from a stranger that presents proof of membership: facts by
+    /// members and redemptions that take effect, but no facts by throwaway keys. If the uses of its
+    /// invite went to others, only its redemption is accepted, so that admins learn of it.
     ///
-    /// Nobody whom an admin admitted may be pushed out by it: every such member must stay one,
-    /// unless a senior admin removed it. Of a stranger that would, the redemption counts all the
-    /// same: it may have been handed the newsroom's key.
+    /// The facts must not displace an admitted member, unless a senior admin removed that member.
+    /// If they would, the stranger's redemption is still accepted, because it may have received the
+    /// newsroom key.
     func credible(_ brought: [Fact], from stranger: MemberID) -> [Fact] {
         guard let judged = Roster.judge(newsroom: newsroom, facts: facts(with: brought)),
             roster.orderedIDs.allSatisfy({
@@ -159,7 +161,8 @@ public struct FactSet: Hashable, Sendable {
         }
     }
 
-    /// A stranger's redemptions of known invites whose uses others have; none if it is a member.
+    /// Returns a stranger's redemptions of known invites whose uses went to others. The result is
+    /// empty if the stranger is a member.
     private func refusedRedemptions(
         in brought: [Fact], of stranger: MemberID, by judged: Roster
     ) -> [Fact] {
@@ -175,9 +178,8 @@ public struct FactSet: Hashable, Sendable {
         facts.merging(others.map { ($0.id, $0) }) { $1 }
     }
 
-    /// The facts by which a member shows a stranger that it is one: the genesis, and for it and
-    /// each of its admins up to the founder, the invite, its redemption and admission, and the
-    /// grant if one made it an admin.
+    /// Returns the facts that prove a membership to a stranger: the genesis and, for the member and
+    /// each admin in its chain up to the founder, the invite, redemption, admission and any grant.
     public func credential(of member: MemberID) -> [Fact] {
         var chain = newsroom.genesis(among: facts).map { [$0] } ?? []
         var seen: Set<MemberID> = [member]
@@ -194,8 +196,8 @@ public struct FactSet: Hashable, Sendable {
         return chain
     }
 
-    /// Whether a key belonged here and is out: it was removed, or whoever invited it was, or the
-    /// use of its invite went to another.
+    /// Returns whether a key has lost its membership: it or its inviter was removed, or its
+    /// invite's use went to another key.
     @inline(__always) public func hasLost(_ member: MemberID) -> Bool {
         !roster.includes(member) && isOut(member)
     }
@@ -204,7 +206,8 @@ public struct FactSet: Hashable, Sendable {
         lostBy(stranger) != nil || roster.refused[stranger].flatMap { facts[$0] } != nil
     }
 
-    /// Why a key that belonged here is out; nil for a member, and for whoever never was one.
+    /// Returns why a key lost its membership, or nil for a current member or a key that never was
+    /// one.
     public func loss(of member: MemberID) -> Refusal? {
         if roster.includes(member) { return nil }
         if lostBy(member) != nil { return .removed }
@@ -213,9 +216,11 @@ public struct FactSet: Hashable, Sendable {
         }
     }
 
-    /// What shows a lost key why it is out: the removal, that its author may remove, and that its
-    /// editor got a fresh key; or whom an admin admitted by its invite, or that one took it back.
-    /// It fits into what a stranger may say.
+    /// Returns the facts that prove to an excluded key why it is excluded.
+    ///
+    /// For a removal, these are the removal, its author's credential and any invite that gives the
+    /// editor a new key. Otherwise they are the invite's `outcome(of:)`. The result fits within the
+    /// size limit for a stranger's messages.
     public func evidence(against member: MemberID) -> [Fact] {
         if let id = lostBy(member), let removal = facts[id] {
             return credential(of: removal.author) + [removal]
@@ -224,8 +229,8 @@ public struct FactSet: Hashable, Sendable {
         return roster.refused[member].map { outcome(of: $0) } ?? []
     }
 
-    /// What shows why an invite lets nobody in any more: whom an admin admitted by it, or that one
-    /// took it back.
+    /// Returns the facts that prove why an invite admits nobody else: the credential of a member
+    /// who was admitted with it, or its withdrawal.
     func outcome(of invite: FactID) -> [Fact] {
         let rival = roster.orderedIDs.first { id in
             roster.members[id]?.redemption.flatMap { facts[$0] }.map {
@@ -237,7 +242,7 @@ public struct FactSet: Hashable, Sendable {
         return withdrawal.map { credential(of: $0.author) + [$0] } ?? []
     }
 
-    /// The invite that a member redeemed; nil for the founder.
+    /// Returns the invite that a member redeemed, or nil for the founder.
     func invite(of member: MemberID) -> Fact? {
         guard let redemption = roster.members[member]?.redemption.flatMap({ facts[$0] }),
             case .member(let body) = redemption.body
@@ -245,7 +250,7 @@ public struct FactSet: Hashable, Sendable {
         return facts[body.invite]
     }
 
-    /// Whether an admin admitted a newcomer, as far as these facts tell beside those held.
+    /// Returns whether an admin admitted a newcomer, according to the held facts and `new`.
     func isAdmitted(_ newcomer: MemberID, by new: [Fact]) -> Bool {
         Roster(newsroom: newsroom, facts: facts(with: new)).members[newcomer]?.admission != nil
     }
@@ -281,8 +286,8 @@ public struct FactSet: Hashable, Sendable {
         }.sorted { ($0.lamport, $0.id) < ($1.lamport, $1.id) }
     }
 
-    /// The facts that made this key what it is, or was before it was removed. Whoever has just
-    /// joined may know no more than its invite.
+    /// Returns the facts that gave a key its current role, or its role before removal. A member
+    /// that has just joined may know only its invite and redemption.
     private func admission(of id: MemberID) -> [Fact] {
         guard let member = roster.members[id] ?? roster.removed[id]?.member else {
             return Array((invites(redeemedBy: id).prefix(1) + redemptions(by: id).prefix(1)))

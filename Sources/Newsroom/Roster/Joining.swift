@@ -1,15 +1,15 @@
 public import Replication
 
-/// What a newcomer begins with, beside the newsroom's id. All else comes from a member.
+/// A newcomer's initial data, apart from the newsroom's id. It gets everything else from a member.
 public struct HeldInvite: Hashable, Sendable, Codable {
-    /// The public key of its invite.
+    /// The invite's public key.
     public let inviteKey: Bytes32
-    /// How the newcomer is called.
+    /// The newcomer's names.
     public let names: Names
-    /// Its X25519 public key, to which newsroom keys are sealed.
+    /// The newcomer's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
 
-    /// What a newcomer holds, by its parts.
+    /// Creates a held invite.
     public init(inviteKey: Bytes32, names: Names, sealingKey: Bytes32) {
         self.inviteKey = inviteKey
         self.names = names
@@ -17,51 +17,52 @@ public struct HeldInvite: Hashable, Sendable, Codable {
     }
 }
 
-/// Shows that whoever greets holds the code of an invite.
+/// Proof that the sender of a greeting holds an invite code.
 public struct InviteProof: Hashable, Sendable, Codable {
     /// The invite's public key.
     public let inviteKey: Bytes32
-    /// By that key, over the greeting's tag: it is good from this newcomer to this member alone.
+    /// The invite key's signature over the greeting's tag. It is valid only from this newcomer to
+    /// this member.
     public let signature: [UInt8]
 
-    /// A proof, which is yet to be verified.
+    /// Creates a proof without verifying it.
     public init(inviteKey: Bytes32, signature: [UInt8]) {
         self.inviteKey = inviteKey
         self.signature = signature
     }
 }
 
-/// Who did not let a newcomer in.
+/// A member's refusal to let a newcomer join.
 public struct Rebuff: Hashable, Sendable {
-    /// Why.
+    /// The reason.
     public let refusal: Refusal
-    /// Where it is.
+    /// The member's address.
     public let endpoint: Endpoint
-    /// How far its wall clock is ahead of this machine's, as far as that is known.
+    /// How far the member's wall clock is ahead of this machine's, if known.
     public let clockLead: Span?
-    /// Since when the last word is this one.
+    /// The time since which this has been the latest refusal.
     let since: Moment
 }
 
-/// How far a newcomer has come.
+/// A newcomer's progress in joining.
 public enum JoinProgress: Hashable, Sendable {
     /// No member of the newsroom has answered yet.
     case searching
-    /// A member has answered; this one did not let the newcomer in, if one did not.
+    /// A member has answered. The value is the last rejection, if there was one.
     case met(Rebuff?)
-    /// Nobody lets it in, and no other member is likely to.
+    /// The newcomer was refused, and other members are unlikely to answer differently.
     case refused(Refusal, Rebuff?)
-    /// It is a member, and knows what members know.
+    /// The newcomer is a member and has the newsroom key.
     case joined
 }
 
-/// How a newcomer that knows no more than its code becomes a member.
+/// The join protocol for a newcomer that has only its invite code.
 ///
-/// It greets with a proof that it holds an invite. The member shows that invite, and by what facts
-/// its author is an admin. The newcomer redeems it; from then on it is a member like any other that
-/// the other side has not heard of.
+/// The newcomer's greeting proves that it holds an invite. The member replies with that invite and
+/// the facts that prove its author is an admin. The newcomer redeems the invite, and is then
+/// treated like any other member that the peer does not know yet.
 extension NewsroomState {
-    /// How far this newcomer has come.
+    /// This newcomer's progress in joining.
     public var joinProgress: JoinProgress {
         if roster.includes(member), keyring.newsroomKey != nil { return .joined }
         let rebuff = linkTable.lastRebuff
@@ -74,11 +75,12 @@ extension NewsroomState {
         return facts.facts.isEmpty && rebuff == nil ? .searching : .met(rebuff)
     }
 
-    /// Shows a newcomer what it needs to redeem its invite, or says why nobody lets it in.
+    /// Sends a newcomer the facts that it needs to redeem its invite, or the reason for refusing
+    /// it.
     mutating func welcome(_ proof: InviteProof, on id: LinkID, _ out: inout Outbox) {
-        // Another newcomer knows no better.
+        // A node that is still joining cannot answer.
         guard keyring.newsroomKey != nil, let newcomer = linkTable.links[id]?.member else { return }
-        // It has come before, and was cut short.
+        // The newcomer's earlier attempt was interrupted.
         if roster.includes(newcomer) {
             return out.send(.facts(facts.credential(of: newcomer)), to: [id])
         }
@@ -87,12 +89,12 @@ extension NewsroomState {
         else { return refuse(id, .inviteUnknown, &out) }
         if facts.isWithdrawn(invite) { return refuse(id, .inviteWithdrawn, &out) }
         if terms.expires < now.wall { return refuse(id, .inviteExpired, &out) }
-        // One that is used up, too: so admins learn that somebody else has its code.
+        // A used-up invite is sent too, so that admins learn that somebody else has its code.
         out.send(.facts(facts.credential(of: invite.author) + [invite]), to: [id])
     }
 
-    /// Redeems the invite that a member has shown, if it is the one that this newcomer holds and an
-    /// admin's.
+    /// Redeems the invite that a member sent, if it matches this newcomer's code and its author is
+    /// an admin.
     mutating func redeem(
         _ invitation: HeldInvite, with shown: [Fact], from id: LinkID, _ out: inout Outbox
     ) {
@@ -120,8 +122,8 @@ extension NewsroomState {
         }
     }
 
-    /// Whether a newcomer may take a member's word for what the newsroom is. Whoever hides a
-    /// removal that its invite rests on is out of date, or was removed itself.
+    /// Returns whether a newcomer may trust a member's facts, and refuses the link if not. A member
+    /// that omits a removal listed in the newcomer's invite is out of date, or was itself removed.
     mutating func trusts(_ source: LinkID?, _ out: inout Outbox) -> Bool {
         guard keyring.newsroomKey == nil, facts.lacksBasis(of: member) else { return true }
         if let source {
@@ -133,7 +135,7 @@ extension NewsroomState {
 }
 
 extension Refusal {
-    /// Whether other members will hardly say anything else.
+    /// Whether other members are unlikely to answer differently.
     var isFinal: Bool {
         switch self {
         case .inviteExpired, .inviteUsed, .inviteWithdrawn, .removed: true
@@ -143,7 +145,8 @@ extension Refusal {
 }
 
 extension FactSet {
-    /// The invite with this key. Should an admin have said it twice, the one that lets somebody in.
+    /// Returns the invite with this key. If an admin signed several, prefers one that has uses
+    /// left.
     package func invite(of key: Bytes32) -> Fact? {
         let invites = ordered.filter { fact in
             if case .invite(let invite) = fact.body { invite.inviteKey == key } else { false }
@@ -151,7 +154,7 @@ extension FactSet {
         return invites.first { roster.usesLeft[$0.id] != nil } ?? invites.first
     }
 
-    /// Whether an admin took an invite back, or its author is none any more.
+    /// Returns whether an admin withdrew an invite, or its author is no longer an admin.
     package func isWithdrawn(_ invite: Fact) -> Bool {
         guard roster.usesLeft[invite.id] == nil else { return false }
         return roster.members[invite.author]?.role != .admin
@@ -161,7 +164,7 @@ extension FactSet {
             }
     }
 
-    /// The newest removals that count, by rising id: what an invite made now rests on.
+    /// The newest effective removals, in ascending id order, for listing in a new invite.
     var newestRemovals: [FactID] {
         // order-free: sorted
         let removals = Set(roster.removed.values.map(\.removal)).compactMap { facts[$0] }
@@ -169,7 +172,7 @@ extension FactSet {
         return removals.prefix(NewsroomLimits.removalsInInvite).map(\.id).sorted()
     }
 
-    /// Whether a removal is not held on which the invite of this member rests.
+    /// Returns whether a removal that is listed in the member's invite is missing.
     package func lacksBasis(of member: MemberID) -> Bool {
         invites(redeemedBy: member).contains { invite in
             guard case .invite(let terms) = invite.body else { return false }

@@ -2,31 +2,33 @@ public import Replication
 
 /// A newsroom key, sealed to one member.
 public struct KeyBox: Hashable, Sendable, Codable {
-    /// Who can open it.
+    /// The member who can open the box.
     public let member: MemberID
     /// The sealed secret.
     public let sealed: [UInt8]
 
-    /// A sealed key for a member.
+    /// Creates a box for a member.
     public init(member: MemberID, sealed: [UInt8]) {
         self.member = member
         self.sealed = sealed
     }
 }
 
-/// An admin's word that the newsroom has a new key, with the key for everyone who is left.
+/// An admin's statement that the newsroom has a new key. It includes the key, sealed to each
+/// remaining member.
 public struct KeyRotation: Hashable, Sendable, Codable {
-    /// Counts the newsroom's keys; the first, of the founding, is no fact.
+    /// The sequence number of the newsroom key. The first key is created at founding and has no
+    /// fact.
     public let generation: UInt32
-    /// The SHA-256 digest of the secret: whoever is handed the key can tell that it is this one.
+    /// The SHA-256 digest of the secret, with which a recipient verifies the key.
     public let commitment: Bytes32
-    /// The digest of the removed keys that the admin knew (`FactSet.removedDigest`): once there
-    /// are others, somebody knows this key who should not.
+    /// The digest of the removed keys that the admin knew (`FactSet.removedDigest`). A further
+    /// removal means that a non-member knows this key.
     public let removed: Bytes32
-    /// The key for each member, by member.
+    /// The sealed key for each member, sorted by member.
     public let boxes: [KeyBox]
 
-    /// A rotation by its parts; `boxes` by rising member, at most one for each.
+    /// Creates a rotation. `boxes` must be sorted by member, with at most one box for each.
     public init(generation: UInt32, commitment: Bytes32, removed: Bytes32, boxes: [KeyBox]) {
         self.generation = generation
         self.commitment = commitment
@@ -34,27 +36,27 @@ public struct KeyRotation: Hashable, Sendable, Codable {
         self.boxes = boxes
     }
 
-    /// The key for this member.
+    /// Returns the box for a member, if there is one.
     public func box(for member: MemberID) -> KeyBox? { boxes.first { $0.member == member } }
 }
 
-/// What a new key is to be made of. The core draws no random secrets and the seal needs them, so
-/// whoever carries out effects makes the fact and hands it back.
+/// The parameters of a new newsroom key. Sealing needs random secrets, which the core does not
+/// generate, so the effect handler creates the fact and passes it back.
 public struct KeyOrder: Hashable, Sendable {
-    /// One member for whom the key is sealed.
+    /// A member to whom the key is sealed.
     public struct Recipient: Hashable, Sendable {
-        /// Who.
+        /// The member.
         public let member: MemberID
-        /// Its X25519 public key.
+        /// The member's X25519 public key.
         public let sealingKey: Bytes32
     }
 
-    /// Counts the newsroom's keys.
+    /// The sequence number of the new key.
     public let generation: UInt32
     /// The fact's stamp.
     public let lamport: LamportStamp
     /// The digest of the removed keys.
     public let removed: Bytes32
-    /// All members, in order.
+    /// All members, sorted by id.
     public let recipients: [Recipient]
 }

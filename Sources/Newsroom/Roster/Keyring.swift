@@ -1,10 +1,11 @@
 internal import Replication
 
-/// The newsroom's key, and when another is due.
+/// The newsroom key and its rotation schedule.
 public struct Keyring: Hashable, Sendable {
-    /// The newsroom's key, once known.
+    /// The newsroom key, or nil until it is known.
     public private(set) var newsroomKey: NewsroomKey?
-    /// Since when the newsroom's key is to be rotated, or was last ordered to be.
+    /// The time from which the rotation delay counts: when a rotation became necessary, or the
+    /// retry time after the last request.
     private var rotationDue: Moment?
 
     init(newsroomKey: NewsroomKey? = nil) { self.newsroomKey = newsroomKey }
@@ -13,8 +14,8 @@ public struct Keyring: Hashable, Sendable {
         newsroomKey.map { $0.comes(from: rotation) } ?? false
     }
 
-    /// Uses a key from now on, if it is the newsroom's as far as is known here: the newest
-    /// rotation's, or the first that comes where none counts.
+    /// Installs a key if it matches the current rotation or, if there is no rotation, if it is the
+    /// first key received. Returns whether it was installed.
     mutating func takeUp(_ key: NewsroomKey, after rotation: KeyRotation?) -> Bool {
         guard rotation.map({ key.comes(from: $0) }) ?? (newsroomKey == nil) else { return false }
         newsroomKey = key
@@ -22,11 +23,12 @@ public struct Keyring: Hashable, Sendable {
         return true
     }
 
-    /// Nobody who was removed knows the key, or others are to change it.
+    /// Cancels a pending rotation, because no removed member knows the key or another node is
+    /// responsible for rotating it.
     mutating func waiveRotation() { rotationDue = nil }
 
-    /// The generation of the key to make now, if another has been due for long enough after this
-    /// one; `turn` counts the admins who are to do it before.
+    /// Returns the generation of the key to create now, or nil until the rotation delay has passed.
+    /// `turn` is the number of admins that should rotate before this one.
     mutating func orderRotation(
         after rotation: KeyRotation?, turn: Int, at now: Moment
     ) -> UInt32? {
@@ -43,8 +45,9 @@ public struct Keyring: Hashable, Sendable {
         return generation
     }
 
-    /// One above all that count and the one held. At the end of the numbers, which only a
-    /// malicious admin comes near, one above those that count; nil until that admin is removed.
+    /// Returns a generation above both the effective rotation's and the held key's. If the held key
+    /// has the maximum generation, which only a malicious admin can cause, it is ignored. Returns
+    /// nil if the effective rotation has the maximum, until that admin is removed.
     private func nextGeneration(after counting: UInt32) -> UInt32? {
         let highest = max(counting, newsroomKey?.generation ?? 1)
         if highest < .max { return highest + 1 }

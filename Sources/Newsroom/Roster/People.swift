@@ -1,24 +1,24 @@
 public import Replication
 
-/// Everybody who is or was a member, and how each is called: the one place that decides it, for
-/// what is shown as well as for what is typed.
+/// The names of all current and former members. This is the only place that decides how a member is
+/// displayed and how a typed name is resolved.
 ///
-/// Names are given freely, so two members may bear the same ones, or such as look the same. Then
-/// the beginning of their keys tells them apart.
+/// Names are chosen freely, so two members may have identical or confusable names. A prefix of the
+/// key then distinguishes them.
 public struct People: Sendable {
     private let names: [MemberID: Names]
     private let homonyms: Set<MemberID>
     private let roster: Roster
 
-    /// Digits of a key that tell members apart, and that people copy.
+    /// The number of key digits shown to distinguish members, which people also copy.
     private static let shownDigits = 12
-    /// Digits of a key that nobody types by accident.
+    /// The minimum length of a typed key prefix, so that none matches by accident.
     private static let fewestDigits = 8
 
-    /// Those whom the facts tell of.
+    /// Collects the names from the facts.
     public init(_ facts: FactSet) {
         var names: [MemberID: Names] = [:]
-        // order-free: each key has one genesis or redemption that stands
+        // order-free: each key has one effective genesis or redemption
         for fact in facts.ordered {
             switch fact.body {
             case .genesis(let genesis): names[fact.author] = genesis.founder
@@ -26,9 +26,9 @@ public struct People: Sendable {
             default: continue
             }
         }
-        // order-free: a dictionary comes out
+        // order-free: builds a dictionary
         for (id, member) in facts.roster.members { names[id] = member.names }
-        // order-free: a dictionary comes out
+        // order-free: builds a dictionary
         for (id, removed) in facts.roster.removed {
             if let former = removed.member { names[id] = former.names }
         }
@@ -37,7 +37,7 @@ public struct People: Sendable {
         roster = facts.roster
     }
 
-    /// Those whom names do not tell apart.
+    /// Returns the members whose names are ambiguous.
     private static func homonyms(_ names: [MemberID: Names], in roster: Roster) -> Set<MemberID> {
         var bearers: [[Look]: [MemberID]] = [:]
         var spellings: [Look: [MemberID]] = [:]
@@ -49,38 +49,38 @@ public struct People: Sendable {
             bearers[[look, Look(name.device)], default: []].append(id)
             spellings[look, default: []].append(id)
         }
-        // One editor's devices spell the name alike; whoever spells it otherwise is somebody else.
+        // One editor's devices spell the name identically, so a different spelling is another
+        // person.
         func areSeveral(_ alike: [MemberID]) -> Bool {
             Set(alike.map { names[$0]?.editor }).count > 1
         }
         func add(_ alike: [MemberID], if areMistaken: ([MemberID]) -> Bool) {
             guard areMistaken(alike) else { return }
-            // Whoever left does not change how those are called who are here.
+            // A former member does not affect how current members are displayed.
             let here = alike.filter { roster.includes($0) }
             homonyms.formUnion(areMistaken(here) ? alike : alike.filter { !here.contains($0) })
         }
-        // order-free: a set comes out
+        // order-free: builds a set
         for alike in bearers.values { add(alike) { $0.count > 1 } }
-        // order-free: a set comes out
+        // order-free: builds a set
         for alike in spellings.values { add(alike, if: areSeveral) }
         return homonyms
     }
 
-    /// The editor's name, with the first digits of the key where another member has the same
-    /// editor's and device's names, or an editor's that looks the same: "Ada",
-    /// "Ada (3f9a12bc04de)". Nil for a key of nobody.
+    /// Returns the editor's name for display, or nil for an unknown key. A key prefix is appended
+    /// if another member has the same editor and device names, or a confusable editor name: "Ada",
+    /// "Ada (3f9a12bc04de)".
     public func editor(_ id: MemberID) -> String? {
         names[id].map { names in
             homonyms.contains(id) ? "\(names.editor) (\(digits(id)))" : "\(names.editor)"
         }
     }
 
-    /// The names as they were given.
+    /// Returns a member's names exactly as they were given.
     public func names(of id: MemberID) -> Names? { names[id] }
 
-    /// Everybody whom a word means, in order, those who left as well: those of this editor's or
-    /// device's name, or the one whose key is or begins like this. A name as it is shown will do,
-    /// too.
+    /// Returns all current and former members that match `word`, sorted. It can be an editor name,
+    /// a device name, a displayed name, a key or a key prefix.
     public func everybody(called word: String) throws(NameError) -> [MemberID] {
         // order-free: sorted
         let named = names.keys.filter { id in
@@ -94,7 +94,8 @@ public struct People: Sendable {
         return named
     }
 
-    /// The one member whom a word means, by the same rule; of several, not the one who says it.
+    /// Returns the single current member that matches `word`, by the same rule. If several match,
+    /// `speaker` is excluded.
     public func member(called word: String, by speaker: MemberID) throws(NameError) -> MemberID {
         let here = roster.orderedIDs.filter { $0 != speaker }.compactMap { editor($0) }.sorted()
         guard let named = try? everybody(called: word) else { throw .unknown(word, known: here) }
@@ -108,7 +109,7 @@ public struct People: Sendable {
         return member
     }
 
-    /// A word that means this one of several: the device's name, or the first digits of the key.
+    /// Returns a name that selects one of several members: its device name, or else its key prefix.
     private func word(for id: MemberID, among others: [MemberID]) -> String {
         let device = names[id]?.device
         let isAlone = !others.contains { $0 != id && names[$0]?.device == device }
@@ -118,12 +119,12 @@ public struct People: Sendable {
     private func digits(_ id: MemberID) -> String { String("\(id)".prefix(Self.shownDigits)) }
 }
 
-/// Why a word means no member.
+/// The reason why a name does not identify a member.
 public enum NameError: Error, Hashable, Sendable {
-    /// Nobody is called so; these are.
+    /// No member has this name. `known` lists the valid names.
     case unknown(String, known: [String])
-    /// Whoever was called so was removed; these are here.
+    /// The member with this name was removed. `known` lists the current members.
     case removed(String, known: [String])
-    /// Several are called so; each of these words means one of them.
+    /// Several members have this name. Each of `choices` selects one of them.
     case ambiguous(String, choices: [String])
 }

@@ -1,26 +1,26 @@
 public import Replication
 
-/// An admin's word, or the recovery key's, that a member is an admin.
+/// A statement by an admin or the recovery key that makes a member an admin.
 public struct Grant: Hashable, Sendable, Codable {
-    /// Who becomes an admin.
+    /// The member who becomes an admin.
     public let member: MemberID
 
-    /// A grant to this member.
+    /// Creates a grant to a member.
     public init(member: MemberID) { self.member = member }
 }
 
-/// An admin's word that a key does not belong to the newsroom any more, for good.
+/// An admin's statement that permanently removes a key from the newsroom.
 public struct Removal: Hashable, Sendable, Codable {
-    /// Whose key it is.
+    /// The removed member.
     public let member: MemberID
-    /// What remains of what the key said, by rising id: invites and the redemptions under them,
-    /// grants, removals. All else falls, whatever stamp it bears: a stamp can be forged, this list
-    /// cannot.
+    /// The facts that stay valid, in ascending id order: the key's invites and their redemptions,
+    /// its grants and its removals. Its other facts are void regardless of their stamps, because a
+    /// stamp can be forged and this list cannot.
     public let remains: [FactID]
-    /// Why, for everybody.
+    /// The reason, which all members can read.
     public let reason: Text?
 
-    /// A removal by its parts; at most `NewsroomLimits.remainingFacts` of `remains` are kept.
+    /// Creates a removal, keeping at most `NewsroomLimits.remainingFacts` of `remains`.
     public init(member: MemberID, remains: some Sequence<FactID>, reason: Text? = nil) {
         self.member = member
         self.remains = Array(Set(remains).sorted().prefix(NewsroomLimits.remainingFacts))
@@ -30,8 +30,8 @@ public struct Removal: Hashable, Sendable, Codable {
 
 /// A key that was removed.
 public struct Removed: Hashable, Sendable {
-    /// A removal of it that counts.
+    /// An effective removal of the key.
     public let removal: FactID
-    /// The member that it was, if it ever was one.
+    /// The former member, or nil if the key never was one.
     public internal(set) var member: Member?
 }

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// How admins invite, name admins and remove members, and what follows from a removal.
+/// Invites, promotions and removals by admins, and the consequences of a removal.
 extension NewsroomState {
     mutating func grant(_ other: MemberID, _ out: inout Outbox) {
         switch refusal(of: .promotion, of: other) {
@@ -12,21 +12,21 @@ extension NewsroomState {
         }
     }
 
-    /// Removes a member, if that has an effect: a senior admin stays. Whom it let in stays, and
-    /// what it decided about others.
+    /// Removes a member, unless it is a senior admin. The members that it admitted stay, and its
+    /// decisions about others remain in effect.
     mutating func remove(_ other: MemberID, _ reason: Text?, _ out: inout Outbox) {
         guard refusal(of: .removal, of: other) == nil else { return out.answer(.forbidden) }
         stage(removal(of: other, reason, out.signing), &out)
     }
 
-    /// The facts that remove a member. A provisional one is admitted first, so that the use of its
-    /// invite stays taken.
+    /// Returns the facts that remove a member. A provisional member is admitted first, so that its
+    /// invite's use stays taken.
     mutating func removal(of other: MemberID, _ reason: Text?, _ signing: any Signing) -> [Fact] {
         let removal = Removal(member: other, remains: facts.standing(of: other), reason: reason)
         return admissions(of: [other], signing) + [sign(.removal(removal), signing)]
     }
 
-    /// This member leaves for good.
+    /// Removes this member from the newsroom permanently.
     mutating func leave(_ out: inout Outbox) {
         guard refusal(of: .departure, of: member) == nil else { return out.answer(.forbidden) }
         let removal = Removal(member: member, remains: facts.standing(of: member))
@@ -38,31 +38,32 @@ extension NewsroomState {
         stage([sign(.rename(names), out.signing)], &out)
     }
 
-    /// Lets one more in. The shell drew the invite's key, of which the core knows the public half.
+    /// Signs and stages an invite. The daemon generates the invite's key; the core knows only the
+    /// public half.
     mutating func invite(_ invite: Invite, _ out: inout Outbox) {
         var invite = invite
         invite.removals = facts.newestRemovals
         stage([sign(.invite(invite), out.signing)], &out)
     }
 
-    /// Takes an invite back. Whoever joined with it stays.
+    /// Withdraws an invite. Members who joined with it stay.
     mutating func withdraw(_ invite: FactID, _ out: inout Outbox) {
         guard case .invite? = facts.facts[invite]?.body else { return out.answer(.noInvite) }
-        // Those who are in by now are admitted before the invite ends.
+        // Admit the current provisional members before the invite ends.
         let admitted = admissions(of: roster.provisional, out.signing)
         stage(admitted + [sign(.withdrawal(invite), out.signing)], &out)
     }
 
     var isAdmin: Bool { roster.members[member]?.role == .admin }
 
-    /// A fact of this member, with a fresh stamp.
+    /// Signs a fact as this member, with a new stamp.
     mutating func sign(_ body: FactBody, _ signing: any Signing) -> Fact {
         signing.sign(body, lamport: clock.tick())
     }
 
-    /// Cuts the links of whoever is no member any more, and forgets that it was here.
+    /// Closes the links to keys that are no longer members, and discards their local state.
     mutating func cutOutsiders(_ out: inout Outbox) {
-        // The other way round: whoever is out itself still hears those who are in.
+        // A node that is itself excluded keeps its links to the members.
         for id in linkTable.links.keys.sorted() where !isOutsider {
             guard let link = linkTable.links[id], link.isGreeted, !link.isEnding,
                 !roster.includes(link.member)
@@ -81,8 +82,9 @@ extension NewsroomState {
 }
 
 extension FactSet {
-    /// What stands of a member's word: the invites by which somebody is a member, with their
-    /// redemptions, the admissions, grants and removals that count, and its names.
+    /// Returns the facts that stay valid when a member is removed: its invites with which current
+    /// members joined, those members' redemptions, its effective admissions, grants and removals,
+    /// and its current rename.
     func standing(of member: MemberID) -> [FactID] {
         var invites: Set<FactID> = []
         var remains: [FactID] = []

@@ -1,56 +1,57 @@
 public import Replication
 
-/// A member as the facts tell.
+/// A member, as derived from the facts.
 public struct Member: Hashable, Sendable {
     /// The member's key.
     public let id: MemberID
-    /// Its editor's and machine's names.
+    /// The names of the member's editor and machine.
     public internal(set) var names: Names
-    /// The X25519 public key to which newsroom keys are sealed for it.
+    /// The member's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
-    /// What it may do.
+    /// The member's role.
     public internal(set) var role: Role
-    /// Steps from the founder in the chain of invites and grants: lower is senior.
+    /// The distance from the founder in the chain of invites and grants. Lower is more senior.
     public internal(set) var depth: Int
-    /// When it joined, by its own wall clock; unknown for the founder.
+    /// The time of joining, by the member's wall clock. It is unknown for the founder.
     public let joined: WallTime
-    /// The fact by which it joined; nil for the founder.
+    /// The fact with which the member joined, or nil for the founder.
     public let redemption: FactID?
-    /// The fact by which an admin's daemon, or the recovery key, made it a member for good.
+    /// The fact with which an admin's daemon, or the recovery key, made the membership permanent.
     public internal(set) var admission: FactID?
-    /// The invite or grant that made it an admin, if one did.
+    /// The invite or grant that made the member an admin, if any.
     public internal(set) var promotion: FactID?
-    /// It joined under format 1, and needs no admission.
+    /// Whether the member joined under format 1, and so needs no admission.
     var isFromFormat1 = false
 
-    /// No admin's daemon has heard of it yet. It may do all that an editor may, until another one
-    /// is admitted by the same use of its invite.
+    /// Whether no admin's daemon has admitted the member yet. A provisional member has all the
+    /// rights of an editor, until another key is admitted with the same use of its invite.
     public var isProvisional: Bool { redemption != nil && admission == nil && !isFromFormat1 }
 }
 
-/// Who belongs to the newsroom: a pure function of the set of facts, whatever order they came in.
+/// The newsroom's members: a pure function of the set of facts, independent of their arrival order.
 public struct Roster: Hashable, Sendable {
-    /// The newsroom's beginning, once its fact is held.
+    /// The newsroom's genesis, or nil until that fact is held.
     public let genesis: Genesis?
     /// The members.
     public let members: [MemberID: Member]
-    /// All member ids, in order.
+    /// All member ids, sorted.
     public let orderedIDs: [MemberID]
-    /// The keys that do not belong here any more, and never will again.
+    /// The permanently removed keys.
     public let removed: [MemberID: Removed]
-    /// The rotation that the newsroom's key comes from; nil while it is the founding's.
+    /// The rotation that produced the current newsroom key, or nil for the initial key.
     public let newsroomKey: FactID?
-    /// The members that wait for an admin's daemon to admit them, in order.
+    /// The members that are waiting for an admin's daemon to admit them, sorted.
     public let provisional: [MemberID]
-    /// The invites that more keys redeemed than may, each with all that did, in order.
+    /// The invites that were redeemed by more keys than they allow, each with those keys, sorted.
     public let overused: [FactID: [MemberID]]
-    /// The keys that redeemed an invite in vain, with that invite: others have its uses, or an
-    /// admin took it back.
+    /// The keys whose redemption failed because the invite was used up or withdrawn, each with that
+    /// invite.
     public let refused: [MemberID: FactID]
-    /// The invites that still let somebody in, with how many; whether they expired is for clocks.
+    /// The number of uses left for each invite that has any. Expiry is not considered, because it
+    /// depends on a clock.
     public let usesLeft: [FactID: Int]
 
-    /// Nobody.
+    /// A roster without members.
     public static let empty = Roster(nil, nil, newsroomKey: nil)
 
     private init(_ genesis: Genesis?, _ judgement: RosterJudgement?, newsroomKey: FactID?) {
@@ -65,21 +66,25 @@ public struct Roster: Hashable, Sendable {
         provisional = orderedIDs.filter { [members] in members[$0]?.isProvisional == true }
     }
 
-    /// The members for good, in order.
+    /// The permanent (not provisional) members, sorted.
     public var admitted: [MemberID] { orderedIDs.filter { members[$0]?.isProvisional == false } }
 
-    /// Whether this key is a member's.
+    /// Returns whether a key belongs to a member.
     public func includes(_ member: MemberID) -> Bool { members.index(forKey: member) != nil }
 
-    /// Judges `facts`. The founder is an admin; an admin's invite makes provisional members of
-    /// those who redeemed it; an admin's admission makes each a member for good, up to the invite's
-    /// uses, and then nobody else is one by it; an admin's or the recovery key's grant makes an
-    /// admin; an admin's removal takes effect against everyone not senior to it.
+    /// Derives the roster from `facts`.
+    ///
+    /// - The founder is an admin.
+    /// - Redeeming an admin's invite makes a key a provisional member.
+    /// - An admin's admission makes it permanent, up to the invite's number of uses. Once these are
+    ///   taken, the invite's other redeemers are no longer members.
+    /// - A grant by an admin or by the recovery key makes a member an admin.
+    /// - An admin's removal applies to any member who is not senior to that admin.
     public init(newsroom: NewsroomID, facts: [FactID: Fact]) {
         self = Roster.judge(newsroom: newsroom, facts: facts)?.roster ?? .empty
     }
 
-    /// The roster with the facts that it comes from; nil without the newsroom's genesis.
+    /// Returns the roster and the facts that it depends on, or nil if the genesis is missing.
     static func judge(
         newsroom: NewsroomID, facts: [FactID: Fact]
     ) -> (roster: Roster, counted: Set<FactID>)? {
@@ -92,8 +97,8 @@ public struct Roster: Hashable, Sendable {
         return (roster, judgement.counted)
     }
 
-    /// The rotation of the highest generation, and of these the one with the lowest id. One by a
-    /// key that is no admin any more does not count: that key knows the secret.
+    /// Returns the rotation with the highest generation, and the lowest id on a tie. A rotation
+    /// whose author is no longer an admin is ignored, because that author knows the secret.
     private static func currentKey(
         among facts: [FactID: Fact], _ members: [MemberID: Member]
     ) -> FactID? {

@@ -1,37 +1,37 @@
 public import Replication
 
-/// What a member may ask for about somebody's place in the newsroom.
+/// A roster change that a member can request.
 public enum RosterChange: Hashable, Sendable {
-    /// That a member becomes an admin.
+    /// Makes a member an admin.
     case promotion
-    /// That a member is out for good.
+    /// Removes a member permanently.
     case removal
-    /// That a member's key is out for good, and its editor goes on under a fresh one.
+    /// Removes a member's key permanently, and lets its editor continue under a new key.
     case rekeying
-    /// That this member itself leaves.
+    /// Removes this member itself.
     case departure
-    /// That the recovery key makes a member an admin, senior to all others.
+    /// Uses the recovery key to make a member an admin, senior to all others.
     case recovery
-    /// That this member is called otherwise.
+    /// Changes this member's names.
     case renaming
 }
 
-/// Why somebody's place in the newsroom stays as it is.
+/// The reason why a roster change is refused.
 public enum RosterRefusal: Hashable, Sendable {
-    /// Whoever asks is no admin.
+    /// The requester is not an admin.
     case notAdmin
-    /// It is an admin already.
+    /// The target is an admin.
     case isAdmin
-    /// It is the one who asks.
+    /// The target is the requester.
     case oneself
-    /// Its place comes before that of whoever asks (`Seniority`).
+    /// The target is senior to the requester (`Seniority`).
     case isSenior
-    /// It is no member.
+    /// The target is not a member.
     case notAMember
 }
 
 extension NewsroomState {
-    /// Why this member may not change another's place; nil where it may.
+    /// Returns why this member may not apply a change to `other`, or nil if it may.
     public func refusal(of change: RosterChange, of other: MemberID) -> RosterRefusal? {
         if [.promotion, .removal, .rekeying].contains(change) && !isAdmin { return .notAdmin }
         guard let target = roster.members[other] else { return .notAMember }
@@ -46,7 +46,7 @@ extension NewsroomState {
         }
     }
 
-    /// A fact as the roster would judge it once this member had signed it.
+    /// Returns an unsigned fact by this member, for evaluating its effect on the roster.
     private func draft(_ body: FactBody) -> Fact {
         Fact(
             id: FactID(.zero), author: member, lamport: clock.now.advanced(), body: body,
@@ -54,11 +54,11 @@ extension NewsroomState {
     }
 }
 
-/// Who is told that somebody's place has changed. The fact that changed it is the notice for whom
-/// it happened to: it is on disk, and stays unseen until the editor has seen it.
+/// Notifications of roster changes. For the affected member, the fact itself serves as the notice:
+/// it is stored on disk and stays unseen until the editor marks it as seen.
 extension NewsroomState {
-    /// Tells what became of those who were members before. Whoever is being let in learns how
-    /// things are, and not what changed.
+    /// Emits events for changes to existing members. A joining node emits none, because it is
+    /// receiving the current state and not changes.
     mutating func announceChanges(since before: Roster, _ out: inout Outbox) {
         guard standing != .joining else { return }
         for id in before.orderedIDs {
@@ -72,7 +72,7 @@ extension NewsroomState {
         }
     }
 
-    /// What others did to this member and its editor has not seen.
+    /// The removal or grant that another member applied to this one, if the editor has not seen it.
     var unseenFacts: [Fact] {
         [facts.removal(of: member), facts.grant(to: member)].compactMap(\.self).filter {
             $0.author != member && !inbox.seenFacts.contains($0.id)
@@ -81,26 +81,28 @@ extension NewsroomState {
 }
 
 extension FactSet {
-    /// The facts that made a member something else than it was.
+    /// Returns the facts that removed or promoted a member since `before`.
     fileprivate func changes(of id: MemberID, since before: Roster) -> [Fact] {
         guard let was = before.members[id] else { return [] }
         guard let member = roster.members[id] else {
             return [removal(of: id)].compactMap(\.self)
         }
         let grant = grant(to: id)
-        // An admin stays one by whatever grant; by the recovery key's it is senior to all others.
+        // A new grant to an existing admin matters only if it is the recovery key's, which makes
+        // the admin senior to all others.
         let isNews =
             member.promotion != was.promotion
             && (was.role != .admin || grant?.author.key == roster.genesis?.recoveryKey)
         return isNews ? [grant].compactMap(\.self) : []
     }
 
-    /// The removal by which somebody is out: its own, or that of whoever invited it.
+    /// Returns the removal that excludes a key: its own or its inviter's.
     public func removal(of id: MemberID) -> Fact? {
         roster.includes(id) ? nil : lostBy(id).flatMap { facts[$0] }
     }
 
-    /// The grant that made somebody an admin; nil for one who was founder, or invited as an admin.
+    /// Returns the grant that made a member an admin, or nil for the founder or a member invited as
+    /// an admin.
     fileprivate func grant(to id: MemberID) -> Fact? {
         guard let fact = roster.members[id]?.promotion.flatMap({ facts[$0] }),
             case .grant = fact.body
@@ -110,6 +112,6 @@ extension FactSet {
 }
 
 extension Fact {
-    /// Names the notice that the fact is for whom it concerns.
+    /// The id of the notice that this fact represents for the affected member.
     public var notice: StampID { StampID(lamport: lamport, member: author) }
 }

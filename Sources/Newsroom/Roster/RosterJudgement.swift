@@ -1,50 +1,50 @@
 internal import Replication
 
-/// What follows from a set of facts, whatever order they came in.
+/// Derives the roster from a set of facts, independently of their arrival order.
 ///
-/// Admins are judged one after the other, the most senior known first (`Seniority`), starting with
-/// whom the recovery key named, and the founder. What a judged admin says takes effect: first its
-/// removals, then its invites, then its admissions, then its grants. A removal counts against
-/// everyone who has not been judged yet, so against nobody senior to its author; when an admin's
-/// turn comes, all that could remove it has been weighed, and of a removed one only what its
-/// removals list is heard. So:
+/// Admins are evaluated one at a time, always the most senior known admin next (`Seniority`),
+/// starting with those appointed by the recovery key and then the founder. An admin's facts take
+/// effect in this order: removals, invites, admissions, grants. A removal applies only to keys that
+/// have not been evaluated yet, so never to an admin senior to its author. By an admin's turn,
+/// every fact that could remove it has been applied. Of a removed admin's facts, only those listed
+/// in its removals count. As a result:
 ///
-/// - Of two admins that remove each other the senior one stays, and the junior one's word falls:
-///   nobody can undo its removal, or remove others after it, by a forged stamp.
-/// - No cycle can arise, each admin is judged once, and nothing hangs on arrival.
-/// - Whoever was removed by somebody who was removed itself stays out only if that removal is
-///   listed as remaining.
+/// - If two admins remove each other, the senior stays and the junior's removal is ignored. A
+///   forged stamp cannot undo a removal, or let a removed admin remove others.
+/// - There are no cycles, each admin is evaluated once, and arrival order is irrelevant.
+/// - If the author of a removal is itself removed, its removal stays in effect only if it is listed
+///   in `Removal.remains`.
 ///
-/// An invite's uses go to whom admins admitted: its author's admissions first, then those of the
-/// more senior admins. Nothing that a redeemer says of itself (stamp, key, time) ranks it. Whoever
-/// redeemed a use that is left is a provisional member: it is heard as no admin, so that it can be
-/// judged last, and can change nothing about others.
+/// An invite's uses go to the redeemers that admins admitted: first by its author's admissions,
+/// then by those of the other admins in order of seniority. Nothing that a redeemer controls
+/// (stamp, key, time) affects its rank. A redeemer of a remaining use is a provisional member. It
+/// has no admin rights, so it can be evaluated last and cannot affect other members.
 struct RosterJudgement {
     private(set) var members: [MemberID: Member] = [:]
     private(set) var removed: [MemberID: Removed] = [:]
-    /// The facts on which somebody's membership, role, removal or invite rests.
+    /// The facts that a membership, role, removal or invite depends on.
     private(set) var counted: Set<FactID> = []
-    /// The invites that more keys redeemed than may, with those keys, in order.
+    /// The invites that were redeemed by more keys than they allow, each with those keys, sorted.
     private(set) var overused: [FactID: [MemberID]] = [:]
-    /// Who redeemed an invite in vain: others have its uses, or it was withdrawn.
+    /// The keys whose redemption failed because the invite was used up or withdrawn.
     private(set) var refused: [MemberID: FactID] = [:]
 
-    /// The invites that still let somebody in, with how many.
+    /// The number of uses left for each invite that has any.
     private(set) var usesLeft: [FactID: Int] = [:]
 
     private let facts: [FactID: Fact]
     private let said: [MemberID: [Fact]]
     private let redemptions: [FactID: [Redeemed]]
-    /// What remains of a removed key's facts: what all removals of it list.
+    /// The facts of each removed key that stay valid: those listed in every removal of the key.
     private var remains: [MemberID: Set<FactID>] = [:]
-    /// All that were admitted, those removed since included.
+    /// All admitted keys, including those removed since.
     private var joined: Set<MemberID> = []
     private var candidates: Set<Seniority> = []
     /// Grants to keys that have not joined yet.
     private var early: [MemberID: [Seniority]] = [:]
     private var judged: Set<MemberID> = []
     private var invites: [FactID: HeardInvite] = [:]
-    /// Admissions under invites that were not heard yet, each with its admin, the senior first.
+    /// Admissions whose invite has not been evaluated yet, each with its admin, most senior first.
     private var earlyAdmissions: [FactID: [(admission: Fact, by: Seniority)]] = [:]
     private var withdrawn: Set<FactID> = []
 
@@ -57,11 +57,11 @@ struct RosterJudgement {
         let fact: Fact
         let invite: Invite
         let admin: Seniority
-        /// Who has its uses, those removed since included.
+        /// The keys that took the invite's uses, including those removed since.
         var guests: [MemberID] = []
     }
 
-    /// Judges `facts`, among which is `founding` with `genesis`.
+    /// Evaluates `facts`, which include `founding`, the fact that contains `genesis`.
     init(_ genesis: Genesis, _ founding: Fact, facts: [FactID: Fact]) {
         self.facts = facts
         var said: [MemberID: [Fact]] = [:]
@@ -91,10 +91,11 @@ struct RosterJudgement {
         rename()
     }
 
-    /// An editor leaves by its own word. What an admin said counts for others, and only others can
-    /// tell what of it was said before it left: an admin is removed.
+    /// Applies the removals by which editors leave. An admin must be removed by another admin
+    /// instead: its facts affect others, and only others can attest which of them it signed before
+    /// it left.
     private mutating func dismissLeavers() {
-        for (id, member) in members where member.role == .editor {  // order-free: each on its own
+        for (id, member) in members where member.role == .editor {  // order-free: independent
             for fact in said[id] ?? [] {
                 guard case .removal(let removal) = fact.body, removal.member == id else { continue }
                 counted.insert(fact.id)
@@ -106,9 +107,9 @@ struct RosterJudgement {
         }
     }
 
-    /// Everybody is called as it said last.
+    /// Applies each member's latest rename.
     private mutating func rename() {
-        for (id, facts) in said {  // order-free: each on its own
+        for (id, facts) in said {  // order-free: independent
             guard members[id] != nil || removed[id]?.member != nil else { continue }
             let heard = facts.last { fact in
                 if case .rename = fact.body {
@@ -135,7 +136,7 @@ struct RosterJudgement {
         return found.mapValues { redeemed in redeemed.sorted { $0.fact.id < $1.fact.id } }
     }
 
-    // MARK: An admin's word
+    // MARK: An admin's facts
 
     private mutating func judge(_ admin: Seniority) {
         members[admin.member] = members[admin.member]?.promoted(admin)
@@ -153,7 +154,7 @@ struct RosterJudgement {
         for fact in heard {
             guard case .invite(let invite) = fact.body else { continue }
             invites[fact.id] = HeardInvite(fact: fact, invite: invite, admin: admin)
-            // A newcomer takes no set of facts that lacks them.
+            // A newcomer rejects a set of facts that lacks these removals.
             counted.formUnion(
                 invite.removals.filter { id in
                     if case .removal = facts[id]?.body { true } else { false }
@@ -198,7 +199,7 @@ struct RosterJudgement {
     private func isGood(_ redeemed: Redeemed, of heard: HeardInvite) -> Bool {
         redeemed.redemption.inviteKey == heard.invite.inviteKey
             && redeemed.redemption.redeemed <= heard.invite.expires
-            // Who was removed may still hold the invite's key.
+            // A removed admin may still hold the invite's key.
             && remains[heard.admin.member]?.contains(redeemed.fact.id) ?? true
     }
 
@@ -213,10 +214,10 @@ struct RosterJudgement {
         admit(redemption, fact.id, by: admin)
     }
 
-    /// Makes a redeemer a member for good, while a use is left. The use stays taken should it be
-    /// removed, or whoever still has the code could come back under another key.
+    /// Makes a redeemer a permanent member if the invite has a use left. The use stays taken if the
+    /// member is removed; otherwise a holder of the code could rejoin under another key.
     ///
-    /// - Parameter admission: nil for a redemption of format 1, which needs none.
+    /// - Parameter admission: nil for a format 1 redemption, which needs none.
     private mutating func admit(_ redemption: Fact, _ admission: FactID?, by admin: Seniority) {
         guard case .member(let body) = redemption.body, let heard = invites[body.invite] else {
             return
@@ -225,7 +226,7 @@ struct RosterJudgement {
         guard heard.guests.count < heard.invite.uses, isGood(redeemed, of: heard),
             !joined.contains(redemption.author)
         else { return }
-        // Below both, so that nobody whom an admin let in is senior to it.
+        // Below both the inviter and the admitter, so that the newcomer is senior to neither.
         let depth = max(heard.admin.depthBelow, admin.depthBelow)
         var member = redeemed.member(depth: depth)
         member.admission = admission
@@ -239,8 +240,8 @@ struct RosterJudgement {
                 depth: depth, stamp: heard.fact.lamport, fact: heard.fact.id, member: member.id))
     }
 
-    /// Lets in whoever redeemed an invite of which uses are left, until an admin's daemon has
-    /// chosen; and notes the invite if more did than may.
+    /// Makes the redeemers of an invite with uses left provisional members, until an admin's daemon
+    /// chooses among them. Records the invite as overused if it has too many redeemers.
     private mutating func letInProvisionally(by id: FactID) {
         guard let heard = invites[id] else { return }
         var guests = heard.guests
@@ -258,7 +259,7 @@ struct RosterJudgement {
         if !waiting.isEmpty, !isWithdrawn, guests.count + waiting.count > heard.invite.uses {
             overused[id] = (guests + waiting.map(\.fact.author)).sorted()
         }
-        // The codes of format 1 cannot be redeemed any more.
+        // Format 1 codes can no longer be redeemed.
         let uses = isWithdrawn || heard.fact.isFormat1 ? 0 : heard.invite.uses - guests.count
         let room = uses > 0 ? uses + NewsroomLimits.rivalRedemptions : 0
         for (place, redeemed) in waiting.enumerated() {
@@ -273,7 +274,8 @@ struct RosterJudgement {
         if uses > waiting.count { usesLeft[id] = uses - waiting.count }
     }
 
-    /// Makes a member, or what would have been one; false beyond the cap.
+    /// Adds a member, or records its details if its key was removed. Returns false if the member
+    /// limit is reached.
     private mutating func join(_ member: Member) -> Bool {
         if removed[member.id] != nil {
             removed[member.id]?.member = member
@@ -294,8 +296,8 @@ struct RosterJudgement {
         }
     }
 
-    /// The recovery key's grants make members of whoever redeemed any invite at all: those who
-    /// made the invites may be the ones to be removed.
+    /// Applies the recovery key's grants. The grantee may have redeemed any invite at all, because
+    /// the invite's author may be the admin who has to be removed.
     private mutating func recover(_ recoveryKey: Bytes32) {
         for fact in said[MemberID(recoveryKey)] ?? [] {
             guard case .grant(let grant) = fact.body else { continue }

@@ -1,11 +1,11 @@
 internal import Replication
 
-/// The newsroom's key: whose word it is, how it comes here, and when another is due.
+/// Selection, distribution and rotation of the newsroom key.
 extension NewsroomState {
-    /// Takes up the key that the facts call for, if it is sealed to this member.
+    /// Installs the key of the current rotation, if it is sealed to this member.
     ///
-    /// While no rotation counts, the key that is held stays: the founding's, or one whose author
-    /// was removed, until an admin rotates.
+    /// While no rotation is in effect, the node keeps its key until an admin rotates. That is the
+    /// initial key, or a key whose author was removed.
     mutating func followKey(_ out: inout Outbox) {
         guard let (author, rotation) = facts.keyRotation, !keyring.holdsKey(of: rotation),
             let box = rotation.box(for: member),
@@ -14,9 +14,9 @@ extension NewsroomState {
         use(key, except: nil, &out)
     }
 
-    /// Takes in the newsroom's key from a member: the one that the facts call for, or the first
-    /// while they call for none. A link that brought an expired invite shows by the key that it
-    /// was admitted before.
+    /// Handles a newsroom key from a peer. It is accepted if it matches the current rotation or,
+    /// without a rotation, if it is the first key. A peer that presented an expired invite proves
+    /// with the key that it was admitted earlier.
     mutating func receive(_ key: NewsroomKey, on id: LinkID, _ out: inout Outbox) {
         guard let link = linkTable.links[id] else { return }
         if key == keyring.newsroomKey {
@@ -30,7 +30,8 @@ extension NewsroomState {
         use(key, except: id, &out)
     }
 
-    /// Uses a key that the facts call for, and hands it to those who joined since it was sealed.
+    /// Installs a key if the facts permit it, and sends it to the peers that joined after it was
+    /// sealed.
     private mutating func use(_ key: NewsroomKey, except source: LinkID?, _ out: inout Outbox) {
         let rotation = facts.keyRotation?.rotation
         guard trusts(source, &out), keyring.takeUp(key, after: rotation) else { return }
@@ -42,7 +43,7 @@ extension NewsroomState {
         handKey(to: targets, &out)
     }
 
-    /// Hands the key to the other sides of these links, once each, as far as they may have it.
+    /// Sends the key once over each of these links whose peer may have it.
     mutating func handKey(to ids: [LinkID], _ out: inout Outbox) {
         guard let newsroomKey = keyring.newsroomKey else { return }
         let allowed = ids.filter { linkTable.links[$0].map { mayHaveKey($0.member) } ?? false }
@@ -50,11 +51,12 @@ extension NewsroomState {
             .newsroomKey(newsroomKey), to: linkTable.handKey(newsroomKey.generation, to: allowed))
     }
 
-    /// Whoever a key is not sealed for has joined since, or was removed before: only who knows all
-    /// the removals that the key was made after can tell.
+    /// Returns whether a peer may be sent the key. A peer without a sealed box either joined after
+    /// the rotation or was removed before it. Only a node that knows all the removals behind the
+    /// rotation can distinguish the two.
     private func mayHaveKey(_ other: MemberID) -> Bool {
         let rotation = facts.keyRotation?.rotation
-        // A disk may have taken the key, and refused the facts behind it.
+        // The key may have been persisted although the write of its facts failed.
         guard keyring.newsroomKey?.generation ?? 1 <= rotation?.generation ?? 1 else {
             return false
         }
@@ -62,9 +64,9 @@ extension NewsroomState {
         return rotation.box(for: other) != nil || rotation.removed == facts.removedDigest
     }
 
-    /// Orders a new key once somebody may know the current one who was removed. Admins wait in
-    /// turn, so that usually the first of those who are here does it; should two do it at once,
-    /// the facts choose one key.
+    /// Requests a new key if a removed member may know the current one. Admins wait in turn, so the
+    /// first admin that is present usually rotates. If two rotate at once, the facts select one
+    /// key.
     mutating func rotateKeyIfDue(_ out: inout Outbox) {
         guard facts.needsRotation, isAdmin else { return keyring.waiveRotation() }
         let turn = roster.orderedIDs.filter { other in

@@ -1,21 +1,22 @@
 internal import Replication
 
-/// Where an admin stands among the admins: lower is senior. No two stand at one place.
+/// An admin's rank among the admins. Lower is more senior, and no two admins have the same rank.
 ///
-/// Depth in the grant chain decides; within a depth, whose invite or grant has the lowest stamp.
-/// That stamp is its senior's, so no admin can better its own place afterwards, unless it holds an
-/// unused code for a better one, with which any key could take that place.
+/// Depth in the grant chain decides first, then the lowest stamp of the invite or grant. That stamp
+/// is set by the senior admin who signed it, so an admin cannot improve its own rank later. The
+/// exception is an unused invite code with a better rank, which any key could redeem.
 struct Seniority: Hashable, Comparable {
-    /// Steps from the founder; -1 for whom the recovery key named.
+    /// The distance from the founder, or -1 for an admin appointed by the recovery key.
     let depth: Int
     let stamp: LamportStamp
     let fact: FactID
-    /// The admin; of one invite's, the lower key is senior. Redemptions have stamps, too, but a
-    /// redeemer could make another one with a lower stamp.
+    /// The admin. Among admins from one invite, the lower key is senior. Redemption stamps are not
+    /// used, because a redeemer could sign another redemption with a lower stamp.
     let member: MemberID
 
-    /// The place of whom the recovery key named: before the founder, whose machine may be lost or
-    /// stolen. Who was named later stands before who was named earlier, for the same reason.
+    /// Returns the rank of an admin appointed by the recovery key. It is senior to the founder,
+    /// whose machine may be lost or stolen. For the same reason, a later appointment is senior to
+    /// an earlier one.
     static func recovery(_ grant: Fact, to member: MemberID) -> Seniority {
         Seniority(
             depth: -1, stamp: LamportStamp(clamping: LamportStamp.max.value - grant.lamport.value),

@@ -1,25 +1,25 @@
 internal import Replication
 
-/// Facts that this node signed and handed to the disk. They have no effect until the disk has them.
+/// Facts that this node has signed and is writing to disk. They take effect once they are durable.
 struct StagedFacts: Hashable, Sendable {
     let facts: [Fact]
-    /// The request to answer; nil for an admission that the daemon made by itself.
+    /// The request to answer, or nil for an admission that the daemon made automatically.
     let request: RequestID?
-    /// The write that carries them.
+    /// The number of the write that contains the facts.
     let write: UInt64
 }
 
-/// Changes of the roster are written first and applied afterwards. So a crash cannot undo a change
-/// that was answered or sent, and a full disk fails the command without changing anything.
+/// Roster changes are written to disk before they are applied. A crash therefore cannot undo a
+/// change that was answered or sent, and a full disk fails the command without changing anything.
 ///
-/// One change is staged at a time, so each is decided in view of the one before.
+/// Only one change is staged at a time, so each is decided with the previous one applied.
 extension NewsroomState {
-    /// The facts that wait for the disk.
+    /// The facts that are waiting for their disk write.
     package var stagedFacts: [Fact] { staged?.facts ?? [] }
 
-    /// Hands new facts to the disk, all or none. The current request is answered once it has them.
+    /// Writes new facts to disk atomically. The current request is answered once they are durable.
     mutating func stage(_ new: [Fact], _ out: inout Outbox) {
-        precondition(staged == nil, "a change of the roster waits for the one before it")
+        precondition(staged == nil, "another roster change is already staged")
         var trial = facts
         _ = trial.take(new, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
         guard trial.holds(new) else { return out.answer(.factQuotaReached) }
@@ -32,7 +32,7 @@ extension NewsroomState {
         staged = StagedFacts(facts: unknown, request: out.request, write: gate.issued + 1)
     }
 
-    /// Applies and sends the staged facts if the disk has them now.
+    /// Applies and sends the staged facts if they are now durable.
     mutating func commitStagedFacts(upTo write: UInt64, _ out: inout Outbox) {
         guard let pending = staged, pending.write <= write else { return }
         adopt(pending.facts, from: nil, &out)
@@ -41,18 +41,18 @@ extension NewsroomState {
         endStaging(pending, with: reply, &out)
     }
 
-    /// Abandons the staged facts if the disk refused them.
+    /// Abandons the staged facts if their write failed.
     mutating func abandonStagedFacts(upTo write: UInt64, _ out: inout Outbox) {
         guard let pending = staged, pending.write <= write else { return }
-        // Not held back: the disk that an answer would wait for has just failed.
+        // Bypass the write gate: the write that the answer would wait for has just failed.
         if let request = pending.request {
             out.release([.answer(request, .diskRefused(isDone: false))])
         }
         endStaging(pending, with: nil, &out)
     }
 
-    /// Deletes the facts that were not applied. A refused write is retried in one transaction with
-    /// all later records, so refused facts never appear on the disk.
+    /// Deletes the facts that were not applied. A failed write is retried in one transaction with
+    /// all later records, so abandoned facts never appear on disk.
     private mutating func endStaging(
         _ pending: StagedFacts, with reply: Reply?, _ out: inout Outbox
     ) {

@@ -1,20 +1,20 @@
 public import Replication
 
-/// Whose place an invite gives: an editor goes on under a fresh key, after its machine was stolen
-/// or its home copied.
+/// The member that an invite replaces, when an editor continues under a new key because the machine
+/// was stolen or its home was copied.
 ///
-/// The old key proves nothing, for whoever has a copy of it could show it, too. So an admin ends
-/// it, and hands the editor a code, as to any newcomer; what the editor had goes along in the
-/// invite.
+/// The old key proves nothing, because anyone with a copy could present it. An admin therefore
+/// removes it and gives the editor a code, as for any newcomer. The invite lists the editor's
+/// articles and devices.
 public struct Succession: Hashable, Sendable, Codable {
-    /// The member whose key is out.
+    /// The member whose key was removed.
     public let member: MemberID
-    /// The articles that it held, in order.
+    /// The articles that the member held, sorted.
     public let articles: [ArticleID]
-    /// The editor's other machines, in order.
+    /// The editor's other machines, sorted.
     public let devices: [MemberID]
 
-    /// A succession by its parts; of `articles` those are kept for which an invite has room.
+    /// Creates a succession, keeping as many of `articles` as fit in an invite.
     public init(of member: MemberID, articles: [ArticleID], devices: [MemberID]) {
         self.member = member
         self.devices = devices
@@ -27,7 +27,7 @@ public struct Succession: Hashable, Sendable, Codable {
 }
 
 extension NewsroomState {
-    /// Ends a member's key, and invites its editor under a fresh one.
+    /// Removes a member's key and invites its editor to rejoin with a new key.
     mutating func rekey(
         _ other: MemberID, _ terms: Invite, _ reason: Text?, _ out: inout Outbox
     ) {
@@ -44,12 +44,12 @@ extension NewsroomState {
             inviteKey: terms.inviteKey, role: role, expires: terms.expires, uses: 1,
             removals: known.newestRemovals, signature: terms.signature,
             succession: Succession(of: other, articles: held, devices: devices))
-        // At once, so that nobody is told of a removal alone.
+        // Staged together, so that no peer receives the removal without the invite.
         stage(removal + [sign(.invite(invite), out.signing)], &out)
     }
 
-    /// Has an editor go on under a fresh key: with the articles that the old one held and nobody
-    /// has claimed since, and among the same devices.
+    /// Lets an editor continue under a new key: claims the articles that the old key held and
+    /// nobody has claimed since, and links the same devices.
     mutating func followSuccessions(_ out: inout Outbox) {
         guard standing == .member, !isCloned(member), !isDiskRefusing else { return }
         if !hasInherited, detector.hasSynced, let left = facts.succession(of: member) {
@@ -67,13 +67,13 @@ extension NewsroomState {
 }
 
 extension FactSet {
-    /// What a member was left when it joined in the place of another one.
+    /// Returns the succession in a member's invite, if the member joined to replace another.
     func succession(of member: MemberID) -> Succession? {
         guard case .invite(let invite)? = invite(of: member)?.body else { return nil }
         return invite.succession
     }
 
-    /// Who joined in the place of a member, by the word of the admin who ended that one's key.
+    /// Returns the member that replaced `former`, according to the admin who removed `former`.
     func successor(of former: MemberID) -> MemberID? {
         guard let removal = roster.removed[former].flatMap({ facts[$0.removal] }) else {
             return nil
@@ -83,12 +83,14 @@ extension FactSet {
         }
     }
 
-    /// Whether whoever removed a member gave its editor a fresh key.
+    /// Returns whether the author of a removal invited the member's editor to rejoin with a new
+    /// key.
     public func isSucceeded(_ member: MemberID, by removal: Fact) -> Bool {
         succession(after: removal, of: member) != nil
     }
 
-    /// The invite by which whoever removed a member gave its editor a fresh key.
+    /// Returns the invite with which the author of a removal lets the member's editor rejoin with a
+    /// new key.
     func succession(after removal: Fact, of member: MemberID) -> Fact? {
         ordered.first { fact in
             guard case .invite(let invite) = fact.body else { return false }

@@ -1,20 +1,20 @@
 internal import Replication
 
-/// A voter's promise to acknowledge nothing more under a configuration, and to heed no ballot about
-/// the next one below this: the promise of Paxos' first phase.
+/// A voter's promise to stop acknowledging claims under a configuration, and to ignore lower
+/// ballots for the next one. This is the promise of Paxos phase 1.
 ///
-/// Its fact's stamp is above every stamp and term that the voter ever promised.
+/// The fact's stamp is above every stamp and term that the voter has ever promised.
 public struct Seal: Hashable, Sendable, Codable {
     /// The configuration that is sealed.
     public let configuration: FactID
-    /// The ballot, by the stamp and the key of whoever began it.
+    /// The ballot, identified by its proposer's stamp and key.
     public let ballot: StampID
-    /// The claims that the voter promised, or is bound by, and that nobody has ended.
+    /// The claims that the voter promised or is bound by, and that have not ended.
     public let open: [OpenClaim]
-    /// What the voter accepted last, if it did.
+    /// The voter's latest acceptance, if any.
     public let accepted: Acceptance?
 
-    /// A seal by its parts; `open` rises.
+    /// Creates a seal. `open` must be sorted.
     public init(
         configuration: FactID, ballot: StampID, open: [OpenClaim] = [],
         accepted: Acceptance? = nil
@@ -26,17 +26,17 @@ public struct Seal: Hashable, Sendable, Codable {
     }
 }
 
-/// A voter's word that a configuration is to follow another: Paxos' second phase. That of whoever
-/// began the ballot proposes it to the others.
+/// A voter's acceptance of the next configuration (Paxos phase 2). The proposer's own acceptance
+/// serves as the proposal to the other voters.
 public struct Acceptance: Hashable, Sendable, Codable {
-    /// The configuration that is to end.
+    /// The configuration being replaced.
     public let configuration: FactID
     /// The ballot.
     public let ballot: StampID
-    /// The configuration that is to follow.
+    /// The accepted next configuration.
     public let next: FactID
 
-    /// An acceptance by its parts.
+    /// Creates an acceptance.
     public init(configuration: FactID, ballot: StampID, next: FactID) {
         self.configuration = configuration
         self.ballot = ballot
@@ -45,7 +45,8 @@ public struct Acceptance: Hashable, Sendable, Codable {
 }
 
 extension Fact {
-    /// The configuration whose succession the fact is about, if it is about one.
+    /// The configuration whose successor this fact is about, or nil if it is not a reconfiguration
+    /// fact.
     var succeeding: FactID? {
         switch body {
         case .configuration(let configuration): configuration.previous

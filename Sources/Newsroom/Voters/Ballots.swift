@@ -1,15 +1,17 @@
 internal import Replication
 
-/// When this voter begins a ballot about who votes next. Voters wait in turn, and longer after each
-/// ballot without an outcome, by chance: so one of them is soon alone with its own.
+/// Decides when this voter starts a ballot for the next configuration. Voters wait in turn, and
+/// back off randomly for longer after each undecided ballot, so that soon only one of them is
+/// proposing.
 struct Ballots: Hashable, Sendable {
-    /// Since when, or until when, it is to wait; nil while nothing is to be decided.
+    /// The earliest time for the next ballot, or nil while there is nothing to decide.
     private var next: Moment?
-    /// Counts the ballots since the last outcome.
+    /// The number of ballots since the last decision.
     private(set) var round = 0
-    /// When this voter last sealed though nobody else was to vote.
+    /// The last time this voter sealed although no change of voters was due.
     private var needless: Moment?
-    /// How many ballots of each member this voter joined, and until when it joins no other.
+    /// For each proposer, the number of its ballots that this voter joined, and the time until
+    /// which it joins no more of them.
     private var joined: [MemberID: Joined] = [:]
 
     private struct Joined: Hashable {
@@ -17,24 +19,25 @@ struct Ballots: Hashable, Sendable {
         let until: Moment
     }
 
-    /// Nothing is to be decided any more.
+    /// Resets the schedule when there is nothing left to decide.
     mutating func rest() { (next, round, joined) = (nil, 0, [:]) }
 
-    /// Whether a ballot is to begin now; `turn` counts the voters who are to begin one before.
+    /// Returns whether to start a ballot now. `turn` is the number of voters that should start one
+    /// first.
     mutating func isDue(turn: Int, at now: Moment) -> Bool {
         let due = next ?? now + NewsroomLimits.ballotDelay * Int64(turn + 1)
         next = due
         return now >= due
     }
 
-    /// A ballot began, of this voter or another: time is given to it.
+    /// Records that a ballot started, by this voter or another, and allows it `pause` to finish.
     mutating func note(pause: Span, at now: Moment) {
         next = now + pause
         round += 1
     }
 
-    /// Whether another ballot of this member is heeded: at first soon, then ever more rarely. Its
-    /// own pauses are longer than these.
+    /// Returns whether this voter may join another ballot of this proposer. The required interval
+    /// grows with each ballot, but stays shorter than the proposer's own backoff.
     func heeds(_ owner: MemberID, at now: Moment) -> Bool {
         joined[owner].map { now >= $0.until } ?? true
     }

@@ -1,22 +1,22 @@
 public import Replication
 
-/// The members whose acks count under the policy `quorum`, until others do.
+/// The set of members whose acks count under the policy `quorum`, until it is replaced.
 ///
-/// The founder's own configuration comes with the genesis. Every later one is a fact, on which a
-/// majority of the voters before it agreed (`VoterChain`).
+/// The founder's configuration is implied by the genesis. Every later one is a fact that a majority
+/// of the previous voters accepted (`VoterChain`).
 public struct Configuration: Hashable, Sendable, Codable {
-    /// The configuration that it follows; nil for the founder's.
+    /// The previous configuration, or nil for the founder's.
     public let previous: FactID?
-    /// Who votes, rising.
+    /// The voters, sorted.
     public let voters: [MemberID]
-    /// What may be certified under an earlier configuration and was not ended, by article. It binds
-    /// every voter as a promise of its own.
+    /// The claims that may be certified under an earlier configuration and have not ended, sorted
+    /// by article. They bind every voter like its own promises.
     public let open: [OpenClaim]
-    /// No claim that an earlier configuration certified has a stamp or a term above this, and none
-    /// that this one certifies has one at or below it.
+    /// The boundary between configurations. Claims certified by earlier configurations have stamps
+    /// and terms at or below it, and claims certified by this one have both above it.
     public let floor: LamportStamp
 
-    /// A configuration by its parts.
+    /// Creates a configuration.
     public init(
         previous: FactID?, voters: [MemberID], open: [OpenClaim] = [], floor: LamportStamp = .zero
     ) {
@@ -26,18 +26,19 @@ public struct Configuration: Hashable, Sendable, Codable {
         self.floor = floor
     }
 
-    /// Whether a member's acks count.
+    /// Returns whether a member is a voter.
     public func includes(_ member: MemberID) -> Bool { voters.contains(member) }
 
-    /// How many voters are a majority.
+    /// The number of voters that form a majority.
     public var majority: Int { voters.count / 2 + 1 }
 
-    /// Whether a majority of the voters is among these members.
+    /// Returns whether `members` includes a majority of the voters.
     public func hasMajority(in members: Set<MemberID>) -> Bool {
         voters.count { members.contains($0) } >= majority
     }
 
-    /// Whether a claim is above all that earlier configurations certified.
+    /// Returns whether a claim's stamp and term are above those of all claims that earlier
+    /// configurations certified.
     func isAboveFloor(_ claim: Claim) -> Bool {
         claim.id.lamport > floor && claim.term.number > floor.value
     }
@@ -49,21 +50,21 @@ public struct Configuration: Hashable, Sendable, Codable {
 
 /// A claim that may be certified, and that its owner is not known to have ended.
 public struct OpenClaim: Hashable, Sendable, Codable, Comparable {
-    /// What is claimed.
+    /// The claimed article.
     public let article: ArticleID
     /// The claim.
     public let claim: StampID
 
-    /// A claim of an article.
+    /// Creates an open claim.
     public init(article: ArticleID, claim: StampID) {
         self.article = article
         self.claim = claim
     }
 
-    /// About how many bytes it takes in a fact.
+    /// The approximate size in a fact, in bytes.
     var size: Int { article.description.utf8.count + 56 }
 
-    /// By article, then by claim.
+    /// Orders by article, then by claim.
     public static func < (left: OpenClaim, right: OpenClaim) -> Bool {
         (left.article, left.claim) < (right.article, right.claim)
     }

@@ -1,31 +1,31 @@
 public import Replication
 
-/// Who votes, and what the voters have said about who votes next: a pure function of the facts,
-/// whatever order they came in.
+/// The decided voter configurations and the state of the ballot for the next one. It is a pure
+/// function of the facts, independent of their arrival order.
 ///
-/// A roster alone cannot tell who votes. A minority that admits newcomers, unheard by the others,
-/// would be a second majority. So a majority of the voters agrees on the next ones, with
-/// single-decree Paxos for each configuration (Lamport, "Paxos Made Simple", 2001). A claim is safe
-/// through the change as in Vertical Paxos (Lamport, Malkhi and Zhou, PODC 2009): the majority that
-/// decides has sealed the old configuration first, and hands on what it promised there.
+/// The roster alone cannot determine the voters: an isolated minority could admit newcomers and
+/// become a second majority. A majority of the voters therefore agrees on the next voters, using
+/// single-decree Paxos for each configuration (Lamport, "Paxos Made Simple", 2001). Claims stay
+/// safe across the change as in Vertical Paxos (Lamport, Malkhi and Zhou, PODC 2009): the deciding
+/// majority first seals the old configuration, and passes on the promises that it made there.
 ///
-/// A seal is for a ballot, not for a proposal. Were it for good, two of four voters could seal for
-/// one proposal and two for another, and no claim would ever be acknowledged again.
+/// A seal applies to a ballot, not to a proposal. If it were permanent, two of four voters could
+/// seal for one proposal and two for another, and no claim would ever be acknowledged again.
 ///
-/// What a voter says is a fact. So it is on disk before it leaves, comes to everybody, and needs no
-/// messages of its own; and whoever holds the facts can tell what was decided, without asking. Once
-/// it is decided, of all that was said a majority's acceptances stay.
+/// Every Paxos message is a fact. It is therefore durable before it is sent, reaches every member
+/// and needs no message type of its own, and any node can derive the decision from the facts alone.
+/// After a decision, only a majority's acceptances are kept.
 ///
-/// Who was removed since does not matter: what a majority decided stands. Only if a majority lied,
-/// or lost its disks, can two configurations follow one. Then the line goes on that more of the
-/// present members have accepted, so that no key of former days, such as the founder's, moves it.
-/// The recovery key decides alone, for the day on which a majority is lost.
+/// A majority's decision stays valid even if its voters are removed later. A configuration can have
+/// two successors only if a majority lied or lost its disks. In that case the branch that more
+/// current members accepted wins, so that a former key, such as the founder's, cannot redirect the
+/// chain. The recovery key can decide alone, in case a majority is lost.
 public struct VoterChain: Hashable, Sendable {
     /// A configuration that was decided.
     public struct Decided: Hashable, Sendable {
-        /// The fact that says it.
+        /// The fact that contains the configuration.
         public let id: FactID
-        /// What it says.
+        /// The configuration.
         public let configuration: Configuration
     }
 
@@ -35,26 +35,28 @@ public struct VoterChain: Hashable, Sendable {
         let stamp: LamportStamp
     }
 
-    /// All configurations, from the founder's on; empty where no majorities are needed.
+    /// All configurations, starting with the founder's. It is empty if the policy needs no
+    /// majorities.
     public private(set) var decided: [Decided] = []
-    /// Who is to vote next: the members for good, or the first voters until they are ratified.
+    /// The intended next voters: the permanent members, or the first voters until they are
+    /// ratified.
     public private(set) var called: [MemberID] = []
-    /// The facts on which the chain rests.
+    /// The facts that the chain depends on.
     private(set) var counted: Set<FactID> = []
-    /// Whether all vote who are to, and nothing is being decided.
+    /// Whether the current voters are the intended ones and no ballot is in progress.
     private(set) var isSettled = true
-    /// What the current voters said last about the next configuration.
+    /// Each current voter's latest seal for the next configuration.
     private(set) var seals: [MemberID: Sealed] = [:]
     private(set) var acceptances: [MemberID: Acceptance] = [:]
     private(set) var proposed: [FactID: Configuration] = [:]
     private var format1 = Format1Roster()
 
-    /// Nobody votes.
+    /// A chain without voters.
     static let none = VoterChain()
 
     private init() {}
 
-    /// Judges `facts`, among which is `founding`; `called` are the members for good.
+    /// Evaluates `facts`, which include `founding`. `called` lists the permanent members.
     init(founding: Fact, _ genesis: Genesis, facts: [FactID: Fact], called: [MemberID]) {
         func first(_ voters: [MemberID]) -> Decided {
             Decided(id: founding.id, configuration: Configuration(previous: nil, voters: voters))
@@ -82,7 +84,8 @@ public struct VoterChain: Hashable, Sendable {
                 }
             case .acceptance(let acceptance) where current.configuration.includes(fact.author):
                 let last = acceptances[fact.author]
-                // Of two at one ballot, as a copied key says them, all take the same.
+                // A copied key can sign two acceptances in one ballot. Every node picks the same
+                // one.
                 if last.map({ ($0.ballot, $0.next) < (acceptance.ballot, acceptance.next) }) ?? true
                 {
                     acceptances[fact.author] = acceptance
@@ -93,40 +96,43 @@ public struct VoterChain: Hashable, Sendable {
         isSettled = seals.isEmpty && !isChangeDue
     }
 
-    /// Whether the next configuration is to be decided.
+    /// Whether a new configuration is needed.
     var isChangeDue: Bool { isUnratified || current?.configuration.voters != called }
 
     private var isUnratified: Bool { decided.count == 1 && format1.needsRatification }
 
-    /// The configuration that counts now; nil where no majorities are needed.
+    /// The current configuration, or nil if the policy needs no majorities.
     public var current: Decided? { decided.last }
 
-    /// Whether a member's acks count, as soon as nothing is being decided.
+    /// Returns whether a member is a current voter, even if a ballot suspends its acks.
     public func includes(_ member: MemberID) -> Bool {
         current?.configuration.includes(member) ?? false
     }
 
-    /// Whether a voter acknowledges nothing until the next configuration is decided.
+    /// Returns whether a voter has stopped acknowledging claims until the next configuration is
+    /// decided.
     public func isSealed(by voter: MemberID) -> Bool { seals[voter] != nil }
 
-    /// Whether a ballot has begun, and has no outcome yet.
+    /// Whether a ballot has started and is still undecided.
     package var isDeciding: Bool { !seals.isEmpty }
 
-    /// Whether the next one after this configuration was decided.
+    /// Returns whether a configuration's successor has been decided.
     func isPast(_ configuration: FactID) -> Bool {
         decided.dropLast().contains { $0.id == configuration }
     }
 
-    /// Which configuration an ack is of, from the founder's on; one not known yet comes last.
+    /// Returns the index in `decided` of an ack's configuration. An unknown configuration sorts
+    /// last.
     func place(of ack: Ack) -> Int {
         decided.lastIndex { $0.id.digest == ack.rosterDigest } ?? decided.count
     }
 
-    /// Whether these acks certify a claim: those of a majority of one configuration, the claimant
-    /// among them if it votes.
+    /// Returns whether a certificate is valid for a claim. It needs the acks of a majority of one
+    /// configuration, including the claimant's if the claimant is a voter.
     ///
-    /// A certificate stays good whoever votes later. But a configuration certifies nothing above
-    /// the floor of the next one: or whoever has the keys of former voters could take any article.
+    /// A certificate stays valid when the voters change. However, a configuration cannot certify a
+    /// claim above the next configuration's floor. Otherwise the keys of former voters could be
+    /// used to take any article.
     package func certifies(_ certificate: Certificate, _ claim: Claim) -> Bool {
         guard let first = certificate.acks.first else { return false }
         let (id, isFormat1) = (first.rosterDigest, first.format1Newsroom != nil)

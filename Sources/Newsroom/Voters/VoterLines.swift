@@ -1,16 +1,16 @@
 internal import Replication
 
-/// Finds the configurations that voters have decided, among all facts.
+/// Searches the facts for the configurations that voters have decided.
 struct VoterLines {
-    /// What follows a configuration.
+    /// A sequence of decided configurations that follows a given configuration.
     struct Line {
-        /// The newest first.
+        /// The configurations, newest first.
         var decided: [VoterChain.Decided] = []
-        /// The facts that show it.
+        /// The facts that prove the decisions.
         var evidence: Set<FactID> = []
-        /// The present members who accepted any of it.
+        /// The current members who accepted any of the configurations.
         var supporters: Set<MemberID> = []
-        /// When the recovery key last decided.
+        /// The stamp of the recovery key's latest decision in the branch.
         var recovered = LamportStamp.zero
 
         func goes(before other: Line) -> Bool {
@@ -21,7 +21,7 @@ struct VoterLines {
     private let recovery: MemberID
     private let members: Set<MemberID>
     private let format1: Format1Roster
-    /// Configurations by the one that they are to follow, and acceptances by what they accept.
+    /// Proposed configurations by predecessor, and acceptances by accepted configuration.
     private let proposals: [FactID: [Fact]]
     private let acceptances: [FactID: [(fact: Fact, acceptance: Acceptance)]]
 
@@ -47,8 +47,8 @@ struct VoterLines {
         }
     }
 
-    /// The line that follows a configuration; of several the one that goes before the others, else
-    /// the one whose first fact has the lowest id.
+    /// Returns the branch that follows a configuration. If there are several, returns the
+    /// highest-ranking one, and on a tie the one whose first fact has the lowest id.
     func line(after last: VoterChain.Decided) -> Line {
         var best = Line()
         for fact in proposals[last.id] ?? [] {  // order-free: a list
@@ -72,11 +72,12 @@ struct VoterLines {
         return best
     }
 
-    /// The first majority's acceptances of what is to follow, all of one ballot: voters may accept
-    /// it again in a later one, and some of each would show nothing. Nil if there is none.
+    /// Returns the acceptances of the first majority for `next`, or nil if there is none. They must
+    /// all belong to one ballot: voters may accept the same configuration again in a later ballot,
+    /// and a mix of ballots proves nothing.
     ///
-    /// Whoever spoke of what comes after that knew these, or earlier ones: so all that a list of
-    /// facts in their order begins with can be judged.
+    /// The author of any fact about a later configuration knew these acceptances or earlier ones,
+    /// so every prefix of the facts in stamp order can be evaluated.
     private func majority(of voters: Configuration, for next: FactID, after last: FactID) -> [Fact]?
     {
         var ballots: [StampID: [Fact]] = [:]

@@ -1,25 +1,25 @@
 internal import Replication
 
-/// What a voter has to say next about who votes.
+/// A Paxos message that a voter sends to agree on the next configuration.
 enum VoterWord: Hashable, Sendable {
-    /// To seal the current configuration for this ballot.
+    /// Seals the current configuration for this ballot.
     case seal(StampID)
-    /// To propose, in its own ballot, what follows.
+    /// Proposes the next configuration in the voter's own ballot.
     case propose(Configuration, in: StampID)
-    /// To accept what was proposed; in its own ballot, to propose it again.
+    /// Accepts a proposal or, in the voter's own ballot, proposes it again.
     case accept(Acceptance)
 }
 
 extension VoterChain {
-    /// What a voter says in view of all that is said: nothing once that is done, until others have
-    /// said more or it begins a ballot of its own.
+    /// Returns the message that a voter should send next, given all known facts. Returns nil once
+    /// it is up to date, until more facts arrive or it starts its own ballot.
     ///
     /// - Parameters:
-    ///   - clock: the voter's. A ballot or a floor beyond it is heeded once the clock has come
-    ///     there: nobody may end the numbers.
-    ///   - isWilling: whether it seals though all vote who are to.
-    ///   - heeds: whether another ballot of this member is heeded now. One that begins ballot after
-    ///     ballot would keep all others from an outcome.
+    ///   - clock: the voter's Lamport clock. A ballot or floor above it is ignored until the clock
+    ///     gets there, so that nobody can exhaust the stamp range.
+    ///   - isWilling: whether the voter seals even if no change of voters is due.
+    ///   - heeds: whether the voter may join another ballot of this member now. A member that
+    ///     starts ballots continually would otherwise prevent any decision.
     func word(
         of voter: MemberID, clock: LamportStamp, isWilling: Bool,
         heeds: (MemberID) -> Bool = { _ in true }
@@ -44,8 +44,9 @@ extension VoterChain {
         return .accept(proposal)
     }
 
-    /// What whoever began a ballot proposes once a majority has sealed for it: what may be decided
-    /// already, else that all members for good vote.
+    /// Returns the proposer's message once a majority has sealed for its ballot. It proposes the
+    /// latest accepted configuration, which may already be decided, or else that all permanent
+    /// members vote.
     private func proposal(
         in ballot: StampID, after current: Decided, clock: LamportStamp
     ) -> VoterWord? {
@@ -67,8 +68,8 @@ extension VoterChain {
             in: ballot)
     }
 
-    /// Whether a majority's seals bear out what is proposed, so that whoever began the ballot can
-    /// neither leave a promise out nor choose the voters.
+    /// Returns whether a majority's seals justify a proposal, so that the proposer can neither omit
+    /// a promise nor choose the voters.
     private func isSound(_ proposal: Acceptance, clock: LamportStamp) -> Bool {
         guard let current, let next = proposed[proposal.next], isFair(proposal.next, clock: clock)
         else { return false }
@@ -77,7 +78,7 @@ extension VoterChain {
         let last = sealed.values.compactMap(\.seal.accepted).filter { $0.next == proposal.next }
             .map(\.ballot).max()
         let open = Set(next.open)
-        // order-free: a set comes out
+        // order-free: builds a set
         let bearing = sealed.filter { _, sealed in
             if let accepted = sealed.seal.accepted {
                 return last.map { accepted.ballot <= $0 } ?? false
@@ -89,8 +90,8 @@ extension VoterChain {
             && (last != nil || next.voters == called)
     }
 
-    /// The seals that count for a ballot. Those of any majority do, so one that claims to have
-    /// accepted what no honest voter would is left out.
+    /// Returns the seals that count for a ballot. Any majority suffices, so a seal is left out if
+    /// it reports an acceptance that no honest voter would make.
     private func sealed(for ballot: StampID, clock: LamportStamp) -> [MemberID: Sealed] {
         seals.filter { _, sealed in
             sealed.seal.ballot == ballot && sealed.stamp <= clock
@@ -98,8 +99,9 @@ extension VoterChain {
         }
     }
 
-    /// Whether these voters can decide what follows. One that accepted what nobody can follow any
-    /// more, for its voters were removed since, is bound by it: it may be decided already.
+    /// Returns whether these voters can decide the next configuration. A voter does not count if it
+    /// accepted a configuration that can have no successor because its voters were removed since.
+    /// That configuration may already be decided, so it still binds the voter.
     func canDecide(_ voters: Set<MemberID>, clock: LamportStamp) -> Bool {
         let free = voters.filter { voter in
             acceptances[voter].map { isFair($0.next, clock: clock) } ?? true
@@ -107,8 +109,10 @@ extension VoterChain {
         return current?.configuration.hasMajority(in: free) ?? false
     }
 
-    /// Whether honest voters may have accepted a configuration, though others were members then:
-    /// it ends no numbers, leaves half of the voters in who are still members, and can be followed.
+    /// Returns whether honest voters could have accepted a configuration, possibly under a
+    /// different roster. Its floor must not be above the clock, it must keep at least half of the
+    /// voters who are still members, and a majority of its voters must be members, so that it can
+    /// have a successor.
     private func isFair(_ next: FactID, clock: LamportStamp) -> Bool {
         guard let current, let next = proposed[next], next.floor <= clock else { return false }
         let staying = current.configuration.voters.filter(called.contains)
@@ -118,6 +122,6 @@ extension VoterChain {
 }
 
 extension [OpenClaim] {
-    /// About how many bytes they take in a fact.
+    /// The approximate total size in a fact, in bytes.
     var size: Int { reduce(0) { $0 + $1.size } }
 }

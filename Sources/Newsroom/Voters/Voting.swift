@@ -1,15 +1,16 @@
 internal import Replication
 
-/// What this member does about who votes (`VoterChain`), under the policy `quorum`.
+/// This member's part in changing the voters (`VoterChain`) under the policy `quorum`.
 extension NewsroomState {
-    /// The configuration under which this member gives acks now; nil while it gives none.
+    /// The configuration under which this member currently acknowledges claims, or nil if it does
+    /// not.
     var votingConfiguration: Configuration? {
         guard facts.voters.includes(member), !facts.voters.isSealed(by: member) else { return nil }
         return facts.voters.current?.configuration
     }
 
-    /// Begins a ballot if others are to vote than do, or if the last one has no outcome, and if
-    /// enough voters are here to decide something.
+    /// Starts a ballot if the voters need to change or the last ballot is undecided, provided that
+    /// a majority of the voters is present.
     mutating func beginBallotIfDue(_ out: inout Outbox) {
         guard let current = facts.voters.current, !facts.voters.isSettled, mayVote,
             facts.voters.isSealed(by: member) || facts.voters.isChangeDue
@@ -21,9 +22,9 @@ extension NewsroomState {
         seal(StampID(lamport: clock.tick(), member: member), &out)
     }
 
-    /// Says all that this voter has to say in view of what others said.
+    /// Sends all reconfiguration messages that are due from this voter, given the known facts.
     mutating func vote(_ out: inout Outbox) {
-        // Each word leads to the next one, or to none.
+        // Each message may make another one due.
         while !facts.voters.isSettled, mayVote,
             let word = facts.voters.word(
                 of: member, clock: clock.now, isWilling: ballots.isWilling(at: moment),
@@ -36,7 +37,7 @@ extension NewsroomState {
                 let fact = out.signing.sign(.configuration(next), lamport: clock.tick())
                 let acceptance = Acceptance(
                     configuration: next.previous ?? fact.id, ballot: ballot, next: fact.id)
-                // Together, for this member proposes but one.
+                // Adopted together, because this member proposes only one configuration per ballot.
                 adopt(
                     [fact, out.signing.sign(.acceptance(acceptance), lamport: clock.tick())],
                     from: nil, &out)
@@ -49,7 +50,8 @@ extension NewsroomState {
         }
     }
 
-    /// A voter of two machines with one key is silent until the other is gone.
+    /// Whether this member may vote. If its key runs on two machines, it abstains until the other
+    /// machine is gone.
     private var mayVote: Bool {
         facts.voters.includes(member) && roster.includes(member) && standing.isActive
             && !isCloned(member)
@@ -71,14 +73,14 @@ extension NewsroomState {
         adopt([out.signing.sign(.seal(seal), lamport: stamp)], from: nil, &out)
     }
 
-    /// The claims that are certified, or may be as far as this voter promised, and whose owners
-    /// have not ended them: whoever votes next is bound by them.
+    /// The claims that bind the next voters: those that are certified, or may be because this voter
+    /// promised them, and that their owners have not ended.
     private var openClaims: [OpenClaim] {
         var claims = Set(facts.voters.current?.configuration.open ?? [])
-        for (article, terms) in lockTable.promises {  // order-free: a set comes out
+        for (article, terms) in lockTable.promises {  // order-free: builds a set
             claims.formUnion(terms.values.map { OpenClaim(article: article, claim: $0) })
         }
-        for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: the same
+        for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: builds a set
             claims.insert(OpenClaim(article: lock.article, claim: lock.id))
         }
         let heard = heardOfAll
@@ -89,9 +91,9 @@ extension NewsroomState {
         }.sorted()
     }
 
-    /// What the recovery key is to decide once a majority of the voters is lost: that all members
-    /// for good vote. Nil while a majority is here that can decide, and where these would have none
-    /// here either.
+    /// The configuration that the recovery key should set when a majority of the voters is lost:
+    /// all permanent members. It is nil while a majority that can decide is present, or if the new
+    /// voters would have no majority present either.
     public var votersToRecover: Configuration? {
         let here = membersHere
         guard let current = facts.voters.current, !facts.voters.canDecide(here, clock: clock.now)
@@ -106,8 +108,8 @@ extension NewsroomState {
         return next.hasMajority(in: here) ? next : nil
     }
 
-    /// Others vote from now on. What is certified stays so; what waits is claimed afresh, above all
-    /// that was promised before.
+    /// Handles a change of voters. Certified claims stay certified. Pending claims are made again,
+    /// above all earlier promises.
     mutating func followVoters(_ out: inout Outbox) {
         ballots.rest()
         reindex(&out)

@@ -1,7 +1,8 @@
-/// The last steps of a run, as Redux DevTools imports them: each action with the state that it led
-/// to. Encode it as JSON.
+/// The last steps of a run in the import format of Redux DevTools: each action with its resulting
+/// state. Encode it as JSON.
 ///
-/// The names are those of DevTools' own state (`LiftedState` in `@redux-devtools/instrument`).
+/// The field names are those of DevTools' own state (`LiftedState` in
+/// `@redux-devtools/instrument`).
 public struct DevToolsExport: Encodable {
     private struct Step: Encodable {
         struct Action: Encodable {
@@ -29,23 +30,23 @@ public struct DevToolsExport: Encodable {
 
     private enum ComputedState: CodingKey { case state }
 
-    /// As many as DevTools keeps of a running page.
+    /// The maximum number of steps, which is as many as DevTools keeps for a running page.
     public static let mostSteps = 50
     private var steps: [(Step, state: any Encodable)] = []
 
-    /// Begins with the state before all actions.
+    /// Creates an export that starts with the initial state.
     ///
     /// - Parameter milliseconds: the time that DevTools shows, since 1970.
     public init(_ state: Any, at milliseconds: Int64) {
         self.init(encoding: Inspected(value: state), at: milliseconds)
     }
 
-    /// The same, of a state that says itself how it is written.
+    /// Creates an export that starts with an initial state that provides its own encoding.
     public init(encoding state: any Encodable, at milliseconds: Int64) {
         add("@@INIT", payload: "", leadingTo: state, at: milliseconds)
     }
 
-    /// Adds an action and the state after it. Of many only the last are kept.
+    /// Adds an action and its resulting state. Only the last `mostSteps` steps are kept.
     public mutating func add(_ action: Any, leadingTo state: Any, at milliseconds: Int64) {
         var type = "\(Swift.type(of: action))"
         switch Inspection(of: action) {
@@ -57,7 +58,7 @@ public struct DevToolsExport: Encodable {
             at: milliseconds)
     }
 
-    /// Adds an action by its type, with what it says and the state after it.
+    /// Adds an action, given as a type and a payload, and its resulting state.
     public mutating func add(
         _ type: String, payload: any Encodable, leadingTo state: any Encodable,
         at milliseconds: Int64
@@ -84,7 +85,7 @@ public struct DevToolsExport: Encodable {
     }
 }
 
-/// A value as an object of its parts, and texts.
+/// Encodes any value as nested objects and strings, using `Inspection`.
 private struct Inspected: Encodable {
     let value: Any
 

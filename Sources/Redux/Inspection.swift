@@ -1,12 +1,12 @@
-/// Any value as people look at it: a text, or parts with names.
+/// A human-readable view of any value, as either text or named parts.
 public enum Inspection {
-    /// Nothing to look into: a number, a name, nothing at all, a list of such.
+    /// A value without parts, such as a number, a name, nil or a list of these.
     case text(String)
-    /// The fields of a structure, the elements of a collection, what comes with an enum's case.
-    /// The title is the case's name.
+    /// The fields of a structure, the elements of a collection, or the associated values of an enum
+    /// case. The title is the case's name.
     case parts(title: String, [(name: String, value: Any)])
 
-    /// Looks into `value` by one step.
+    /// Inspects `value` one level deep.
     public init(of value: Any) {
         let mirror = Mirror(reflecting: value)
         switch mirror.displayStyle {
@@ -42,7 +42,8 @@ public enum Inspection {
             if value is any CustomStringConvertible || fields.isEmpty {
                 self = .text("\(value)")
             } else if fields.count == 1 {
-                // A number with a unit, or an id, is what it holds.
+                // Show a single-field wrapper, such as an id or a quantity, as the value that it
+                // wraps.
                 self = Inspection(of: fields[0].value)
             } else {
                 self = .parts(title: "", fields)
@@ -66,7 +67,7 @@ public enum Inspection {
         return .text("[\(elements.map { Inspection(of: $0).line }.joined(separator: ", "))]")
     }
 
-    /// All of it in a line, without what is not there.
+    /// The whole value on one line, omitting parts that are nil.
     public var line: String {
         switch self {
         case .text(let text): return text
@@ -82,16 +83,16 @@ public enum Inspection {
 
     // MARK: Changes
 
-    /// A part of a value that is not what it was.
+    /// A part of a value that has changed.
     public struct Change: Equatable, CustomStringConvertible {
-        /// The part's names, from the outside inwards.
+        /// The path to the part, outermost name first.
         public let path: String
-        /// What it was, in a line; nil if it is new.
+        /// The old value on one line, or nil if the part was added.
         public let before: String?
-        /// What it is, in a line; nil if it is gone.
+        /// The new value on one line, or nil if the part was removed.
         public let after: String?
 
-        /// `path: before -> after`, with long values cut.
+        /// `path: before -> after`, with long values truncated.
         public var description: String {
             "\(path): \(Change.cut(before)) -> \(Change.cut(after))"
         }
@@ -101,11 +102,12 @@ public enum Inspection {
             return value.count > longest ? value.prefix(longest) + "..." : value
         }
 
-        /// Two of them fit a wide terminal's line.
+        /// The length at which a value is truncated, so that two fit on a line of a wide terminal.
         private static let longest = 80
     }
 
-    /// What has changed between two values of a kind, down to the smallest parts that have.
+    /// Returns the differences between two values of the same type, down to the smallest changed
+    /// parts.
     public static func changes(from old: Any, to new: Any) -> [Change] {
         var changes: [Change] = []
         compare(old, new, at: "", &changes)

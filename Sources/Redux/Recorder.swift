@@ -1,37 +1,39 @@
-/// The format of a recorded run's lines. Its version rises with every change after which older
-/// lines would be read as something else.
+/// The format of a recorded run's lines. Increase the version with every change that would cause
+/// older lines to be misread.
 public struct RecordFormat: Hashable, Sendable, Codable {
-    /// What is recorded, such as `byline run`.
+    /// The kind of recording, such as `byline run`.
     public let name: String
-    /// Counts the format's versions.
+    /// The format's version number.
     public let version: Int
 
-    /// A version of a format.
+    /// Creates a format.
     public init(name: String, version: Int) {
         self.name = name
         self.version = version
     }
 }
 
-/// One line of a recorded run, in the order in which things happened.
+/// One line of a recorded run. Lines are in chronological order.
 public enum RecordLine<Action: Codable & Sendable, Given: Codable & Sendable>: Codable, Sendable {
-    /// The first line: how to read the others, and whose run it is, for people.
+    /// The first line: the format of the other lines, and a human-readable name of the recorded
+    /// subject.
     case run(RecordFormat, of: String)
-    /// The store took this in.
+    /// An action that was dispatched to the store.
     case action(Action)
-    /// The reducer was given this meanwhile, by something that a replay has not.
+    /// An external input that the reducer received during the action, from a source that a replay
+    /// lacks.
     case given(Given)
 }
 
-/// Writes down what a store takes in, so that the same run can be had again.
+/// Records a store's actions, so that the run can be replayed.
 ///
-/// A reducer is a function of its state and actions. Where it also asks something that a replay
-/// cannot ask, such as a private key, what it is given is written down, too; `Given` is `Never`
-/// for all other reducers.
+/// A reducer is a function of its state and actions. If it also uses something that a replay lacks,
+/// such as a private key, the results are recorded too, as `Given` values. For all other reducers,
+/// `Given` is `Never`.
 public struct Recorder<Action: Codable & Sendable, Given: Codable & Sendable>: Sendable {
     private let write: @Sendable (RecordLine<Action, Given>) -> Void
 
-    /// Begins a record of `subject`'s run; `write` keeps each line as it comes.
+    /// Starts recording a run of `subject`. `write` is called to store each line.
     public init(
         _ format: RecordFormat, of subject: String,
         write: @escaping @Sendable (RecordLine<Action, Given>) -> Void
@@ -40,8 +42,8 @@ public struct Recorder<Action: Codable & Sendable, Given: Codable & Sendable>: S
         write(.run(format, of: subject))
     }
 
-    /// A middleware that writes each action down before it is reduced, so that the action that
-    /// stopped a program is the last of its record. It belongs next to the reducer.
+    /// Returns a middleware that records each action before it is reduced, so that an action that
+    /// crashes the program is the last one recorded. Install it last, next to the reducer.
     public func middleware<State, Effect>() -> Middleware<State, Action, Effect> {
         { [write] _, action, next in
             write(.action(action))
@@ -49,27 +51,27 @@ public struct Recorder<Action: Codable & Sendable, Given: Codable & Sendable>: S
         }
     }
 
-    /// Writes down what the reducer is given while it takes an action in.
+    /// Records an external input that the reducer receives during the current action.
     public func note(_ given: Given) { write(.given(given)) }
 }
 
-/// A run as its record tells it.
+/// A run that was read from a recording.
 public struct RecordedRun<Action: Codable & Sendable, Given: Codable & Sendable>: Sendable {
-    /// One action, and what the reducer was given meanwhile, in order.
+    /// One action, and the external inputs that the reducer received during it, in order.
     public struct Step: Sendable {
-        /// What the store took in.
+        /// The dispatched action.
         public let action: Action
-        /// What to give the reducer again.
+        /// The external inputs to supply to the reducer during a replay.
         public fileprivate(set) var given: [Given] = []
     }
 
-    /// The run from its first action on.
+    /// The steps, starting with the first action.
     public private(set) var steps: [Step] = []
 
-    /// Reads the lines of a record.
+    /// Reads the lines of a recording.
     ///
-    /// - Parameter decode: reads one line as it was written.
-    /// - Throws: `RecordError` for a record of another format or version, and for a damaged one.
+    /// - Parameter decode: decodes one stored line.
+    /// - Throws: `RecordError` if the recording is damaged or has another format or version.
     public init<Line>(
         _ lines: some Sequence<Line>, in format: RecordFormat,
         decode: (Line) throws -> RecordLine<Action, Given>
@@ -89,19 +91,19 @@ public struct RecordedRun<Action: Codable & Sendable, Given: Codable & Sendable>
     }
 }
 
-/// Why a record cannot be read.
+/// The reason why a recording cannot be read.
 public enum RecordError: Error, Hashable, CustomStringConvertible {
-    /// It does not begin as a record, or holds no action.
+    /// The input does not start with a recording's first line, or contains no action.
     case noRecord
-    /// It is of another format, or of another version of this one.
+    /// The recording has another format, or another version of this format.
     case other(RecordFormat, expected: RecordFormat)
-    /// This line is none of a record.
+    /// This line is not a valid line of a recording.
     case damaged(line: Int)
 
-    /// What is wrong, and what to do.
+    /// The problem and the next step.
     public var description: String {
         switch self {
-        case .noRecord: "it is no recorded run; name a file that a recorder wrote"
+        case .noRecord: "it is not a recorded run; specify a file written by a recorder"
         case .other(let found, let expected):
             "it is a \(found.name) in version \(found.version) of the format, and this program "
                 + "reads a \(expected.name) in version \(expected.version); use the program that "

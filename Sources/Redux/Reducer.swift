@@ -1,16 +1,16 @@
-/// A pure step of a state machine: takes an action in, changes the state, and returns what is to
-/// be done about it as values.
+/// A pure step of a state machine: it applies an action to the state and returns effects as values.
 ///
-/// A reducer reads no clock, draws no randomness and does no IO: what it needs arrives in the
-/// action. The same actions from the same state give the same state and effects, on any machine.
+/// A reducer reads no clock, uses no randomness and does no IO. Everything that it needs arrives in
+/// the action. The same actions from the same state produce the same state and effects on any
+/// machine.
 public protocol Reducer<State, Action, Effect>: Sendable {
-    /// All that the application knows.
+    /// The application's entire state.
     associatedtype State: Sendable
-    /// Something that happened or was asked for.
+    /// An event or a request.
     associatedtype Action: Sendable
-    /// Something that the world outside is to do; a value, so that tests compare it.
+    /// A side effect to perform. It is a value, so that tests can compare it.
     associatedtype Effect: Equatable & Sendable
 
-    /// Takes `action` into `state`; returns the effects in the order to carry them out.
+    /// Applies `action` to `state`, and returns the effects in the order in which to perform them.
     func reduce(_ state: inout State, _ action: Action) -> [Effect]
 }

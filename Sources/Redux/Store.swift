@@ -1,20 +1,21 @@
 /// Holds one state, and changes it only by reducing actions, one at a time.
 ///
-/// **The contract**: an action is reduced, then all its effects are carried out in order, then
-/// subscribers hear what has changed, and only then comes the next action. Nothing dispatches
-/// meanwhile: what an effect brings about is queued, as the next action. So a reducer meets no
-/// half-finished step, and effects leave in the order of the actions that asked for them.
+/// **The contract**: an action is reduced, all its effects are performed in order, and subscribers
+/// are notified of changes. Only then does the next action start. Nothing is dispatched in between:
+/// an effect's result is queued as a later action. A reducer therefore never sees a half-finished
+/// step, and effects are issued in the order of their actions.
 ///
 /// ```swift
 /// store.dispatch(action) { action, effects in
-///     for effect in effects { carryOut(effect) }  // calls `enqueue` for what follows from it
+///     for effect in effects { carryOut(effect) }  // calls `enqueue` for follow-up actions
 /// }
 /// ```
 ///
-/// A store is not `Sendable`: whoever owns it (an actor, an event loop) dispatches synchronously.
+/// A store is not `Sendable`. Its owner, such as an actor or an event loop, dispatches
+/// synchronously.
 public final class Store<R: Reducer> {
-    /// The state after the last action. A stored property, so that whoever looks at one field of a
-    /// large state several times for each packet copies nothing else.
+    /// The state after the last action. It is a stored property, so that reading one field of a
+    /// large state, several times per packet, copies nothing else.
     public private(set) var state: R.State
     private let reducer: R
     private let middleware: [Middleware<R.State, R.Action, R.Effect>]
@@ -22,9 +23,9 @@ public final class Store<R: Reducer> {
     private var subscribers: [(subscription: Subscription, hear: (R.State) -> Void)] = []
     private var isDispatching = false
 
-    /// A store that starts in `state`.
+    /// Creates a store with an initial state.
     ///
-    /// - Parameter middleware: the first sees an action first.
+    /// - Parameter middleware: the middleware, in the order in which it receives each action.
     public init(
         _ state: R.State, reducer: R,
         middleware: [Middleware<R.State, R.Action, R.Effect>] = []
@@ -34,20 +35,22 @@ public final class Store<R: Reducer> {
         self.middleware = middleware
     }
 
-    /// What `question` makes of the state, without a copy of it: calling a method of `state` makes
-    /// one, which costs more than many an answer where a state has dozens of fields.
+    /// Returns the result of `question` for the state, without copying the state. Calling a method
+    /// on `state` makes a copy, which often costs more than the query if the state has dozens of
+    /// fields.
     ///
-    /// - Precondition: `question` does not ask the same store.
+    /// - Precondition: `question` does not access the same store.
     public func ask<Answer>(_ question: (R.State) -> Answer) -> Answer {
-        // Swift copies what might change meanwhile; nobody else changes what is lent so.
+        // Swift copies a value that might change during a call. `inout` access is exclusive, so it
+        // needs no copy.
         func lend(_ state: inout R.State) -> Answer { question(state) }
         return lend(&state)
     }
 
-    /// Takes `action` in, and then all that was queued meanwhile.
+    /// Dispatches `action`, and then all actions that were queued in the meantime.
     ///
-    /// - Parameter carryOut: called once an action, with the action and its effects in their order;
-    ///   they are done when it returns.
+    /// - Parameter carryOut: called once per action, with the action and its effects in order. It
+    ///   must perform the effects before it returns.
     /// - Precondition: not called from a reducer, a middleware, `carryOut` or a subscriber.
     public func dispatch(
         _ action: R.Action, carryOut: (_ action: R.Action, _ effects: [R.Effect]) -> Void
@@ -57,29 +60,29 @@ public final class Store<R: Reducer> {
         isDispatching = true
         defer { isDispatching = false }
         var first = Optional(action)
-        // Step 1: take the action that has waited longest.
+        // Step 1: take the oldest waiting action.
         while let action = first.take() ?? (queue.count > 0 ? queue.removeFirst() : nil) {
-            // Step 2: reduce it; the state is new from here on.
+            // Step 2: reduce it, which updates the state.
             let effects = reduce(action, from: 0)
-            // Step 3: carry out every effect. What one brings about is queued.
+            // Step 3: perform every effect. Resulting actions are queued.
             carryOut(action, effects)
-            // Step 4: tell subscribers what has changed. Only then comes the next action.
+            // Step 4: notify subscribers of changes, before the next action starts.
             tellSubscribers()
         }
     }
 
-    /// Has `action` taken in once the effects of the present one are carried out.
+    /// Queues `action` for dispatch after the current action's effects have been performed.
     ///
     /// - Precondition: an action is being dispatched.
     public func enqueue(_ action: R.Action) {
-        precondition(isDispatching, "queued while nothing is dispatched; dispatch the action")
+        precondition(isDispatching, "enqueued outside a dispatch; call dispatch instead")
         queue.append(action)
     }
 
-    /// Tells `listener` the value that `selection` has in the state whenever an action has changed
-    /// it, once the action's effects are carried out. The value at hand is not told.
+    /// Calls `listener` with the value of `selection` whenever an action changes it, after the
+    /// action's effects have been performed. It is not called with the initial value.
     ///
-    /// - Returns: what ends it.
+    /// - Returns: a subscription with which to stop the calls.
     @discardableResult
     public func subscribe<Value: Equatable>(
         to selection: @escaping (R.State) -> Value, _ listener: @escaping (Value) -> Void
@@ -107,17 +110,17 @@ public final class Store<R: Reducer> {
         subscribers.removeAll { $0.subscription.isOver }
     }
 
-    /// Through the middleware from this place on.
+    /// Passes an action through the middleware from index `place` on, and then to the reducer.
     private func reduce(_ action: R.Action, from place: Int) -> [R.Effect] {
         guard place < middleware.count else { return reducer.reduce(&state, action) }
         return middleware[place]({ state }, action) { reduce($0, from: place + 1) }
     }
 }
 
-/// What `Store.subscribe` began; it goes on until it is ended.
+/// A subscription created by `Store.subscribe`. It stays active until `end()` is called.
 public final class Subscription {
     fileprivate var isOver = false
 
-    /// Tells the listener nothing more.
+    /// Stops calling the listener.
     public func end() { isOver = true }
 }

@@ -1,6 +1,7 @@
-/// Thirty-two opaque bytes: a public key, or a SHA-256 digest. Ordered byte by byte.
+/// Thirty-two opaque bytes, such as a public key or a SHA-256 digest, ordered byte by byte.
 ///
-/// Four machine words instead of an array: ids are compared and hashed on every entry.
+/// They are stored as four machine words instead of an array, because ids are compared and hashed
+/// for every entry.
 public struct Bytes32: Hashable, Comparable, Sendable {
     /// The bytes as four big-endian words.
     package let words: (UInt64, UInt64, UInt64, UInt64)
@@ -13,7 +14,7 @@ public struct Bytes32: Hashable, Comparable, Sendable {
 
     private init(words: (UInt64, UInt64, UInt64, UInt64)) { self.words = words }
 
-    /// The bytes, or nil unless there are exactly 32.
+    /// Creates a value, or returns nil unless there are exactly 32 bytes.
     public init?(_ bytes: some Collection<UInt8>) {
         guard bytes.count == Bytes32.count else { return nil }
         func read(_ buffer: UnsafeBufferPointer<UInt8>) -> (UInt64, UInt64, UInt64, UInt64) {
@@ -28,7 +29,7 @@ public struct Bytes32: Hashable, Comparable, Sendable {
             ?? Array(bytes).withUnsafeBufferPointer(read)
     }
 
-    /// The bytes, or nil unless `hex` is exactly 64 hexadecimal digits.
+    /// Creates a value, or returns nil unless `hex` is exactly 64 hexadecimal digits.
     public init?(hex: some StringProtocol) {
         let digits = hex.utf8.compactMap { character in
             Character(UnicodeScalar(character)).hexDigitValue.map(UInt8.init)
@@ -46,7 +47,8 @@ public struct Bytes32: Hashable, Comparable, Sendable {
         return withUnsafeBytes(of: ordered, Array.init)
     }
 
-    /// A hash with these bytes taken in: for hints, of the same bytes the same everywhere.
+    /// Returns `hash` with these bytes mixed in. The result is the same on every machine, and is
+    /// suitable only as a hint.
     package func mixed(into hash: UInt64) -> UInt64 {
         hash.mixed(with: words.0).mixed(with: words.1).mixed(with: words.2).mixed(with: words.3)
     }
@@ -54,23 +56,25 @@ public struct Bytes32: Hashable, Comparable, Sendable {
     /// 64 lower-case hexadecimal digits.
     public var hex: String { bytes.hex }
 
-    /// Whether all bytes are the same.
+    /// Returns whether all bytes are equal.
     public static func == (left: Bytes32, right: Bytes32) -> Bool { left.words == right.words }
 
     /// Byte-wise lexicographic order.
     public static func < (left: Bytes32, right: Bytes32) -> Bool { left.words < right.words }
 
-    /// Feeds the first word only: keys and digests are as good as random in every word, and
-    /// whoever makes keys that share 64 bits gets a table no larger than its cap, and slower.
+    /// Hashes only the first word, because keys and digests are effectively random in every word.
+    /// An attacker who generates keys that share 64 bits can only slow down a table of bounded
+    /// size.
     public func hash(into hasher: inout Hasher) { hasher.combine(words.0) }
 
-    /// What dictionaries and sets ask.
+    /// Returns the hash that dictionaries and sets use.
     public func _rawHashValue(seed: Int) -> Int { words.0.quickHash(seed: seed) }
 }
 
 extension UInt64 {
-    /// One multiplication by a secret seed, as in wyhash. Members and links are looked up some
-    /// fifty times for each packet, and the standard library's hash takes twenty times as long.
+    /// Returns a hash computed with one multiplication and a secret seed, as in wyhash. Members and
+    /// links are looked up about fifty times per packet, and the standard library's hash takes
+    /// twenty times as long.
     @inlinable package func quickHash(seed: Int) -> Int {
         let word = self ^ UInt64(bitPattern: Int64(seed)) ^ 0xa076_1d64_78bd_642f
         let product = word.multipliedFullWidth(by: 0xe703_7ed1_a0b4_28db)

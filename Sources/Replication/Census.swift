@@ -1,20 +1,19 @@
-/// How many entries of a run count at one of its versions, and the sum of their versions.
+/// The number of an instance's live entries at one version, and the sum of their versions.
 ///
-/// Each entry carries the census of its run as it leaves it, under its member's signature. Who
-/// holds that many entries with that sum, and none newer, holds exactly what counts: a relay can
-/// leave nothing out. It takes no hash, which could only be as good:
+/// Each entry carries its instance's census as of that write, signed by its member. A node that
+/// holds that many entries with that sum, and none newer, holds exactly the live entries, so a
+/// relay cannot omit any. A hash would be no stronger:
 ///
-/// Of a key that counts nobody holds a later version than the one that does. A key that counts no
-/// more was dropped under a floor, so its versions lie below all that count. Where as many entries
-/// are held, each such key is in the place of one that is missing. So any other choice of as many
-/// entries has a lower sum.
+/// For a live key, no node holds a later version than the live one. A dead key was dropped by a
+/// floor, so its versions are below all live versions. If the counts are equal, each dead key
+/// stands in for a missing live one. Any other set of as many entries therefore has a lower sum.
 public struct Census: Hashable, Sendable, Codable {
-    /// How many entries count.
+    /// The number of live entries.
     public private(set) var count: UInt64
-    /// The sum of their versions, modulo 2^64: an honest run comes nowhere near.
+    /// The sum of their versions, modulo 2^64. An honest instance never comes close to overflowing.
     public private(set) var sum: UInt64
 
-    /// A census by its parts; by default that of a run that has written nothing.
+    /// Creates a census. The default is that of an instance without writes.
     public init(count: UInt64 = 0, sum: UInt64 = 0) {
         self.count = count
         self.sum = sum

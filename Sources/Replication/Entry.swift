@@ -1,22 +1,23 @@
-/// The number of a write within one instance of a member, from 1. Zero is "nothing yet".
+/// The sequence number of a write within one instance of a member, starting at 1. Zero means no
+/// write yet.
 public struct Version: Hashable, Comparable, Sendable, Codable {
     /// The number.
     public let number: UInt64
 
-    /// Before the first write.
+    /// The version before the first write.
     public static let zero = Version(0)
 
-    /// The version with this number.
+    /// Creates the version with this number.
     public init(_ number: UInt64) {
         self.number = number
     }
 
-    /// By number.
+    /// Orders by number.
     public static func < (left: Version, right: Version) -> Bool {
         left.number < right.number
     }
 
-    /// The version of the following write; the last one repeats, so nothing a peer sends traps.
+    /// The version of the next write. It saturates, so that no input from a peer can trap.
     public var next: Version {
         number == .max ? self : Version(number + 1)
     }
@@ -33,38 +34,39 @@ public struct Version: Hashable, Comparable, Sendable, Codable {
     }
 }
 
-/// What replication needs to know of an entry's content.
+/// The properties of an entry's content that replication needs.
 public protocol EntryPayload: Hashable, Sendable, Codable {
-    /// Set on the entry that completes an instance's first batch: once all versions up to it are
-    /// held, the instance replaces the member's older ones.
+    /// Set on the entry that completes an instance's first batch. Once all versions up to this one
+    /// are held, the instance replaces the member's older instances.
     var instanceBase: Version? { get }
-    /// Set by the member once it has collected tombstones: every entry at or below it is dead.
+    /// Set by the member when it collects tombstones. Every entry at or below this version is dead.
     var floor: Version? { get }
-    /// Bytes that it takes on its way.
+    /// The size on the wire, in bytes.
     var size: Int { get }
-    /// Another number for every statement: what tells two writes of one version apart.
+    /// A number that differs between statements, and so distinguishes two writes with the same
+    /// version.
     var mark: UInt64 { get }
 }
 
-/// One write of one member: the value of one key from one version on.
+/// One write by one member, which sets a key's value from one version on.
 public struct Entry<Key, Payload>: Hashable, Sendable, Codable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
-    /// The member that wrote it; nobody else can.
+    /// The author. A member writes only to its own namespace.
     public let member: MemberID
     /// The run of the member's daemon that wrote it.
     public let instance: Instance
-    /// Counts the writes of that run.
+    /// The sequence number of the write within the instance.
     public let version: Version
-    /// The writer's clock at the write.
+    /// The author's Lamport stamp for the write.
     public let lamport: LamportStamp
-    /// What the write is about; a later version of a key replaces the earlier one.
+    /// The key. A later version of a key replaces the earlier one.
     public let key: Key
     /// The value.
     public let payload: Payload
-    /// What counts of that run after this write.
+    /// The census of the instance's live entries after this write.
     public let census: Census
 
-    /// A write, by all its parts.
+    /// Creates an entry.
     public init(
         member: MemberID, instance: Instance, version: Version, lamport: LamportStamp, key: Key,
         payload: Payload, census: Census
@@ -78,8 +80,8 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         self.census = census
     }
 
-    /// Whether another write of the same key counts in the place of this one: a later one, or,
-    /// where its member signed two of one version, the one with the lower mark. So all agree,
+    /// Returns whether another write of the same key replaces this one. The later version wins. If
+    /// the member signed two entries with the same version, the lower mark wins, so all nodes agree
     /// whatever a member signs.
     func isReplaced(by other: Self) -> Bool {
         version < other.version || version == other.version && other.payload.mark < payload.mark

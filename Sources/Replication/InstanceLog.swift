@@ -1,41 +1,41 @@
-/// The newest entry of each key that one instance of a member wrote, as far as this node holds it.
+/// This node's copy of one instance's entries: the newest entry for each key.
 public struct InstanceLog<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// The run that wrote these entries.
     public let instance: Instance
     /// The newest entry of each key.
     public private(set) var entries: [Key: Entry<Key, Payload>] = [:]
-    /// All that still counts up to this version is held: each version came, or the member's own
-    /// census of a later one shows that what did not come counts no more.
+    /// The version up to which all live entries are held. Each version either arrived, or is shown
+    /// to be dead by the member's census in a later entry.
     public private(set) var contiguous = Version.zero
-    /// Versions held beyond a gap: the fast path may overtake or lose.
+    /// The versions held beyond a gap. The fast path may reorder or lose entries.
     private var ahead: Set<Version> = []
-    /// Entries at or below it are dead; the member says so itself.
+    /// The version at or below which the member has declared all entries dead.
     public private(set) var floor = Version.zero
     /// The version that completes the instance's first batch, once known.
     public private(set) var base: Version?
-    /// What the entries held come to.
+    /// The census of the held entries.
     package private(set) var held = Census()
-    /// The newest write held; it always counts.
+    /// The version of the newest held write, which is always live.
     public private(set) var newest = Version.zero
-    /// Its mark.
+    /// The mark of the newest held write.
     private var newestMark = UInt64.max
-    /// What they must come to, by the newest of them.
+    /// The census signed in the newest held write. `held` equals it when no entry is missing.
     private var signed = Census()
     /// The sum of the marks of the entries held.
     package private(set) var marks: UInt64 = 0
 
-    /// An empty log of one run.
+    /// Creates an empty log for an instance.
     public init(instance: Instance) {
         self.instance = instance
     }
 
-    /// Whether the run's first batch is held whole.
+    /// Whether the instance's first batch is held completely.
     public var isComplete: Bool {
         base.map { contiguous >= $0 } ?? false
     }
 
-    /// Whether anything is held beyond a gap.
+    /// Whether any entry is held beyond a gap.
     var holdsAhead: Bool { !ahead.isEmpty }
 
     /// See ``Progress/content``.
@@ -44,9 +44,9 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     /// The number of entries held.
     public var count: Int { entries.count }
 
-    /// Takes in one entry of this instance.
+    /// Merges one entry of this instance.
     ///
-    /// - Returns: the keys whose value changed: none if the entry was known or is dead.
+    /// - Returns: the keys whose value changed, which is empty if the entry is known or dead.
     public mutating func merge(_ entry: Entry<Key, Payload>) -> Set<Key> {
         guard entry.version > floor, hasRoom(for: entry) else { return [] }
         note(entry.version)
@@ -69,7 +69,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return changed
     }
 
-    /// What will count once the run has written this.
+    /// Returns the instance's census after the given write.
     func census(writing key: Key, at version: Version, floor newFloor: Version?) -> Census {
         var census = held
         if let replaced = entries[key]?.version { census.remove(replaced) }
@@ -82,14 +82,14 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return census
     }
 
-    /// Whether this very write is held, has been replaced by what is held, or is dead.
+    /// Returns whether this exact write is held, was replaced by a held entry, or is dead.
     func knows(_ entry: Entry<Key, Payload>) -> Bool {
         entry.version <= floor
             || entries[entry.key].map { !$0.isReplaced(by: entry) } ?? false
     }
 
-    /// Whether the member signed another write of this one's version: that version was held, or
-    /// shown to count no more, and it was not this write.
+    /// Returns whether the member signed a different entry with the same version: that version was
+    /// already received or shown to be dead, and was not this entry.
     func contradicts(_ entry: Entry<Key, Payload>) -> Bool {
         guard entry.version > floor, entry.version <= contiguous || ahead.contains(entry.version)
         else { return false }
@@ -98,19 +98,20 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
             || held.version == entry.version && held.payload.mark != entry.payload.mark
     }
 
-    /// The entries above `version`, by rising version.
+    /// Returns the entries above `version`, in ascending version order.
     public func entries(above version: Version) -> [Entry<Key, Payload>] {
         guard newest > version else { return [] }
         let found = entries.values.filter { $0.version > version }  // order-free: sorted
-        // Entries are large, so their places are sorted. Only a member that signs two writes of one
-        // version needs the marks.
+        // Entries are large, so sort their indices. Marks matter only if a member signed two
+        // entries with the same version.
         let places = found.indices.map {
             Place(version: found[$0].version, mark: found[$0].payload.mark, index: $0)
         }
         return places.sorted().map { found[$0.index] }
     }
 
-    /// The version after which to show `room` entries, so that in the end all were shown.
+    /// Returns the version after which to send `room` entries. It varies with `draw`, so that
+    /// repeated replies eventually cover all entries.
     func start(from draw: UInt64, room: Int) -> Version {
         guard entries.count > room else { return .zero }
         let versions = entries.values.map(\.version).sorted()  // order-free: sorted
@@ -152,9 +153,9 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
 
     private mutating func drop(upTo newFloor: Version) -> Set<Key> {
         floor = newFloor
-        // order-free: a set of keys comes out
+        // order-free: builds a set of keys
         let dead = entries.values.filter { $0.version <= newFloor }
-        for entry in dead {  // order-free: each key on its own
+        for entry in dead {  // order-free: keys are independent
             entries[entry.key] = nil
             count(out: entry)
         }
@@ -163,7 +164,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
     }
 }
 
-/// Where an entry stands among others, and in the array that is to be sorted.
+/// An entry's sort key, and its index in the array that is being sorted.
 private struct Place: Comparable {
     let version: Version
     let mark: UInt64

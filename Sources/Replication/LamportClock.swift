@@ -1,25 +1,25 @@
 /// A logical time (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System",
-/// CACM 1978), from 0 to 2^53 - 1 so that every JSON reader holds it exactly.
+/// CACM 1978). It ranges from 0 to 2^53 - 1, so that every JSON parser represents it exactly.
 public struct LamportStamp: Hashable, Comparable, Sendable, Codable {
     /// The stamp's number, at most `LamportStamp.max`.
     public let value: UInt64
 
     /// 2^53 - 1. Clocks saturate here; from then on member ids decide the order.
     public static let max = LamportStamp(clamping: 1 << 53 - 1)
-    /// Before every event.
+    /// The stamp before every event.
     public static let zero = LamportStamp(clamping: 0)
 
-    /// The stamp nearest to `value`: a peer may send any number.
+    /// Creates the valid stamp nearest to `value`, because a peer may send any number.
     public init(clamping value: UInt64) {
         self.value = min(value, 1 << 53 - 1)
     }
 
-    /// By number.
+    /// Orders by number.
     public static func < (left: LamportStamp, right: LamportStamp) -> Bool {
         left.value < right.value
     }
 
-    /// The stamp `count` later, saturating at `max`.
+    /// Returns this stamp plus `count`, saturating at `max`.
     public func advanced(by count: UInt64 = 1) -> LamportStamp {
         let (sum, overflow) = value.addingReportingOverflow(count)
         return overflow ? .max : LamportStamp(clamping: sum)
@@ -37,46 +37,47 @@ public struct LamportStamp: Hashable, Comparable, Sendable, Codable {
     }
 }
 
-/// A node's Lamport clock. It hands out stamps only up to a ceiling that is already on disk, so
-/// that no stamp is used twice, whatever crashes; the ceiling is raised in blocks, well ahead, so
-/// that a claim hardly ever waits for a disk.
+/// A node's Lamport clock. Stamps are published only up to a ceiling that is already on disk, so no
+/// stamp is reused after a crash. The ceiling is raised in blocks, well ahead of use, so a claim
+/// rarely waits for the disk.
 public struct LamportClock: Hashable, Sendable {
     /// The highest stamp used or seen.
     public private(set) var now: LamportStamp
-    /// The highest stamp that the disk allows: a restart begins here.
+    /// The durable ceiling, from which the clock continues after a restart.
     public private(set) var reserved: LamportStamp
-    /// The ceiling that is on its way to the disk, if any.
+    /// The ceiling that is being written to disk, if any.
     public private(set) var reserving: LamportStamp?
 
-    /// How many stamps are reserved at once.
+    /// The number of stamps reserved at once.
     public static let block: UInt64 = 4_096
 
-    /// A clock that starts from the ceiling that the last run left on disk.
+    /// Creates a clock that starts from the ceiling that the previous run persisted.
     public init(restartingFrom ceiling: LamportStamp) {
         now = ceiling
         reserved = ceiling
     }
 
-    /// Takes in a stamp from an authenticated message.
+    /// Advances the clock to a stamp from an authenticated message, if that is higher.
     public mutating func merge(_ stamp: LamportStamp) {
         now = max(now, stamp)
     }
 
-    /// The next stamp, for an own write.
+    /// Advances the clock and returns the stamp for a local write.
     public mutating func tick() -> LamportStamp {
         now = now.advanced()
         return now
     }
 
-    /// Whether the stamps used so far may be shown to others: all lie under the durable ceiling.
+    /// Whether all stamps used so far are within the durable ceiling, and so may be sent to peers.
     public var isDurable: Bool { now <= reserved }
 
-    /// Whether so many stamps may be used and shown without another word of the disk's.
+    /// Returns whether `count` more stamps can be used and sent without another disk write.
     public func hasRoom(for count: UInt64) -> Bool { now.advanced(by: count) <= reserved }
 
-    /// The ceiling to write to disk now, or nil while half a block is left or a write is under way.
+    /// Returns the ceiling to persist now, or nil while half a block is left or a sufficient write
+    /// is in progress.
     ///
-    /// - Parameter count: how many stamps there must be room for, if that is more.
+    /// - Parameter count: the number of stamps needed, if that is more than half a block.
     public mutating func reserve(for count: UInt64 = 0) -> LamportStamp? {
         let lowWater = now.advanced(by: max(count, LamportClock.block / 2))
         guard lowWater > (reserving ?? reserved), (reserving ?? reserved) < .max else { return nil }
@@ -85,7 +86,7 @@ public struct LamportClock: Hashable, Sendable {
         return ceiling
     }
 
-    /// Notes that `ceiling` is on disk.
+    /// Records that `ceiling` is durable.
     public mutating func reservationCompleted(_ ceiling: LamportStamp) {
         reserved = max(reserved, ceiling)
         if reserving == ceiling { reserving = nil }

@@ -5,12 +5,12 @@ public struct MemberID: Hashable, Comparable, Sendable, Codable, CustomStringCon
     /// The raw public key.
     public let key: Bytes32
 
-    /// A member by its raw public key.
+    /// Creates a member id from a raw public key.
     public init(_ key: Bytes32) {
         self.key = key
     }
 
-    /// That of the key.
+    /// Returns the key's hash.
     public func _rawHashValue(seed: Int) -> Int { key._rawHashValue(seed: seed) }
 
     /// Byte-wise order of the keys.

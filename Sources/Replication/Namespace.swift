@@ -1,24 +1,25 @@
-/// What one member wrote, as far as this node holds it: the instance that counts, and a newer one
-/// that is still coming in.
+/// This node's copy of one member's entries: the current instance, and possibly a newer one that is
+/// still arriving.
 ///
-/// A newer instance replaces the older one whole, but only once its first batch is held: a
-/// restarted daemon writes the claims that it keeps into that batch, so no lock flickers.
+/// A newer instance replaces the older one entirely, but only once its first batch is complete. A
+/// restarted daemon writes the claims that it keeps into that batch, so no lock briefly disappears.
 public struct Namespace<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
-    /// The instance whose entries count.
+    /// The instance whose entries are in effect.
     public private(set) var current: InstanceLog<Key, Payload>?
-    /// A newer instance whose first batch is not whole yet.
+    /// A newer instance whose first batch is not complete yet.
     public private(set) var incoming: InstanceLog<Key, Payload>?
 
-    /// Nothing held yet.
+    /// Creates an empty namespace.
     public init() {}
 
-    /// The newest instance of which anything is held.
+    /// The newest instance that this node holds any entries of.
     public var newest: InstanceLog<Key, Payload>? { incoming ?? current }
 
-    /// How far this node has got with the newest instance.
+    /// This node's progress in the newest instance.
     public var progress: Progress? {
-        // Field by field: a log is large, and this is asked of every member at every greeting.
+        // Read field by field to avoid copying a large log. This runs for every member at every
+        // greeting.
         guard let instance = incoming?.instance ?? current?.instance,
             let version = incoming?.contiguous ?? current?.contiguous,
             let content = incoming?.content ?? current?.content
@@ -26,7 +27,7 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return Progress(instance: instance, version: version, content: content)
     }
 
-    /// Whether anything is held that a node with this progress may lack.
+    /// Returns whether this node holds entries that a node with this progress may lack.
     func exceeds(_ progress: Progress?) -> Bool {
         guard let own = self.progress else { return false }
         guard let progress, progress.instance >= own.instance else { return true }
@@ -35,9 +36,9 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
                 || incoming?.holdsAhead ?? current?.holdsAhead ?? false)
     }
 
-    /// Takes in one entry.
+    /// Merges one entry.
     ///
-    /// - Returns: the keys whose counting value changed.
+    /// - Returns: the keys whose current value changed.
     public mutating func merge(_ entry: Entry<Key, Payload>) -> Set<Key> {
         if entry.instance == current?.instance {
             return current?.merge(entry) ?? []
@@ -47,21 +48,22 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return promote()
     }
 
-    /// Whether this very write is held, has been replaced by what is held, or is dead.
+    /// Returns whether this exact write is held, was replaced by a held entry, or is dead.
     func knows(_ entry: Entry<Key, Payload>) -> Bool {
         if entry.instance == current?.instance { return current?.knows(entry) ?? false }
         if entry.instance == incoming?.instance { return incoming?.knows(entry) ?? false }
-        // An older run than one that is held, or still coming in, says nothing any more.
+        // Entries of an instance older than the current or incoming one are obsolete.
         return (incoming?.instance ?? current?.instance).map { entry.instance < $0 } ?? false
     }
 
-    /// Whether the member signed another write of this one's version, too.
+    /// Returns whether the member also signed a different entry with the same version.
     func contradicts(_ entry: Entry<Key, Payload>) -> Bool {
         if entry.instance == current?.instance { return current?.contradicts(entry) ?? false }
         return entry.instance == incoming?.instance && incoming?.contradicts(entry) ?? false
     }
 
-    /// Makes sure that `incoming` is the log of `instance`; false if that instance is outdated.
+    /// Ensures that `incoming` is the log of `instance`. Returns false if that instance is
+    /// outdated.
     private mutating func expects(_ instance: Instance) -> Bool {
         if let current, instance <= current.instance { return false }
         if let held = incoming?.instance {

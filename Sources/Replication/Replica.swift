@@ -1,32 +1,32 @@
-/// All namespaces that a node holds. Merging commutes, associates and is idempotent: nodes that
-/// took in the same entries hold the same replica, whatever the order.
+/// All namespaces that a node holds. Merging is commutative, associative and idempotent, so nodes
+/// that merged the same entries in any order hold the same replica.
 public struct Replica<Key, Payload>: Hashable, Sendable
 where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
-    /// What each member wrote.
+    /// Each member's entries.
     public private(set) var namespaces: [MemberID: Namespace<Key, Payload>] = [:]
-    /// A hash of the digest, kept up to date with every write: the sum of a hash of each member's
-    /// progress. Equal digests have equal marks, and others hardly ever by chance.
+    /// A hash of the digest, updated with every write: the sum of the hashes of each member's
+    /// progress. Equal digests have equal marks, and accidental collisions are very unlikely.
     public private(set) var mark: UInt64 = 0
 
-    /// Nothing held yet.
+    /// Creates an empty replica.
     public init() {}
 
-    /// Takes in one entry.
+    /// Merges one entry.
     ///
-    /// - Returns: the keys of its member whose counting value changed.
+    /// - Returns: the member's keys whose current value changed.
     public mutating func merge(_ entry: Entry<Key, Payload>) -> Set<Key> {
         change(entry.member) { $0.merge(entry) }
     }
 
-    /// Takes in the next write of this node itself. What a peer sends goes to ``merge(_:)``, which
-    /// traps on nothing.
+    /// Appends this node's next write. Entries from peers go to ``merge(_:)``, which never traps.
     ///
-    /// - Returns: the keys whose counting value changed.
-    /// - Precondition: within a run versions rise, and the floor never falls.
+    /// - Returns: the keys whose current value changed.
+    /// - Precondition: within an instance, versions increase and the floor never decreases.
     public mutating func append(_ entry: Entry<Key, Payload>) -> Set<Key> {
         if let log = namespaces[entry.member]?.newest, log.instance == entry.instance {
-            precondition(entry.version > log.contiguous, "an own version was used twice")
-            precondition(entry.payload.floor ?? log.floor >= log.floor, "an own floor fell")
+            precondition(entry.version > log.contiguous, "this node reused a version")
+            precondition(
+                entry.payload.floor ?? log.floor >= log.floor, "this node lowered its floor")
         }
         return merge(entry)
     }
@@ -45,9 +45,10 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return changed
     }
 
-    /// Takes in a reply to a digest: its entries. What its sender says beside them shows nothing.
+    /// Merges the entries of a reply to a digest. The delta's range is ignored, because it proves
+    /// nothing.
     ///
-    /// - Returns: the keys of its member whose counting value changed.
+    /// - Returns: the member's keys whose current value changed.
     public mutating func merge(_ delta: Delta<Key, Payload>) -> Set<Key> {
         var changed: Set<Key> = []
         for entry in delta.entries
@@ -57,8 +58,8 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         return changed
     }
 
-    /// What will count of a run of this node itself once it has written this: what the entry is to
-    /// say.
+    /// Returns the census of this node's own instance after the given write, for inclusion in that
+    /// entry.
     public func census(
         of member: MemberID, at instance: Instance, writing key: Key, at version: Version,
         floor: Version?
@@ -68,38 +69,39 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
             .census(writing: key, at: version, floor: floor)
     }
 
-    /// The counting value of a member's key.
+    /// Returns the current entry for a member's key.
     public func entry(_ member: MemberID, _ key: Key) -> Entry<Key, Payload>? {
         namespaces[member]?.current?.entries[key]
     }
 
-    /// Whether this very write is held, has been replaced by what is held, or is dead.
+    /// Returns whether this exact write is held, was replaced by a held entry, or is dead.
     public func knows(_ entry: Entry<Key, Payload>) -> Bool {
         namespaces[entry.member]?.knows(entry) ?? false
     }
 
-    /// Whether its member signed another write of this one's version, too, as far as is known here.
+    /// Returns whether this node knows that the member also signed a different entry with the same
+    /// version.
     public func contradicts(_ entry: Entry<Key, Payload>) -> Bool {
         namespaces[entry.member]?.contradicts(entry) ?? false
     }
 
-    /// Forgets a member's entries: its key was never of the newsroom, or is no more.
+    /// Discards the entries of a key that is not, or is no longer, a member.
     ///
-    /// - Returns: the keys whose counting value is gone.
+    /// - Returns: the keys whose current value was discarded.
     public mutating func forget(_ member: MemberID) -> Set<Key> {
         guard let gone = namespaces.removeValue(forKey: member) else { return [] }
         mark &-= gone.progress?.mark(with: member) ?? 0
         return Set(gone.current?.entries.keys.map { $0 } ?? [])
     }
 
-    /// What this node holds, in brief.
+    /// A summary of the entries that this node holds.
     public var digest: Digest {
-        // A key path in a generic type would be made anew at each call.
+        // A key path in a generic type would be instantiated on every call.
         Digest(namespaces.compactMapValues { $0.progress })
     }
 
-    /// The members of whom a node with this digest is as far and holds something else, in order:
-    /// each signed two writes of one version.
+    /// Returns the members, sorted, for which a node with this digest is at the same version but
+    /// holds different entries. Each of them signed two entries with the same version.
     public func differences(from digest: Digest) -> [MemberID] {
         // order-free: sorted
         digest.members.filter { member, theirs in
@@ -107,12 +109,14 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         }.keys.sorted()
     }
 
-    /// What a node with this digest lacks, by member; at most as much as
-    /// `ReplicationLimits.entriesPerReply` and `bytesPerReply` say, the rest when it asks again.
+    /// Returns the entries that a node with this digest lacks, by member. The result is limited by
+    /// `ReplicationLimits.entriesPerReply` and `bytesPerReply`; the node gets the rest when it asks
+    /// again.
     ///
     /// - Parameters:
-    ///   - shown: members of whom all is shown, whatever it has.
-    ///   - draw: where to begin with those of whom that is too much at once.
+    ///   - shown: the members whose entries are all sent, regardless of the digest.
+    ///   - draw: selects where to start for a member in `shown` whose entries do not fit in one
+    ///     reply.
     public func deltas(
         for digest: Digest, showing shown: [MemberID] = [], from draw: UInt64 = 0
     ) -> [Delta<Key, Payload>] {
@@ -144,17 +148,17 @@ where Key: Hashable & Sendable & Codable, Payload: EntryPayload {
         }
     }
 
-    /// Whether a node with this digest holds something that this node lacks, and that is not among
-    /// what it `brought`.
+    /// Returns whether a node with this digest holds entries that this node lacks and that
+    /// `brought` does not cover.
     public func lacks(_ digest: Digest, besides brought: Digest = Digest()) -> Bool {
-        // order-free: any of them
+        // order-free: an existence test
         digest.members.contains { member, theirs in
             max(
                 namespaces[member]?.progress ?? .zero, brought.members[member] ?? .zero) < theirs
         }
     }
 
-    /// Every entry held, in an order that depends on nothing but the entries.
+    /// Every current entry, in a deterministic order.
     public var orderedEntries: [Entry<Key, Payload>] {
         namespaces.keys.sorted().flatMap { member in
             namespaces[member]?.current?.entries(above: .zero) ?? []

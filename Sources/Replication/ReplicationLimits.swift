@@ -1,13 +1,13 @@
-/// The caps of what is replicated. Whoever exceeds one is not heard beyond it; no other suffers.
+/// The limits on replicated data. A member's excess is ignored, and other members are unaffected.
 public enum ReplicationLimits {
-    /// Entries of one member: far above what one editor claims in the horizon of seven days, and
-    /// at about 500 bytes each still only 4 MiB for a member that floods.
+    /// The maximum number of entries per member. It is far above what one editor claims within the
+    /// seven-day horizon. At about 500 bytes each, a member that floods uses only 4 MiB.
     public static let entriesPerMember = 8_192
-    /// Entries in one reply to a digest; who lacks more asks again.
+    /// The maximum number of entries in one reply to a digest. A node that lacks more asks again.
     public static let entriesPerReply = 2_000
-    /// Bytes at which a reply ends: well under what a link may have unsent.
+    /// The size in bytes at which a reply ends. It is well below a link's limit on unsent data.
     public static let bytesPerReply = 1_024 * 1_024
-    /// Versions held beyond a gap, per instance: all entries of a member, which may come one by one
-    /// before they show that they are all.
+    /// The maximum number of versions held beyond a gap, per instance. It covers all of a member's
+    /// entries, because they may arrive one by one before the census shows that they are complete.
     public static let versionsAhead = entriesPerMember
 }

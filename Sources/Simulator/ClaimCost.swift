@@ -3,24 +3,25 @@ internal import Replication
 internal import Synchronization
 internal import Wire
 
-/// What a newsroom does about one claim, until nothing of it is left to do. These are counts, which
-/// no machine's mood changes.
+/// The total work that a newsroom does for one claim. These are counts, so they do not depend on
+/// the speed or load of the machine.
 struct ClaimCost {
-    /// Signatures made, by all members together.
+    /// Signatures created, summed over all members.
     var signatures = 0
-    /// Signatures verified, by the member that verified most.
+    /// Signatures verified by the member that verified the most.
     var verifications = 0
-    /// Transactions of the disk that had most.
+    /// Transactions on the busiest disk.
     var transactions = 0
-    /// Datagrams sent, each to all, by all members together.
+    /// Multicast datagrams sent, summed over all members.
     var datagrams = 0
-    /// Frames sent over links, by all members together.
+    /// Frames sent over links, summed over all members.
     var frames = 0
-    /// The bytes of both, before they are sealed or encrypted.
+    /// The bytes of those datagrams and frames, before encryption.
     var bytes = 0
 }
 
-/// Counts while it is on; beacons go on whatever is claimed, and are left out.
+/// Measures a `ClaimCost` between `begin()` and `end()`. Beacons are excluded, because they do not
+/// depend on claims.
 final class CostCounter: Checker {
     private var cost = ClaimCost()
     private var isOn = false
@@ -28,8 +29,8 @@ final class CostCounter: Checker {
     private var transactions: [Int: Int] = [:]
     private let verified = VerificationCount()
 
-    /// Has every node of a simulation that has not begun verify for itself. What is about this
-    /// article is counted.
+    /// Creates a counter for `article`, and makes every node verify signatures separately. The
+    /// simulation must not have started.
     init(of article: ArticleID, in simulation: Simulation) {
         simulation.verifierOfHost = { [verified] host, verifier in
             CountingVerifier(
@@ -105,7 +106,7 @@ private final class VerificationCount: Sendable {
     func add(_ node: Int) { nodes.withLock { $0[node, default: 0] += 1 } }
 }
 
-/// Counts the statements that name an article: claims and their acks do, beacons do not.
+/// A verifier that counts the statements that name an article: claims and acks, but not beacons.
 private struct CountingVerifier: SignatureVerifier {
     let verifier: any SignatureVerifier
     let name: [UInt8]

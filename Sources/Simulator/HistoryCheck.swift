@@ -2,15 +2,15 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// What journals must hold once the faults have stopped and members have asked each other: each
-/// change that any of them journaled, with what its claimant signed.
+/// Checks the journals after the faults stop and the members have synced them. Each journal must
+/// have every change that any member recorded, with the claimant's signature.
 struct HistoryCheck {
     let simulation: Simulation
 
-    /// Lets the members of a newsroom that has come to rest ask each other, and looks.
+    /// Lets the members of a settled newsroom sync their journals, then checks the result.
     func run() {
         guard simulation.violation == nil else { return }
-        // What a wrong clock passed over is of use once the clock is right.
+        // Correct the clocks, so that changes skipped because of a wrong clock are fetched.
         for host in simulation.hosts { host.clock.wallOffset = 0 }
         var gap: String?
         for _ in 1...HistoryCheck.rounds {
@@ -23,10 +23,11 @@ struct HistoryCheck {
         expectSignatures()
     }
 
-    /// In each round a change comes one link further at least.
+    /// The number of sync rounds. Each round carries a change at least one link further.
     private static let rounds = 4
 
-    /// Whoever is linked anew is asked at once, and not after ten minutes.
+    /// Breaks all links. A node syncs its journal over a new link at once, instead of after ten
+    /// minutes.
     private func breakLinks() {
         for host in simulation.hosts {
             for link in host.process?.ends.keys.sorted() ?? [] {
@@ -35,11 +36,11 @@ struct HistoryCheck {
         }
     }
 
-    /// A change that one member's journal tells and another's does not.
+    /// Describes a change that is in one member's journal but not in another's, if there is one.
     private func findGap() -> String? {
         let hosts = simulation.newsroomHosts
         guard let members = hosts.first?.process?.state.everyMember else { return nil }
-        // Two of a liar's writes of one version have one mark.
+        // Two entries that a Byzantine member wrote with the same version have the same mark.
         let liars = Set(simulation.hosts.filter(\.hasMisbehaved).map(\.member))
         let oldest =
             HostClock.epoch + simulation.now.microseconds / 1_000
@@ -50,14 +51,15 @@ struct HistoryCheck {
                 && !liars.contains(entry.claim.member)
             {
                 guard let told = verified(entry, of: members) else { continue }
-                // Whoever learned of it as it happened judged by the roster of that time.
+                // A node that recorded the change live evaluated it against the roster of that
+                // time.
                 let changes = [entry, told].map(HostJournal.Change.init)
                 let other = hosts.first { other in
                     !changes.contains { other.journal?.holds($0) == true }
                 }
                 guard let other else { continue }
                 return "node \(other.index) has not journaled \(TraceText.name(entry.claim)), "
-                    + "of which node \(host.index) knows"
+                    + "but node \(host.index) has"
             }
         }
         return nil
@@ -75,7 +77,7 @@ struct HistoryCheck {
         }
     }
 
-    /// The entry as a member keeps it who is told of it.
+    /// Returns the entry as a member that received it from a peer would store it.
     private func verified(_ entry: JournalEntry, of members: Set<MemberID>) -> JournalEntry? {
         let change = HistoryChange(
             place: 1, learned: entry.learned, statement: entry.entry.payload.statement)

@@ -1,9 +1,9 @@
 internal import Newsroom
 internal import Replication
 
-/// What a newsroom that has come to rest must do in time, asked of it at the end of some runs: with
-/// multicast off a new claim is seen by all within 2 s, and a crashed holder's article can be
-/// claimed within 20 s.
+/// Checks two deadlines in a settled newsroom at the end of some runs. With multicast off, a new
+/// claim must reach every node within 2 s, and a crashed holder's article must be claimable within
+/// 20 s.
 struct ProgressCheck {
     let simulation: Simulation
     private let article: ArticleID
@@ -36,11 +36,12 @@ struct ProgressCheck {
         expectHolder(heir, among: hosts.filter { $0 !== holder })
     }
 
-    /// Five seconds until it is gone and fifteen of grace, by a clock that may be slow by one in a
-    /// thousand; its last beacon's way over a few links, and the tick that looks.
+    /// The time until a lock is orphaned: 5 s until the holder is gone plus 15 s of grace. The
+    /// margin covers a clock that is 0.1% slow, the relaying of the last beacon, and one tick.
     private static let orphaned = Delay.milliseconds(20_040 + NewsroomLimits.tick.milliseconds)
 
-    /// All members' machines run but one at the most: without it there is still a majority.
+    /// Returns whether every member is running and is neither tainted nor Byzantine, so that a
+    /// majority remains after one crash.
     private func isWhole(_ hosts: [Host]) -> Bool {
         hosts.allSatisfy { host in
             host.process?.state.roster.members.count == hosts.count && !host.isTainted

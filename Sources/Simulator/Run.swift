@@ -1,26 +1,26 @@
 internal import Newsroom
 internal import Replication
 
-/// What a run came to.
+/// The result of a run.
 public struct Outcome: Sendable {
     /// The seed.
     public let seed: UInt64
-    /// What was found wrong, if anything.
+    /// The violation found, if any.
     public let violation: Violation?
-    /// The hash of all that left a node.
+    /// A hash of all output of all nodes.
     public let traceHash: UInt64
-    /// How much time passed in the run, in milliseconds.
+    /// The simulated duration of the run, in milliseconds.
     public let milliseconds: Int64
-    /// The actions that all stores took in.
+    /// The number of actions reduced by all stores.
     public let actions: UInt64
 }
 
-/// One seeded run from the founding to the last look: editors at work on a bad day, then the faults
-/// stop, and all must be well.
+/// One seeded run, from founding the newsroom to the final checks. Editors work while faults are
+/// injected, then the faults stop and the newsroom must recover.
 public enum Run {
-    /// Plays the run of `options`.
+    /// Runs the simulation that `options` describes.
     ///
-    /// - Parameter tell: takes what happens, line by line, as it happens.
+    /// - Parameter tell: Receives each line of the trace as it is produced.
     public static func play(
         _ options: Options, telling tell: ((String) -> Void)? = nil
     ) -> Outcome {
@@ -45,12 +45,12 @@ public enum Run {
     private static func playBadDay(_ simulation: Simulation, using random: inout SplitMix64) {
         let options = simulation.options
         simulation.hasRouters = options.seed % 5 < 3
-        // No run is long enough for too many releases.
+        // No run is long enough to reach the default limit on tombstones.
         if options.seed % 3 == 0 { simulation.keeping = .little }
         let count = options.nodes ?? Int.random(in: 3...8, using: &random)
         simulation.rates = .drawn(options.faults, using: &random)
         simulation.sample.isOn = options.faults.contains(.network)
-        // Where majorities count, who comes and goes matters more.
+        // Membership changes matter more under `quorum`, so more members join late.
         let late = options.policy == .quorum ? 0...4 : 0...1
         let known = max(2, count - Int.random(in: late, using: &random))
         simulation.found(members: known, inviting: count)
@@ -86,26 +86,26 @@ public enum Run {
         comeToRest(simulation, after: nemesis)
     }
 
-    /// The faults are over, and all must be well in time.
+    /// Runs the recovery phase after the faults stop, with its deadline checks.
     private static func comeToRest(_ simulation: Simulation, after nemesis: Nemesis) {
         let options = simulation.options
         if nemesis.hasClones {
-            // Of three copies the second speaks for the member 20 s after the first one has gone.
+            // With three copies, the second takes over the identity 20 s after the first has gone.
             simulation.run(.seconds(25))
             simulation.observe(.clonesMet)
             simulation.run(.seconds(15))
             nemesis.removeClones()
-            // The one that is left goes on 20 s later.
+            // The remaining machine resumes 20 s later.
             simulation.run(.seconds(20))
         }
         // A take-over that waits for a yield still changes a lock.
         if options.hasWriters { simulation.run(.seconds(6)) }
         simulation.letClocksFollow()
-        // What sessions left behind is released ten seconds later, and has to travel.
+        // Claims of closed sessions are released after ten seconds, and must then propagate.
         simulation.run(.seconds(options.hasSessions ? 8 : 5))
         simulation.recoverVoters()
         simulation.run(.seconds(5))
-        // What a restored disk or a clone lost cannot be held against anybody so soon.
+        // State lost through a restored or cloned disk cannot be expected to converge this soon.
         if !simulation.hosts.contains(where: \.isTainted) { simulation.observe(.converged) }
         simulation.run(.seconds(25))
         simulation.observe(.finished)
@@ -116,7 +116,7 @@ public enum Run {
         }
     }
 
-    /// How long things go wrong, in seconds.
+    /// The possible durations of the fault phase, in seconds.
     private static let lengths: [Int64] = [15, 30, 60]
 
     static var checkers: [any Checker] {
@@ -131,8 +131,8 @@ public enum Run {
 }
 
 extension Simulation {
-    /// The first `members` machines, with what the founding gave them; `running` of them, or all,
-    /// start within `seconds`. Those that follow, up to `invited` in all, can join.
+    /// Adds the first `members` machines with the founding facts, and starts `running` of them (all
+    /// by default) within `seconds`. Later machines, up to `invited` in total, can join.
     func found(
         members: Int, inviting invited: Int = 0, running: Int = .max, within seconds: Int64 = 2
     ) {
@@ -151,8 +151,8 @@ extension Simulation {
         }
     }
 
-    /// Where a member has driven a clock, what is said beyond the others' comes in within minutes.
-    /// Else a beacon brings them together.
+    /// Waits until the nodes' Lamport clocks are close. If a member inflated a clock, entries that
+    /// are far ahead take minutes to be accepted. Otherwise one beacon aligns the clocks.
     func letClocksFollow() {
         for _ in 0..<10 {
             let clocks = newsroomHosts.compactMap { $0.process?.state.clock.now.value }
@@ -162,7 +162,7 @@ extension Simulation {
         }
     }
 
-    /// Another newsroom on the same network.
+    /// Adds a second newsroom on the same network.
     func addStrangers() {
         let foreign = TestNewsroom.foreign
         for index in 0..<2 {
@@ -174,8 +174,8 @@ extension Simulation {
         }
     }
 
-    /// The machines of the newsroom whose daemons run, and who are members by all that anybody
-    /// knows, or are to be.
+    /// The newsroom's running machines that are members according to `knownFacts`, or are joining
+    /// with a valid invite.
     var newsroomHosts: [Host] {
         let roster = knownFacts.roster
         return hosts.filter { host in
@@ -189,6 +189,7 @@ extension Simulation {
         }
     }
 
-    /// Whether this machine's key is out by all that anybody knows, who need not have told it yet.
+    /// Returns whether any node knows that this machine's key was removed. The machine itself may
+    /// not know yet.
     func isRemoved(_ host: Host) -> Bool { knownFacts.hasLost(host.member) }
 }

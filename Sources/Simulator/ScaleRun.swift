@@ -1,56 +1,58 @@
 public import Newsroom
 internal import Replication
 
-/// How a newsroom of one size fares where nothing is broken but one partition. Seconds are of the
-/// simulated world; nil says that it did not come to pass in time.
+/// Measurements of a newsroom of one size, whose only fault is one partition. Times are in
+/// simulated seconds, and nil means that the step timed out.
 public struct ScaleFigures: Sendable, Codable {
-    /// The members, all of whom run.
+    /// The number of members. All of them are running.
     public let nodes: Int
-    /// From the first daemon's start, all starting within ten seconds, until every node sees every
-    /// other here and holds the same.
+    /// The time from the first daemon's start until all nodes see each other and have the same
+    /// state. All daemons start within ten seconds.
     public var convergeSeconds: Double?
-    /// From an editor's claim until every node knows it.
+    /// The time from an editor's claim until every node has it.
     public var claimSeconds: Double?
-    /// From the end of a partition of half a minute into two halves until all is as before.
+    /// The time to converge after a 30-second partition into two halves heals.
     public var healSeconds: Double?
-    /// What one node sends in a second while nothing happens: datagrams, each to all.
+    /// The multicast datagrams that an idle node sends per second.
     public var multicast = Rate()
-    /// What one node sends in a second while nothing happens: frames over its links.
+    /// The frames that an idle node sends over its links per second.
     public var streams = Rate()
-    /// The links of a node, on average, while nothing happens.
+    /// The average number of links of an idle node.
     public var links = 0.0
-    /// The whole run's length.
+    /// The duration of the whole run.
     public var simulatedSeconds = 0.0
-    /// What the stores took in, in the whole run.
+    /// The number of actions reduced by all stores during the run.
     public var actions: UInt64 = 0
 
-    /// Messages and their bytes, a second.
+    /// A rate of traffic, per second.
     public struct Rate: Sendable, Codable {
         /// Datagrams or frames.
         public var packets = 0.0
-        /// Their sealed or framed bytes.
+        /// The bytes, after sealing or framing.
         public var bytes = 0.0
     }
 }
 
-/// A run of a newsroom of any size: its start, an idle time, a claim, and a partition that heals.
+/// A run that measures a newsroom of any size: startup, an idle period, a claim, and a partition
+/// that heals.
 public final class ScaleRun {
     private let simulation: Simulation
     private let nodes: Int
-    /// How many of them are on, the first ones.
+    /// The number of nodes that run, counted from the first.
     private let running: Int
     private var figures: ScaleFigures
-    /// Who was last found not to have converged: it is asked first.
+    /// The index of the node that last failed the condition. It is checked first.
     private var doubtful = 0
 
-    /// A newsroom of `nodes` members, off; its facts bear real signatures, which takes a moment.
+    /// Creates a newsroom of `nodes` stopped members. This takes a moment, because its facts have
+    /// real signatures.
     ///
-    /// - Parameter running: how many of them are ever on; nil means all.
+    /// - Parameter running: The number of members that will run. Nil means all.
     public init(
         nodes: Int, running: Int? = nil, policy: LockPolicy = .advisory, seed: UInt64 = 1
     ) {
         var options = Options(seed: seed, policy: policy, faults: .none)
-        // Everybody is discovered once; who is known is told of no more.
+        // Announce each node only once.
         options.discoveryPeriod = .seconds(100_000)
         self.nodes = nodes
         self.running = running ?? nodes
@@ -58,14 +60,14 @@ public final class ScaleRun {
         simulation = Simulation(options, founded: TestNewsroom(members: nodes, policy: policy))
     }
 
-    /// Lets all start and see each other, and counts what one claim costs. The acks of the machines
-    /// that are off are sent for them.
+    /// Starts the nodes, waits until they converge, and measures the cost of one claim. Acks from
+    /// the machines that are off are injected.
     func measureClaim() throws -> ClaimCost {
         let article = try ArticleID("a-counted-article")
         let costs = CostCounter(of: article, in: simulation)
         simulation.found(members: nodes, running: running, within: 1)
-        precondition(wait(.seconds(120)) { self.hasConverged } != nil, "nothing keeps them apart")
-        // Links that are one too many are closed, and what was asked for is answered.
+        precondition(wait(.seconds(120)) { self.hasConverged } != nil, "nodes did not converge")
+        // Let surplus links close and pending requests finish.
         simulation.run(.seconds(2))
         costs.begin()
         let claimant = simulation.hosts[0]
@@ -82,22 +84,22 @@ public final class ScaleRun {
         return costs.end()
     }
 
-    /// Plays the run.
+    /// Runs all steps and returns the measurements.
     ///
-    /// - Parameter tell: takes a line at each step.
+    /// - Parameter tell: Receives a progress line after each step.
     public func play(telling tell: (String) -> Void = { _ in }) -> ScaleFigures {
         simulation.found(members: nodes, within: 10)
         figures.convergeSeconds = wait(.seconds(600)) { self.hasConverged }
         tell("converged after \(ScaleRun.text(figures.convergeSeconds)) s")
         simulation.run(settling)
         measureIdle()
-        tell("a node sends \(Int(figures.streams.bytes)) bytes a second over links when idle")
+        tell("an idle node sends \(Int(figures.streams.bytes)) bytes per second over links")
         figures.claimSeconds = claim("budget", by: 0).flatMap { article in
             wait(.seconds(120), step: .milliseconds(1)) {
                 self.all { $0.state.lockTable.contests[article]?.lock != nil }
             }
         }
-        tell("a claim is known to all after \(ScaleRun.text(figures.claimSeconds)) s")
+        tell("a claim reached all nodes after \(ScaleRun.text(figures.claimSeconds)) s")
         figures.healSeconds = partition()
         tell("healed after \(ScaleRun.text(figures.healSeconds)) s")
         if figures.healSeconds == nil { tell(difference) }
@@ -129,7 +131,8 @@ public final class ScaleRun {
         return article
     }
 
-    /// Two halves that cannot hear each other, in each of which something happens.
+    /// Splits the newsroom into two halves, claims an article in each, and returns the time to
+    /// converge after healing.
     private func partition() -> Double? {
         let middle = nodes / 2
         for one in 0..<middle {
@@ -149,7 +152,7 @@ public final class ScaleRun {
 
     // MARK: Waiting
 
-    /// Lets time pass until `isDone`; gives the seconds from now.
+    /// Advances time until `isDone` returns true. Returns the elapsed seconds, or nil after `most`.
     private func wait(
         _ most: Delay, step: Delay = .milliseconds(100), _ isDone: () -> Bool
     ) -> Double? {
@@ -161,7 +164,7 @@ public final class ScaleRun {
         return nil
     }
 
-    /// Every node sees every other here and holds what the first holds.
+    /// Whether all nodes see each other as here and have the same state as the first.
     private var hasConverged: Bool {
         guard let first = simulation.hosts[0].process?.state else { return false }
         let digest = first.replica.digest
@@ -172,7 +175,7 @@ public final class ScaleRun {
         }
     }
 
-    /// What keeps the newsroom from having converged.
+    /// A description of why the newsroom has not converged.
     private var difference: String {
         let processes = simulation.hosts.compactMap(\.process)
         let seeing = processes.filter { $0.state.membersHere.count == nodes }.count
@@ -184,7 +187,7 @@ public final class ScaleRun {
                     connection[side.other].host.index >= middle
                 }.count
         }
-        return "\(seeing) of \(nodes) see all, \(digests) different digests, "
+        return "\(seeing) of \(nodes) nodes see all members, \(digests) different digests, "
             + "\(crossing) links between the halves"
     }
 
@@ -199,7 +202,7 @@ public final class ScaleRun {
         return true
     }
 
-    /// Until links relay no beacons any more that were asked for at the start.
+    /// The time until links stop relaying the beacons that were requested at startup.
     private var settling: Delay {
         let period =
             simulation.hosts[0].process?.state.roster.beaconPeriod ?? NewsroomLimits.beaconPeriod
@@ -208,7 +211,7 @@ public final class ScaleRun {
 
     private static let idle = Delay.seconds(30)
 
-    private static func text(_ seconds: Double?) -> String { seconds.map { "\($0)" } ?? "no" }
+    private static func text(_ seconds: Double?) -> String { seconds.map { "\($0)" } ?? "-" }
 }
 
 extension Delay {

@@ -1,11 +1,11 @@
-/// The times of the simulated network, and the caps of what a run holds.
+/// The timeouts of the simulated network and the size limits of a run.
 enum SimulatorLimits {
-    /// TCP gives up dialling a silent host; a live one answers in some tenths of a millisecond.
+    /// The TCP connect timeout for a silent host. A live host answers in under a millisecond.
     static let dial = Delay.seconds(3)
-    /// TCP gives up a silent link at the latest: after the idle time and an unanswered probe.
+    /// The longest time that TCP keeps a silent link: the idle time plus one unanswered probe.
     static let silence = Delay.seconds(11)
-    /// Datagrams that are recorded, to be sent again.
+    /// The number of datagrams recorded for replay.
     static let recordedDatagrams = 256
-    /// Machines, those that join in the course of a run and clones included.
+    /// The maximum number of machines, including clones and machines that join during the run.
     static let hosts = TestNewsroom.most + 4
 }

@@ -1,9 +1,9 @@
 internal import Foundation
 
-/// A child process of this very program, and the lines that it has written so far.
+/// A child process that runs this executable, and its buffered output.
 ///
-/// Started by hand: Foundation watches its processes from a thread of its own, and `scripts/lib.sh`
-/// compiles the simulator for one thread.
+/// It uses `posix_spawn` directly, because Foundation monitors its processes from a separate thread
+/// and `scripts/lib.sh` compiles the simulator as single-threaded.
 final class Child {
     enum End {
         case exited(Int32)
@@ -11,7 +11,7 @@ final class Child {
     }
 
     private let pid: pid_t
-    /// What to wait for before the next `read`.
+    /// The file descriptor to poll before the next `read`.
     let descriptor: Int32
     private var buffer: [UInt8] = []
 
@@ -20,7 +20,7 @@ final class Child {
         guard pipe(&ends) == 0 else {
             throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EMFILE)
         }
-        // Only this child may hold its end open, or the end would not show.
+        // Only this child may hold the write end open, or the parent would never see end of file.
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         defer { close(ends[1]) }
         var actions = posix_spawn_file_actions_t()
@@ -29,12 +29,12 @@ final class Child {
         posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO)
         var words = (["simulate"] + arguments).map { strdup($0) } + [nil]
         defer { for word in words { free(word) } }
-        // A crash is one failure among many: its seed is enough.
+        // Skip the backtrace: the seed is enough to reproduce a crash.
         setenv("SWIFT_BACKTRACE", "enable=no", 1)
-        // A run spends a tenth of its time in malloc; with these it is faster.
+        // A run spends a tenth of its time in malloc, and these tunables speed it up.
         setenv("GLIBC_TUNABLES", "glibc.malloc.tcache_count=2000:glibc.malloc.hugetlb=1", 0)
         var pid: pid_t = 0
-        // This program, wherever it was moved since it was started.
+        // This path works even if the executable has been moved since it started.
         let problem = posix_spawn(&pid, "/proc/self/exe", &actions, nil, &words, environ)
         guard problem == 0 else {
             close(ends[0])
@@ -44,7 +44,7 @@ final class Child {
         descriptor = ends[0]
     }
 
-    /// Reads what has come; nil once it has written all that it ever will.
+    /// Returns the complete lines that have arrived, or nil at end of file.
     func read() -> [String]? {
         var chunk = [UInt8](repeating: 0, count: 65_536)
         let count = Foundation.read(descriptor, &chunk, chunk.count)
@@ -57,7 +57,7 @@ final class Child {
         }
     }
 
-    /// Waits for its end, which is near once `read` gave nil.
+    /// Waits for the child to exit, which happens soon after `read` returns nil.
     func wait() -> End {
         close(descriptor)
         var status: Int32 = 0

@@ -1,12 +1,12 @@
 internal import Foundation
 
 enum Figures {
-    /// One digit after the point below a hundred, none above.
+    /// Formats a value with one decimal place below 100, and none otherwise.
     static func short(_ value: Double) -> String {
         String(format: abs(value) < 100 ? "%.1f" : "%.0f", value)
     }
 
-    /// What this process and its children that have ended have used of the machine.
+    /// The CPU time used by this process and its terminated children.
     static var cpuSeconds: Double {
         [RUSAGE_SELF, RUSAGE_CHILDREN].reduce(0) { sum, who in
             var usage = rusage()

@@ -1,7 +1,8 @@
 internal import Foundation
 internal import StandardStreams
 
-/// Writes to standard output and standard error at once; a reader may have gone away.
+/// Writes to standard output and standard error without buffering. Ignores errors, because the
+/// reader may have exited.
 enum Output {
     static func lines(_ lines: [String]) {
         try? StandardStream.output.write(lines.map { $0 + "\n" }.joined())
@@ -11,7 +12,7 @@ enum Output {
         try? StandardStream.error.write("simulate: \(message)\n")
     }
 
-    /// One value on lines that people and programs can read.
+    /// Prints a value as indented JSON.
     static func json(_ value: some Encodable) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

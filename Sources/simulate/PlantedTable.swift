@@ -1,8 +1,8 @@
 import Newsroom
 import Simulator
 
-/// Where the whole table last found the rarer bugs; `fast` begins there. Once a change makes other
-/// runs of these seeds, it only takes longer.
+/// The seeds at which a full search last found the rarer bugs. `fast` starts there. If a code
+/// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
     .relaysOmissionBelieved: 282, .relayedEntriesDropped: 60, .quorumWordBeforeItsDisk: 205,
     .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 15, .quorumUnnamedTenure: 216,
@@ -10,12 +10,13 @@ private let lastFound: [PlantedBug: UInt64] = [
     .relaysRunOpened: 35, .removedMemberKept: 13, .cutOffShownAsHeld: 13, .ceilingNotReserved: 135,
 ]
 
-/// Seeks each planted bug, each from where it was last found (`fast`), or the one of this name, and
-/// prints how it was found; false if any was not, or if there is no such bug.
+/// Searches for planted bugs and prints how each was found. `name` selects one bug, or is `fast` to
+/// start each search at its last known seed, or nil for a full search. Returns false if a bug was
+/// not found or the name is unknown.
 func printPlantedTable(only name: String?) -> Bool {
     let bugs = PlantedBug.allCases.filter { name == nil || name == "fast" || $0.rawValue == name }
     guard !bugs.isEmpty else {
-        print("no planted bug is called \(name ?? ""); see the table without a name")
+        print("unknown planted bug \(name ?? ""); run `simulate --planted` to see all of them")
         return false
     }
     var isEveryOneFound = true

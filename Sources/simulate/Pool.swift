@@ -1,17 +1,17 @@
 internal import Foundation
 
-/// Spreads seeds over child processes. What kills or stops a child is a failure of the seed that it
-/// was playing; the rest of its block goes to another child.
+/// Distributes seeds over child processes. A crash or hang counts as a failure of the child's
+/// current seed, and the rest of its block goes to another child.
 struct Pool {
     private struct Worker {
         let child: Child
-        /// The seeds that it has not told of yet; it plays the first.
+        /// The seeds that the worker has not reported yet. It is running the first.
         var block: ClosedRange<UInt64>?
     }
 
     private let arguments: [String]
     private let jobs: Int
-    /// The seeds that nobody has been given.
+    /// The seeds that have not been assigned to a worker.
     private var open: [ClosedRange<UInt64>]
     private var workers: [Worker] = []
 
@@ -21,7 +21,7 @@ struct Pool {
         open = [seeds]
     }
 
-    /// Plays all seeds; tells of each as its result comes.
+    /// Runs all seeds and passes each result to `tell` as it arrives.
     mutating func run(_ tell: (SeedResult) -> Void) throws {
         while true {
             while workers.count < jobs, let block = nextBlock() {
@@ -41,8 +41,8 @@ struct Pool {
     private mutating func nextBlock() -> ClosedRange<UInt64>? {
         guard let seeds = open.popLast() else { return nil }
         let length = seeds.upperBound - seeds.lowerBound
-        // Starting a child costs time, so blocks are large. They shrink, so that all have work to
-        // the end (guided self-scheduling; Polychronopoulos and Kuck 1987).
+        // Starting a child takes time, so blocks are large. They shrink so that all workers stay
+        // busy until the end (guided self-scheduling; Polychronopoulos and Kuck 1987).
         let share = jobs == 1 ? length : length / UInt64(jobs) / 2
         let blockSize = min(63, share) + 1
         guard length >= blockSize else { return seeds }
@@ -68,7 +68,7 @@ struct Pool {
         }
     }
 
-    /// Blames the seed at which a worker ended, and gives the seeds after it to others.
+    /// Reaps a worker. If it ended early, reports its current seed as failed and requeues the rest.
     private mutating func bury(_ worker: Worker, _ tell: (SeedResult) -> Void) {
         let end = worker.child.wait()
         guard let block = worker.block else { return }
@@ -76,11 +76,11 @@ struct Pool {
         switch end {
         case .killed(SIGPROF):
             failure = .init(
-                invariant: "hang", what: "computed for more than \(WorkerCommand.patience) seconds")
+                invariant: "hang", what: "used more than \(WorkerCommand.patience) CPU seconds")
         case .killed(let signal):
             failure = .init(invariant: "I11", what: "crashed with signal \(signal)")
         case .exited(let status):
-            failure = .init(invariant: "I11", what: "ended early with status \(status)")
+            failure = .init(invariant: "I11", what: "exited early with status \(status)")
         }
         tell(SeedResult(seed: block.lowerBound, failure: failure))
         if let rest = Pool.rest(of: block, after: block.lowerBound) { open.append(rest) }

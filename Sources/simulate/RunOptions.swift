@@ -2,61 +2,62 @@ public import ArgumentParser
 public import Newsroom
 internal import Simulator
 
-/// What runs have in common, whatever their seed.
+/// The options shared by all seeds.
 struct RunOptions: ParsableArguments {
-    @Option(name: .long, help: "Members at the beginning, 2 to 12; drawn if not given.")
+    @Option(name: .long, help: "The number of initial members, 2 to 12. Random by default.")
     var nodes: Int?
 
-    @Option(name: .long, help: "How long things go wrong, at most 1440; drawn if not given.")
+    @Option(name: .long, help: "Minutes of faults, at most 1440. Random by default.")
     var minutes: Double?
 
     @Option(
         name: .long,
-        help: "What may go wrong: none, network, process, disk, identity, byzantine, all.")
+        help: "The faults to inject: none, network, process, disk, identity, byzantine, all.")
     var faults: [FaultList] = []
 
-    @Option(name: .long, help: "The rule that decides locks: advisory or quorum.")
+    @Option(name: .long, help: "The lock policy: advisory or quorum.")
     var policy = LockPolicy.advisory
 
     @Option(
         name: .long,
-        help: "How statements are signed: hash, ed25519, or mixed (every 16th seed ed25519).")
+        help: "The signature scheme: hash, ed25519, or mixed (ed25519 for every 16th seed).")
     var signatures = SignatureChoice.mixed
 
-    @Flag(name: .long, help: "Programs open and close sessions, too.")
+    @Flag(name: .long, help: "Also simulate programs that open and close sessions.")
     var sessions = false
 
-    @Flag(name: .long, help: "Editors wait in line, ask, answer and give, too.")
+    @Flag(name: .long, help: "Also simulate waiting in line, asking, answering and giving.")
     var queue = false
 
     @Flag(
-        name: .long, help: "Editors type, save and fail to save, too; implies --sessions --queue.")
+        name: .long,
+        help: "Also simulate typing, saves and failed saves. Implies --sessions --queue.")
     var writers = false
 
-    @Flag(name: .long, help: "Daemons keep journals of lock changes and compare them, too.")
+    @Flag(name: .long, help: "Also keep and sync journals of lock changes.")
     var history = false
 
-    @Flag(name: .long, help: "The newsroom was just upgraded from storage format 1.")
+    @Flag(name: .long, help: "Start with a newsroom just upgraded from storage format 1.")
     var upgraded = false
 
-    @Flag(name: .long, help: "Play an ordinary working week in a small office, not a bad day.")
+    @Flag(name: .long, help: "Simulate an ordinary week in a small office instead of faults.")
     var week = false
 
     func validate() throws {
         if week && (sessions || queue || writers || minutes != nil || faultKinds != .all) {
             throw ValidationError(
-                "--week has its own events; leave out --sessions, --queue, --writers, --minutes "
-                    + "and --faults")
+                "--week cannot be combined with --sessions, --queue, --writers, --minutes "
+                    + "or --faults")
         }
         if let nodes, !(2...12).contains(nodes) {
-            throw ValidationError("--nodes \(nodes): a run has 2 to 12 members")
+            throw ValidationError("--nodes \(nodes): must be between 2 and 12")
         }
         if let minutes, !(minutes > 0 && minutes <= 1_440) {
-            throw ValidationError("--minutes \(minutes): give more than 0, and 1440 at most")
+            throw ValidationError("--minutes \(minutes): must be above 0 and at most 1440")
         }
     }
 
-    /// What goes wrong if nothing is said of it: everything.
+    /// The selected kinds of fault. The default is all.
     var faultKinds: FaultKinds {
         faults.isEmpty ? .all : faults.reduce(into: []) { $0.formUnion($1.kinds) }
     }
@@ -75,7 +76,7 @@ struct RunOptions: ParsableArguments {
         return options
     }
 
-    /// The words that say the same, for another process or for people.
+    /// The equivalent command-line arguments, for a worker process or for display.
     var words: [String] {
         var words = ["--policy", policy.rawValue, "--faults", FaultList(kinds: faultKinds).text]
         if let nodes { words += ["--nodes", "\(nodes)"] }
@@ -89,7 +90,7 @@ struct RunOptions: ParsableArguments {
         return words + ["--signatures", signatures.rawValue]
     }
 
-    /// The command that plays one seed again, and tells what happens.
+    /// Returns the command that replays one seed with a trace.
     func replay(seed: UInt64) -> String {
         (["simulate", "--seed", "\(seed)"] + words + ["--trace"]).joined(separator: " ")
     }
@@ -112,7 +113,7 @@ enum SignatureChoice: String, CaseIterable, ExpressibleByArgument {
     }
 }
 
-/// Kinds of faults, as a list with commas.
+/// A comma-separated list of kinds of fault.
 struct FaultList: ExpressibleByArgument {
     let kinds: FaultKinds
 

@@ -8,25 +8,25 @@ struct ScaleCommand: ParsableCommand {
         commandName: "scale",
         abstract: "Measure newsrooms of several sizes.",
         discussion: """
-            Every size is a process of its own. The daemons start within ten seconds and \
-            converge; nothing happens for a while; someone claims an article; and a partition \
-            into two halves heals after half a minute.
+            Each size runs in a separate process. The daemons start within ten seconds and \
+            converge. After an idle period, one member claims an article. Finally, a partition \
+            splits the newsroom into two halves and heals after 30 seconds.
 
             EXAMPLES
               simulate scale 8,64,256
               simulate scale 64 --policy quorum --json
             """)
 
-    @Argument(help: "Numbers of members, with commas: 2 to 1024 each.")
+    @Argument(help: "Comma-separated newsroom sizes, each 2 to 1024 members.")
     var sizes: SizeList
 
     @Option(name: .long, help: "The seed.")
     var seed: UInt64 = 1
 
-    @Option(name: .long, help: "The rule that decides locks: advisory or quorum.")
+    @Option(name: .long, help: "The lock policy: advisory or quorum.")
     var policy = LockPolicy.advisory
 
-    @Flag(name: .long, help: "Print JSON for programs, an object a size.")
+    @Flag(name: .long, help: "Print JSON, with one object per size.")
     var json = false
 
     @Flag(name: .long, help: .hidden)
@@ -41,7 +41,7 @@ struct ScaleCommand: ParsableCommand {
             var lines: [String] = []
             while let more = child.read() { lines += more }
             guard case .exited(0) = child.wait(), let line = lines.last else {
-                Output.error("the run of \(size) members did not come to its end")
+                Output.error("the run with \(size) members did not finish")
                 throw ExitCode(1)
             }
             let result = try JSONDecoder().decode(ScaleResult.self, from: Data(line.utf8))
@@ -63,7 +63,7 @@ struct ScaleCommand: ParsableCommand {
     }
 }
 
-/// One size's figures, and what it took to get them.
+/// The measurements for one size, with the time and memory that the run used.
 struct ScaleResult: Codable {
     let figures: ScaleFigures
     let wallSeconds: Double
@@ -72,13 +72,13 @@ struct ScaleResult: Codable {
     var text: [String] {
         [
             "\(figures.nodes) members",
-            "  all see all after the start   \(Figures.short(figures.convergeSeconds)) s",
-            "  a claim is known to all after \(claim(figures.claimSeconds))",
-            "  healed after a partition in   \(Figures.short(figures.healSeconds)) s",
-            "  idle, a node sends a second   \(rate(figures.multicast)) by multicast",
+            "  convergence after startup     \(Figures.short(figures.convergeSeconds)) s",
+            "  a claim reaches all nodes in  \(claim(figures.claimSeconds))",
+            "  recovery from a partition     \(Figures.short(figures.healSeconds)) s",
+            "  idle traffic per node per s   \(rate(figures.multicast)) by multicast",
             "                                \(rate(figures.streams)) over "
                 + "\(Figures.short(figures.links)) links",
-            "  peak memory of a node         \(Figures.short(memoryKiBPerNode)) KiB",
+            "  peak memory per node          \(Figures.short(memoryKiBPerNode)) KiB",
             "  \(Figures.short(figures.simulatedSeconds)) s simulated in "
                 + "\(Figures.short(wallSeconds)) s, \(figures.actions) actions",
         ]
@@ -93,7 +93,7 @@ struct ScaleResult: Codable {
     }
 }
 
-/// Numbers of members, as a list with commas.
+/// A comma-separated list of newsroom sizes.
 struct SizeList: ExpressibleByArgument {
     let sizes: [Int]
 

@@ -1,6 +1,6 @@
 internal import Simulator
 
-/// What one seed came to; a worker writes it on one line.
+/// The result of one seed. A worker writes it as one line of JSON.
 struct SeedResult: Codable {
     struct Failure: Codable {
         let invariant: String
@@ -8,7 +8,7 @@ struct SeedResult: Codable {
     }
 
     let seed: UInt64
-    /// Sixteen hexadecimal digits; nil if the run did not come to its end.
+    /// Sixteen hexadecimal digits, or nil if the run did not finish.
     var traceHash: String?
     var failure: Failure?
     var milliseconds: Int64 = 0
@@ -29,9 +29,9 @@ extension SeedResult {
     }
 
     func line(_ runs: RunOptions) -> String {
-        guard let failure else { return "seed \(seed): all held, trace hash \(traceHash ?? "-")" }
+        guard let failure else { return "seed \(seed): passed, trace hash \(traceHash ?? "-")" }
         return "\(failure.invariant): seed \(seed) \(failure.what)"
             + (traceHash.map { ", trace hash \($0)" } ?? "")
-            + "; play it again: \(runs.replay(seed: seed))"
+            + "; to replay: \(runs.replay(seed: seed))"
     }
 }

@@ -5,50 +5,51 @@ internal import Simulator
 struct SeedsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "seeds",
-        abstract: "Play seeded runs; what `simulate` does if no other subcommand is named.",
+        abstract: "Run seeded simulations. This is the default subcommand.",
         discussion: """
-            Runs are spread over child processes, so that a run that crashes or hangs is only one \
-            failure among others.
+            Runs are distributed over child processes, so a crash or hang counts as one failed \
+            seed and the other seeds continue.
             """)
 
-    @Option(name: .long, help: "The seed, or the first one.")
+    @Option(name: .long, help: "The seed, or the first seed with --seeds.")
     var seed: UInt64?
 
-    @Option(name: .long, help: "How many seeds.")
+    @Option(name: .long, help: "The number of seeds to run.")
     var seeds: UInt64 = 1
 
     @OptionGroup var runs: RunOptions
 
-    @Flag(name: .long, help: "Name every seed with the hash of all that left a node in its run.")
+    @Flag(name: .long, help: "List every seed with its trace hash (a hash of all node output).")
     var hashes = false
 
-    @Flag(name: .long, help: "Print what happens, line by line; of one seed.")
+    @Flag(name: .long, help: "Print every event of a single seed.")
     var trace = false
 
     @Option(
         name: .long, defaultAsFlag: "",
-        help: "Seek planted bugs: all, one, or with `fast` each where it was last found.")
+        help: "Search for all planted bugs, or the named one. `fast` starts at known seeds.")
     var planted: String?
 
-    @Option(name: .long, help: "Processes that play runs at the same time; one a core at first.")
+    @Option(name: .long, help: "The number of parallel processes. One per core by default.")
     var jobs: Int?
 
-    @Flag(name: .long, help: "Print JSON for programs.")
+    @Flag(name: .long, help: "Print JSON.")
     var json = false
 
-    @Flag(name: .long, help: "Say on standard error how far the runs are.")
+    @Flag(name: .long, help: "Report progress on standard error.")
     var progress = false
 
     func validate() throws {
-        if seeds < 1 { throw ValidationError("--seeds 0: there is nothing to play") }
+        if seeds < 1 { throw ValidationError("--seeds 0: must be at least 1") }
         if first.addingReportingOverflow(seeds - 1).overflow {
-            throw ValidationError("--seed \(first) --seeds \(seeds): seeds end at \(UInt64.max)")
+            throw ValidationError(
+                "--seed \(first) --seeds \(seeds): the largest seed is \(UInt64.max)")
         }
         if let jobs, !(1...1_024).contains(jobs) {
-            throw ValidationError("--jobs \(jobs): give 1 to 1024")
+            throw ValidationError("--jobs \(jobs): must be between 1 and 1024")
         }
         if trace && (seeds != 1 || json || planted != nil) {
-            throw ValidationError("--trace shows one seed, for people")
+            throw ValidationError("--trace needs a single seed, without --json or --planted")
         }
     }
 
@@ -64,7 +65,7 @@ struct SeedsCommand: ParsableCommand {
         var summary = Summary(
             runs: runs, json: json, listsAll: hashes || seeds == 1, total: progress ? seeds : nil)
         if trace {
-            // The lines are out before a crash.
+            // Print each line immediately, so that a crash does not lose it.
             let outcome = Run.play(runs.options(seed: first), telling: { Output.lines([$0]) })
             summary.add(SeedResult(outcome))
         } else {

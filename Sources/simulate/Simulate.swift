@@ -4,22 +4,22 @@ internal import ArgumentParser
 struct Simulate: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "simulate",
-        abstract: "Play a newsroom's bad days, and find out whether all that must hold holds.",
+        abstract: "Simulate a newsroom under injected faults and check its invariants.",
         discussion: """
-            A run is a whole newsroom in one process: the daemon's own state, rules and packets on \
-            simulated machines, disks, clocks and connectivity. All that happens in it follows \
-            from its seed.
+            A run simulates a whole newsroom in one process. It uses the daemon's own state, rules \
+            and packets on simulated machines, disks, clocks and networks. The same seed and \
+            options always give the same run.
 
             EXAMPLES
-              simulate --seeds 200                       200 bad days of everything
+              simulate --seeds 200                       200 runs with every kind of fault
               simulate --seeds 50 --policy quorum --faults network,disk
-              simulate --seed 42 --trace                 what happened on one of them
-              simulate scale 64,256                      how a large newsroom fares
+              simulate --seed 42 --trace                 print every event of one run
+              simulate scale 64,256                      measure large newsrooms
 
             EXIT STATUS
-              0  all held
-              1  something did not; a line a seed says what, and how to play it again
-              64 wrong usage
+              0  all seeds passed
+              1  a seed failed; one line per failure shows the cause and the replay command
+              64 invalid usage
             """,
         subcommands: [SeedsCommand.self, ScaleCommand.self, WorkerCommand.self],
         defaultSubcommand: SeedsCommand.self)

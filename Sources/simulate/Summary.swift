@@ -10,21 +10,21 @@ struct Summary {
 
         let seeds: Int
         let failures: [Run]
-        /// All runs, if they were asked for.
+        /// All runs, if requested.
         let runs: [Run]?
         let simulatedSeconds: Double
         let wallSeconds: Double
         let simulatedSecondsPerSecond: Double
-        /// What all processes of the run have used of the machine.
+        /// The CPU time used by all processes.
         let cpuSeconds: Double
         let actions: UInt64
     }
 
     let runs: RunOptions
     let json: Bool
-    /// Whether seeds of which nothing bad is known are named, too.
+    /// Whether passing seeds are listed too.
     let listsAll: Bool
-    /// How many seeds there are; nil if nobody wants to know how far the runs are.
+    /// The total number of seeds, or nil to disable progress reports.
     var total: UInt64?
     private let began = ContinuousClock.now
     private(set) var lastTold = ContinuousClock.now
@@ -34,7 +34,8 @@ struct Summary {
     private(set) var milliseconds: Int64 = 0
     private(set) var actions: UInt64 = 0
 
-    /// Takes a result in; a failure is told at once.
+    /// Records a result. A failure is printed immediately, unless the output is JSON or lists all
+    /// seeds.
     mutating func add(_ result: SeedResult) {
         count += 1
         milliseconds += result.milliseconds
@@ -50,7 +51,7 @@ struct Summary {
         }
     }
 
-    /// Prints what is left to say, the seeds in order.
+    /// Prints the remaining results in seed order, and the totals.
     func close() throws {
         let seconds = Double(milliseconds) / 1_000
         let wall = (ContinuousClock.now - began) / .seconds(1)
@@ -68,7 +69,7 @@ struct Summary {
         Output.lines(
             ordered.map { $0.line(runs) } + [
                 "\(count) seeds, \(failures.count) failed, \(Figures.short(seconds)) s simulated "
-                    + "in \(Figures.short(wall)) s, \(Figures.short(speed)) simulated seconds a "
+                    + "in \(Figures.short(wall)) s, \(Figures.short(speed)) simulated seconds per "
                     + "second, \(actions) actions"
             ])
     }

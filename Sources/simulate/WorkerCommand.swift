@@ -4,19 +4,19 @@ internal import Simulator
 
 struct WorkerCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "worker", abstract: "Play seeds for another process, a line of JSON each.",
+        commandName: "worker", abstract: "Run seeds for a parent process, one JSON line each.",
         shouldDisplay: false)
 
     @Option var from: UInt64
     @Option var through: UInt64
     @OptionGroup var runs: RunOptions
 
-    /// A run that computes for this many seconds hangs: the longest take some. How long others keep
-    /// it waiting for the machine is not its fault.
+    /// The CPU seconds after which a run counts as hung. The longest runs take a few seconds. Time
+    /// spent waiting for a CPU does not count.
     static let patience = 120
 
     func validate() throws {
-        if from > through { throw ValidationError("--from is above --through") }
+        if from > through { throw ValidationError("--from must not exceed --through") }
     }
 
     func run() throws {

@@ -1,13 +1,14 @@
 internal import Newsroom
 internal import Replication
 
-/// When daemons were last at work, by their machines' clocks: whoever finds at its next action that
-/// it was away beyond the horizon has dropped its claims. Several sleeps without an action between
-/// them are one to it.
+/// Tracks when each daemon last handled an action, by its own clock. A daemon whose next action
+/// comes after more than the horizon drops its claims. Consecutive sleeps with no action between
+/// them count as one absence.
 struct Absences {
     private var last: [Int: Moment] = [:]
 
-    /// Whether this observation is the first action after such an absence.
+    /// Returns whether the observation is the first action after an absence longer than the
+    /// horizon.
     mutating func endBeyondHorizon(_ observation: Observation) -> Bool {
         switch observation {
         case .starts(let host, _):

@@ -1,24 +1,24 @@
 internal import Newsroom
 internal import Replication
 
-/// Each run tells its subscribers every member's application actions once, in each author's order,
-/// and nothing is said of one before its author's disk has it.
+/// Checks that each daemon run delivers every member's application actions to its subscribers once,
+/// in the author's order, and that no action is sent before it is on the author's disk.
 final class Actions: Checker {
     private struct Ear: Hashable {
         let host: Int
         let author: MemberID
     }
 
-    /// What each author was told is emitted, by rising stamp.
+    /// The actions that were confirmed to each author as emitted, in ascending stamp order.
     private var emitted: [MemberID: [StampID]] = [:]
-    /// What the run that goes on has told.
+    /// The actions that each host's current run has delivered, by author.
     private var heard: [Ear: [LamportStamp]] = [:]
     private var doubtful: Set<Int> = []
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .carriesOut(let host, .answer(_, .emitted(let id))) where !host.hasMisbehaved:
-            // Who floods the others with versions hides its own actions among them.
+            // A member that floods its peers with versions can hide its own actions among them.
             emitted[host.member, default: []].append(id)
         case .carriesOut(let host, .notify(.action(let action))): deliver(action, host, simulation)
         case .carriesOut(let host, .multicast(.entries(let entries))):
@@ -38,7 +38,7 @@ final class Actions: Checker {
         if action.id.lamport <= last && !doubtful.contains(host.index) {
             simulation.fail(
                 .actions,
-                "node \(host.index) is told of action \(action.id.lamport.value) of "
+                "node \(host.index) delivered action \(action.id.lamport.value) of "
                     + "\(TraceText.short(action.id.member)) after \(last.value)")
         }
         heard[ear, default: []].append(action.id.lamport)
@@ -50,13 +50,13 @@ final class Actions: Checker {
         else { return }
         simulation.fail(
             .actions,
-            "node \(host.index) said action \(action.id.lamport.value) before the disk had it")
+            "node \(host.index) sent action \(action.id.lamport.value) before it was on disk")
     }
 
-    /// All that was emitted in the last day has come to everyone. Clocks that leapt may have made
-    /// an action too old to keep.
+    /// Checks that every action emitted in the last day reached every node. A clock jump can make
+    /// an action expire, so authors whose clocks jumped are skipped.
     private func judge(_ simulation: Simulation) {
-        // Whoever was removed, or came late, is told from what its colleagues know then.
+        // A node that was removed or joined late receives the actions that its peers have then.
         let authors = simulation.newsroomHosts.filter {
             $0.clock.leap == 0 && $0.clock.wallOffset == 0 && !doubtful.contains($0.index)
         }
@@ -64,13 +64,13 @@ final class Actions: Checker {
             for host in simulation.newsroomHosts where !doubtful.contains(host.index) {
                 let ear = Ear(host: host.index, author: author.member)
                 let got = Set(heard[ear] ?? [])
-                // Of more than a window, who was away is told the newest.
+                // A node that was away receives only the newest window of actions.
                 let window = emitted[author.member]?.suffix(NewsroomLimits.actionWindow)
                 let missed = window?.first { !got.contains($0.lamport) }
                 if let missed {
                     simulation.fail(
                         .actions,
-                        "node \(host.index) was never told of action \(missed.lamport.value) of "
+                        "node \(host.index) never delivered action \(missed.lamport.value) of "
                             + "node \(author.index)")
                 }
             }

@@ -1,15 +1,15 @@
 internal import Newsroom
 internal import Replication
 
-/// I6: nobody whom an admin admitted is out because somebody else used the same code, unless
-/// another admin admitted that one.
+/// I6: a member that an admin admitted is not evicted because another machine used the same invite
+/// code, unless a different admin admitted that machine.
 final class Admissions: Checker {
     private struct Look {
         let digest: Bytes32
         let admitted: Set<MemberID>
     }
 
-    /// What each node knew of it when its facts changed last.
+    /// Each node's admitted members as of the last change to its facts.
     private var looks = PerHost<Look>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -22,16 +22,16 @@ final class Admissions: Checker {
         where facts.loss(of: member) == .inviteUsed && !hasRival(member, facts, simulation) {
             simulation.fail(
                 .strangers,
-                "node \(host.index) puts \(TraceText.short(member)) out for who came later")
+                "node \(host.index) evicts \(TraceText.short(member)) for a later joiner")
         }
         // order-free: a set
         let admitted = facts.roster.members.values.filter { $0.admission != nil }.map(\.id)
         looks[host.index] = Look(digest: facts.digest, admitted: Set(admitted))
     }
 
-    /// Whether several admins admitted somebody by a lost member's invite, or one who is out since,
-    /// or who may have forgotten the first one in a crash, or not know it: its key is on two
-    /// machines.
+    /// Returns whether the evicted member's invite can legitimately have competing admissions. That
+    /// is so if several admins admitted its users, or if the admin has since been removed, has
+    /// restarted and may have lost the first admission, or has a key that runs on two machines.
     private func hasRival(
         _ member: MemberID, _ facts: FactSet, _ simulation: Simulation
     ) -> Bool {

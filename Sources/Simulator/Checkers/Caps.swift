@@ -1,15 +1,16 @@
 internal import Newsroom
 internal import Replication
 
-/// I10: memory and queues stay within their caps, and nothing is kept that is of no use.
+/// I10: memory and queues stay within their limits, and no obsolete state is kept.
 final class Caps: Checker {
-    /// The facts that each host was last seen with, by their digest.
+    /// The digest of each host's facts at the last check.
     private var facts = PerHost<Bytes32>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, let event, _) = observation, let process = host.process
         else { return }
-        // No run is long enough for more; any clock beyond took one word's whole distance.
+        // No run is long enough to get here legitimately: a higher clock accepted an unbounded jump
+        // from one message.
         let reach = LamportStamp(clamping: NewsroomLimits.clockAdvance * 1_000)
         if process.state.clock.now > reach {
             simulation.fail(
@@ -21,7 +22,7 @@ final class Caps: Checker {
     private func look(at process: Process, of host: Host, _ simulation: Simulation) {
         func check(_ count: Int, _ cap: Int, _ what: String) {
             if count > cap {
-                simulation.fail(.caps, "node \(host.index) keeps \(count) \(what), over \(cap)")
+                simulation.fail(.caps, "node \(host.index) keeps \(count) \(what), limit \(cap)")
             }
         }
         check(
@@ -35,7 +36,7 @@ final class Caps: Checker {
             != process.state.facts.digest
         {
             for (author, count) in factsByAuthor(process) {  // order-free: any of them
-                // Redemptions count for their invites.
+                // Redemptions count against their invites.
                 let isAdmin = process.state.roster.members[author]?.role != .editor
                 let cap = isAdmin ? NewsroomLimits.factsOfAdmin : NewsroomLimits.factsOfEditor
                 check(count, cap + NewsroomLimits.rivalRedemptions, "facts of one author")
@@ -46,11 +47,11 @@ final class Caps: Checker {
             check(count, NewsroomLimits.openGifts, "gifts of one member")
         }
         check(process.state.roster.members.count, NewsroomLimits.members, "members")
-        // Beyond the cap each claimant's newest stays.
+        // Above the limit, each claimant's newest promise is still kept.
         for terms in process.state.lockTable.promises.values  // order-free: any of them
         where terms.count > NewsroomLimits.promisedTerms {
             let claimants = Set(terms.values.map(\.member)).count
-            check(terms.count, NewsroomLimits.promisedTerms + claimants, "promises of an article")
+            check(terms.count, NewsroomLimits.promisedTerms + claimants, "promises per article")
         }
         for namespace in process.state.replica.namespaces.values {  // order-free: any of them
             check(
@@ -75,7 +76,7 @@ final class Caps: Checker {
         // order-free: counted
         for fact in process.state.facts.facts.values {
             switch fact.body {
-            // What is said of who votes has quotas of its own.
+            // Facts about voters have separate quotas.
             case .configuration, .seal, .acceptance: continue
             default: counts[fact.author, default: 0] += 1
             }

@@ -1,11 +1,12 @@
 internal import Newsroom
 internal import Replication
 
-/// I3, quorum: a term has one certificate, tokens rise with terms, and no tenure begins while an
-/// earlier one lasts that it does not name.
+/// I3, under `quorum`: a term has one certificate, tokens rise with terms, and a tenure overlaps an
+/// earlier one only if it names it.
 ///
-/// Claims are noted when their claimants say them. A late ack may certify a claim of a lower term
-/// that one of a higher term names; that one never decides, so only what is named counts.
+/// Claims are recorded when their claimants send them. A late ack can certify a lower-term claim
+/// that a higher-term claim already names. The lower claim never decides, so the check only
+/// requires that it is named.
 final class Certificates: Checker {
     private var certified: [ArticleID: [Term: Claim]] = [:]
     private var named: [StampID: [StampID]] = [:]
@@ -37,15 +38,15 @@ final class Certificates: Checker {
     }
 
     private func certified(_ claim: Claim, _ simulation: Simulation) {
-        // Whoever lost its promises with its disk, or never kept them, is excused with all that
-        // follows: no protocol of majorities stands that.
+        // No majority protocol tolerates a node that lost its promises with its disk or broke them,
+        // so the rest of such a run is exempt.
         guard simulation.hosts.allSatisfy({ !$0.isTainted && !$0.hasMisbehaved }) else { return }
         let others = certified[claim.article] ?? [:]
         if let before = others[claim.term] {
             if before.id != claim.id {
                 simulation.fail(
                     .certificates,
-                    "\(TraceText.name(before)) and \(TraceText.name(claim)) are of one term")
+                    "\(TraceText.name(before)) and \(TraceText.name(claim)) share a term")
             }
             return
         }
@@ -61,17 +62,17 @@ final class Certificates: Checker {
             }
         }
         guard let below = others.keys.filter({ $0 < claim.term }).max(), let last = others[below],
-            // A removal ends a tenure as a name does: all that its member claimed falls.
+            // Removal also ends a tenure, because it voids all of the member's claims.
             simulation.hosts.contains(where: { isHeld(last, by: $0) && !simulation.isRemoved($0) }),
             !chain(of: claim).contains(last.id)
         else { return }
         simulation.fail(
             .certificates,
-            "\(TraceText.name(claim)) was certified while \(TraceText.name(last)) held, which it "
-                + "does not name")
+            "\(TraceText.name(claim)) was certified while \(TraceText.name(last)) was held, and "
+                + "does not name it")
     }
 
-    /// Whether the claimant itself still holds this very claim, or will when it starts again.
+    /// Returns whether the claimant still holds this exact claim, or will hold it after a restart.
     private func isHeld(_ claim: Claim, by host: Host) -> Bool {
         guard host.member == claim.member else { return false }
         let own =

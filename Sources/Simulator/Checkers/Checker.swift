@@ -2,34 +2,34 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Watches a run for one property; one file a property.
+/// Monitors a run for one property. Each checker has its own file.
 protocol Checker: AnyObject {
-    /// Looks at what happened; what is wrong it tells the simulation.
+    /// Inspects an observation and reports any violation to the simulation.
     func observe(_ observation: Observation, in simulation: Simulation)
 }
 
-/// What checkers see, as it happens.
+/// An event in the simulation, passed to the checkers as it happens.
 enum Observation {
-    /// A store took an event in and gave these effects, none of which is carried out yet.
+    /// A store reduced an event and returned these effects. None has been performed yet.
     case reduced(Host, Event, [Effect])
-    /// An effect is carried out now, after all that it waited for.
+    /// An effect is being performed, after everything that it was waiting for.
     case carriesOut(Host, Effect)
-    /// Bytes from the network were refused before they reached the store.
+    /// Bytes from the network were rejected before they reached the store.
     case dropped(Host, WireError)
-    /// A daemon is about to start from this.
+    /// A daemon is about to start from this boot state.
     indirect case starts(Host, Boot)
-    /// A daemon has ended, one way or another.
+    /// A daemon stopped, for any reason.
     case stopped(Host)
-    /// A machine wakes up; its daemon has not noticed yet.
+    /// A machine woke from sleep. Its daemon has not detected this yet.
     case wakes(Host)
-    /// An old disk was put back, or the disk was cloned.
+    /// The disk was restored from an old copy or cloned.
     case tainted(Host)
-    /// An editor in a healthy office tries to save an article that she claimed today. The refusal
-    /// is nil if she may.
+    /// An editor on a healthy office network tries to save an article that she claimed today.
+    /// `refusal` is nil if the save is permitted.
     case triesToSave(Host, refusal: String?)
-    /// An editor stops trying to save, or has no right to expect that she can.
+    /// An editor stopped trying to save, or cannot expect a save to be permitted.
     case pauses(Host)
-    /// The faults are over, and machines that share a key have had time to find out.
+    /// The faults have stopped, and machines that share a key have had time to detect each other.
     case clonesMet
     /// Ten seconds after the last fault.
     case converged
@@ -38,8 +38,8 @@ enum Observation {
 }
 
 extension Observation {
-    /// The host whose entries, facts or locks may have changed just now. Most of what a node hears
-    /// it has heard before: what brings nothing and has no effect is passed over.
+    /// The host whose entries, facts or locks this observation may have changed. Most input repeats
+    /// what a node already knows, so events that carry no new state and have no effects give nil.
     var changedHost: Host? {
         guard case .reduced(let host, let event, let effects) = self else { return nil }
         switch event {

@@ -1,8 +1,8 @@
 internal import Newsroom
 internal import Replication
 
-/// A node's clock is never behind what it has taken in (Lamport 1978, "Logical Clocks"): else its
-/// next claim would lose against one that it knows.
+/// Checks that a node's clock is never behind an entry that it has accepted (Lamport 1978, "Logical
+/// Clocks"). Otherwise its next claim would lose to a claim that it already knows.
 final class Clocks: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard case .reduced(let host, let event, _) = observation, let process = host.process else {
@@ -12,19 +12,19 @@ final class Clocks: Checker {
             let clock = process.state.clock.now
             guard entry.lamport > clock,
                 let held = process.state.replica.entry(entry.member, entry.key),
-                // A member that misbehaves signs two writes of one version.
+                // A Byzantine member can sign two entries with the same version.
                 held.payload.statement == entry.payload.statement
             else { continue }
             simulation.fail(
                 .clocks,
-                "node \(host.index) holds what was written at \(entry.lamport.value), and its "
+                "node \(host.index) has an entry with stamp \(entry.lamport.value), but its "
                     + "clock is at \(clock.value)")
         }
     }
 }
 
 extension Event {
-    /// The entries that came with it.
+    /// The entries that the event carries.
     fileprivate var entries: [NewsroomEntry] {
         switch self {
         case .datagram(.entries(let entries), _), .message(_, .entries(let entries)): entries

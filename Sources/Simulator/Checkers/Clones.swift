@@ -1,15 +1,17 @@
 internal import Newsroom
 internal import Replication
 
-/// Once two machines with one key have met, everybody knows, neither saves or claims, and nobody
-/// else notices more of them than that: no lock of theirs is released and claimed anew.
+/// Checks that once two machines with one key have met, every member knows it and neither machine
+/// saves or claims. Other members must see no further effect: the clones' locks are not released
+/// and claimed again.
 final class Clones: Checker {
-    /// The runs of the machines that share a key, while they do and nothing else goes wrong.
+    /// The instances of the machines that share a key, while both run and no other fault occurs.
     private var runs: [Int: Instance] = [:]
     private var cloned: Set<MemberID> = []
-    /// The machines of the newsroom then: one that was removed hears nothing of it.
+    /// The hosts that were members when the clones met. Removed machines are not notified.
     private var members: Set<Int> = []
-    /// The claims made by then that each machine has put off, as its clock follows a driven one.
+    /// The earlier claims that each host has deferred while its clock catches up with an inflated
+    /// one.
     private var deferred: [Int: Set<StampID>] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -45,7 +47,7 @@ final class Clones: Checker {
             runs[host.index] = state.instance
             for other in hosts where other.process?.state.isCloned(host.member) != true {
                 simulation.fail(
-                    .clones, "node \(other.index) does not know that node \(host.index) has a twin")
+                    .clones, "node \(other.index) does not know that node \(host.index) is cloned")
             }
         }
         for host in hosts { look(at: host, simulation) }
@@ -63,7 +65,7 @@ final class Clones: Checker {
 
     private func look(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
         if cloned.contains(host.member), let run = runs[host.index], run != state.instance {
-            simulation.fail(.clones, "node \(host.index) goes on above its twin again")
+            simulation.fail(.clones, "node \(host.index) started a new instance while cloned")
         }
         // order-free: any of them
         for contest in state.lockTable.contests.values {
@@ -71,7 +73,7 @@ final class Clones: Checker {
                 simulation.permits(lock.article, lock.id, on: state)
             else { continue }
             simulation.fail(
-                .clones, "node \(host.index) vouches for \(TraceText.name(lock)) of a cloned key")
+                .clones, "node \(host.index) permits a save under cloned \(TraceText.name(lock))")
         }
     }
 
@@ -79,10 +81,10 @@ final class Clones: Checker {
         switch announcement {
         case .claimed(let claim), .taken(let claim, _), .given(let claim, _), .pending(let claim):
             guard cloned.contains(claim.member) else { return }
-            // It hears of such a one late, and once.
+            // A deferred claim is announced late, but only once.
             guard deferred[host.index]?.remove(claim.id) == nil else { return }
             simulation.fail(
-                .clones, "node \(host.index) is told of \(TraceText.name(claim)) of a cloned key")
+                .clones, "node \(host.index) announces \(TraceText.name(claim)) of a cloned key")
         default: return
         }
     }

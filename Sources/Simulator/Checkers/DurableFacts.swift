@@ -1,12 +1,12 @@
 internal import Newsroom
 internal import Replication
 
-/// A change of the roster is on its author's disk before it takes effect there, and so before it is
-/// answered or sent. A change that the disk refused does not come back after a restart.
+/// Checks that a roster change is on its author's disk before it takes effect there, and therefore
+/// before it is answered or sent. A change whose write failed must not reappear after a restart.
 final class DurableFacts: Checker {
-    /// The facts that have been on some disk, or came over a link.
+    /// The facts that were written to any disk or received over a link.
     private var durable: Set<FactID> = []
-    /// For each host, the changes that its disk refused in the current run.
+    /// For each host, the changes whose write failed in the current run.
     private var refused = PerHost<Set<FactID>>()
     private var digests = PerHost<Bytes32>()
 
@@ -16,7 +16,7 @@ final class DurableFacts: Checker {
             let ids = boot.facts.map(\.id)
             if refused[host.index]?.isDisjoint(with: ids) == false {
                 simulation.fail(
-                    .refused, "node \(host.index) starts with a change that its disk refused")
+                    .refused, "node \(host.index) starts with a change whose write failed")
             }
             refused[host.index] = nil
             durable.formUnion(ids)
@@ -40,7 +40,7 @@ final class DurableFacts: Checker {
         // order-free: any of them
         if process.state.facts.facts.values.contains(where: { isUnwrittenChange($0, of: host) }) {
             simulation.fail(
-                .refused, "node \(host.index) applies its change of the roster before writing it")
+                .refused, "node \(host.index) applies its roster change before writing it")
         }
     }
 

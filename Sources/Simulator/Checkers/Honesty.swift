@@ -1,11 +1,11 @@
 internal import Newsroom
 internal import Replication
 
-/// I5: no honest node signs two entries of one (instance, version), uses a stamp twice, or breaks a
-/// promise, and none acts on a promise that its disk does not have.
+/// I5: no honest node signs two entries with the same instance and version, reuses a stamp, breaks
+/// a promise, or acts on a promise that is not yet on its disk.
 ///
-/// Machines whose disk was put back or cloned have lost what they promised: of them only the first
-/// is asked.
+/// A machine whose disk was restored or cloned has lost its promises, so only the first rule
+/// applies to it.
 final class Honesty: Checker {
     private struct Write: Hashable {
         let member: MemberID
@@ -37,8 +37,9 @@ final class Honesty: Checker {
         }
     }
 
-    /// Who misbehaves may give one id to many claims. An ack names no term: of its claims the
-    /// promises on disk are looked at instead.
+    /// Returns whether the claim's author has misbehaved and may have given one id to several
+    /// claims. A plain ack has no term, so for such claims the checker uses the promises on disk
+    /// instead.
     private func isOfLiar(_ claim: StampID, _ simulation: Simulation) -> Bool {
         simulation.hosts.contains { $0.member == claim.member && $0.hasMisbehaved }
     }
@@ -53,7 +54,7 @@ final class Honesty: Checker {
             }
         case .plainAcks(let acks, _):
             for ack in acks where !isOfLiar(ack.claim, simulation) {
-                // What is acknowledged is known.
+                // A node only acknowledges claims that it knows.
                 let contest = host.process?.state.lockTable.contests[ack.article]
                 let claim = contest?.contenders[ack.claim.member]?.claim
                 if let claim, claim.id == ack.claim {
@@ -117,12 +118,12 @@ final class Honesty: Checker {
                 "node \(host.index) acked \(TraceText.name(before)) and "
                     + "\(TraceText.name(claim)) in one term")
         }
-        // Claims of one id in many terms push each other off the disk. What that had when it was
-        // acked first, it may have forgotten since.
+        // Claims that share an id across many terms evict each other's promises from the disk. A
+        // promise that was on disk at the first ack may have been pruned since.
         if !isOfLiar(claim, simulation) && first == nil && !host.disk.keeps(article, term, claim) {
             simulation.fail(
                 .honesty,
-                "node \(host.index) acked \(TraceText.name(claim)) before the disk had it")
+                "node \(host.index) acked \(TraceText.name(claim)) before writing the promise")
         }
     }
 }

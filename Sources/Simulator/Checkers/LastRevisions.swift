@@ -7,12 +7,12 @@ final class LastRevisions: Checker {
     private struct Known {
         /// The last revision of each article after the node's last action.
         var last: [ArticleID: Revision] = [:]
-        /// The same when the disk last had everything.
+        /// The last revision of each article when no write was last pending.
         var durable: [ArticleID: Revision] = [:]
     }
 
     private var known = PerHost<Known>()
-    /// When each revision was saved, by the world's clock.
+    /// When each revision was saved, in simulation time.
     private var saved: [Revision: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -35,7 +35,7 @@ final class LastRevisions: Checker {
         }
     }
 
-    /// Revisions may expire.
+    /// Forgets the revisions that have expired.
     private func note(_ effects: [Effect], in known: inout Known) {
         for case .write(_, let records) in effects {
             for case .memory(.forgetSave(let article, _)) in records {
@@ -60,8 +60,8 @@ final class LastRevisions: Checker {
         }
     }
 
-    /// Saves are ordered by position, but one from a node that was away may have a lower position
-    /// and yet be the later one.
+    /// Returns whether `one` precedes `other`. Saves are ordered by position, but a save from a
+    /// node that was away can have a lower position and still be the later one.
     private func isEarlier(_ one: Revision, than other: Revision) -> Bool {
         guard let position = one.position, let otherPosition = other.position,
             let time = saved[one], let otherTime = saved[other]

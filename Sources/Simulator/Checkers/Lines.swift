@@ -1,27 +1,27 @@
 internal import Newsroom
 internal import Replication
 
-/// Waiting and handing over: no waiter is lost, whose turn it is gets the article, and nobody else
-/// claims what is left to somebody who is here.
+/// Checks the wait line and hand-overs: no waiter is lost, the article goes to the member whose
+/// turn it is, and no other member claims an article offered to a member who is present.
 final class Lines: Checker {
     private struct Wait {
-        /// The wish's stamp.
+        /// The stamp of the wait request.
         let stamp: LamportStamp
     }
 
     private struct Offered {
         let claim: StampID
         let offer: Offer
-        /// By the node's own clock, by which it counts turns.
+        /// When the node saw the offer, by its own clock, which it uses to time turns.
         let at: Moment
     }
 
-    /// What each machine's daemon was heard to wait for.
+    /// The articles that each host's daemon is waiting for.
     private var waits = PerHost<[ArticleID: Wait]>()
-    /// What each node was told is left to somebody.
+    /// The open offers that each node knows of.
     private var offered = PerHost<[ArticleID: Offered]>()
-    /// The releases that their heirs have answered with a claim. Once that is dropped, as it is
-    /// beyond the horizon, such a release decides again, and leaves nobody anything.
+    /// The releases whose offer the recipient has accepted with a claim. If that claim is dropped,
+    /// for example after the horizon, the release decides again but no longer offers the article.
     private var answered = PerHost<Set<StampID>>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -31,7 +31,7 @@ final class Lines: Checker {
         case .reduced(let host, let event, let effects):
             guard !host.isTainted, let process = host.process else { return }
             if host.isHonest { judge(event, effects, host, process, simulation) }
-            // Whoever lies now may be judged later, by what it did meanwhile.
+            // Track dishonest hosts too: they may be checked later against this history.
             follow(host, process)
         case .finished: finish(simulation)
         default: return
@@ -44,7 +44,7 @@ final class Lines: Checker {
         answered[host.index] = nil
     }
 
-    /// A run waits for what its disk holds.
+    /// Initializes a new run's waits from its disk.
     private func start(_ host: Host, _ boot: Boot) {
         forget(host)
         // order-free: a dictionary comes out
@@ -53,7 +53,7 @@ final class Lines: Checker {
         }
     }
 
-    // MARK: What the node does
+    // MARK: Tracking a node
 
     private func judge(
         _ event: Event, _ effects: [Effect], _ host: Host, _ process: Process,
@@ -69,7 +69,7 @@ final class Lines: Checker {
             effects.contains(where: { writes(own.id, $0) })
         {
             simulation.fail(
-                .lines, "node \(host.index) claims \(article) before it can know who has it")
+                .lines, "node \(host.index) claims \(article) before it has synced")
         }
         for article in waits.keys.sorted()
         where process.state.waitQueue.waits[article] == nil {
@@ -88,7 +88,7 @@ final class Lines: Checker {
         for article in known.isEmpty ? [] : known.keys.sorted() {
             let left = known[article]
             let deciding = process.state.lockTable.contests[article]?.deciding?.claim
-            // Whoever left it, claims again and is outvoted, leaves it to nobody.
+            // An offer lapses if its author claims again and loses.
             if deciding?.id != left?.claim || deciding?.offer != left?.offer {
                 offered[host.index]?[article] = nil
                 if let left, deciding?.member == left.offer.member {
@@ -107,8 +107,9 @@ final class Lines: Checker {
         }
     }
 
-    /// A wait ends with a claim of a later stamp, by the editor's word, by the holder's answer, and
-    /// with the membership or a sleep beyond the horizon.
+    /// Checks that a wait ended for a valid reason: a claim with a later stamp, a cancellation by
+    /// the editor, the holder's answer, the end of the membership, or a sleep longer than the
+    /// horizon.
     private func lost(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
@@ -118,14 +119,14 @@ final class Lines: Checker {
         if let own, own.id.lamport > wait.stamp { return }
         let isWithdrawn =
             state.replica.entry(host.member, .wish(article))?.payload.body == .withdrawnWish
-        // Beyond the horizon a new run of the namespace begins, without the wish.
+        // After the horizon the namespace starts a new instance, without the wait request.
         let isForgotten = state.replica.entry(host.member, .wish(article)) == nil
         if isWithdrawn || isForgotten { return }
         simulation.fail(
-            .lines, "node \(host.index) waits no more for \(article), and has not got it")
+            .lines, "node \(host.index) stopped waiting for \(article) without getting it")
     }
 
-    // MARK: Claims past the line
+    // MARK: Claims that bypass the line
 
     private func judge(
         _ article: ArticleID, _ effects: [Effect], _ host: Host, _ state: NewsroomState,
@@ -147,18 +148,19 @@ final class Lines: Checker {
             else { continue }
             simulation.fail(
                 .lines,
-                "node \(host.index) claimed \(article), which was left to another who is here")
+                "node \(host.index) claimed \(article), which was offered to a present member")
         }
     }
 
-    /// Whether a claim is new, and not one that was made a moment before and waits for acks.
+    /// Returns whether the effect writes the claim. This distinguishes a new claim from a recent
+    /// one that is still waiting for acks.
     private func writes(_ claim: StampID, _ effect: Effect) -> Bool {
         guard case .write(_, let records) = effect else { return false }
         for case .ownClaim(let written, _) in records where written.id == claim { return true }
         return false
     }
 
-    /// Whether the member to whom something is left is here, and still wants it.
+    /// Returns whether the recipient of an offer is present and still wants the article.
     private func isWaiting(
         _ offer: Offer, for article: ArticleID, as state: NewsroomState, _ simulation: Simulation
     ) -> Bool {
@@ -168,16 +170,16 @@ final class Lines: Checker {
             !state.isOutsider, !simulation.isRemoved(other)
         else { return false }
         guard let stamp = offer.wish else { return true }
-        // It said that it waits no more; a crash before its disk had that brought the wish back.
+        // The recipient withdrew its request, but a crash before the write restored it.
         let said = state.replica.entry(offer.member, .wish(article))?.payload.body
         if said == .withdrawnWish { return false }
         return theirs.waitQueue.waits[article]?.wish.lamport == stamp
     }
 
-    /// Under the turn by which each successor has its own, with a tick and drift.
+    /// Slightly less than a successor's turn, to allow for one tick and for clock drift.
     private static let turn = Span.milliseconds(NewsroomLimits.offerTurn.milliseconds - 500)
 
-    // MARK: The end
+    // MARK: Final checks
 
     private func finish(_ simulation: Simulation) {
         let hosts = simulation.newsroomHosts.filter { $0.isHonest && !$0.hasMisbehaved }
@@ -192,7 +194,7 @@ final class Lines: Checker {
         }
     }
 
-    /// Everybody sees everybody in line, and in one order.
+    /// Checks that `other` sees the host in the line, and that both see the same order.
     private func look(
         at other: Host, _ wait: Newsroom.Wait, of host: Host, _ simulation: Simulation
     ) {
@@ -205,11 +207,12 @@ final class Lines: Checker {
         }
         if line != own.line(of: article).map(\.member) {
             simulation.fail(
-                .lines, "nodes \(other.index) and \(host.index) see two lines for \(article)")
+                .lines, "nodes \(other.index) and \(host.index) see different lines for \(article)")
         }
     }
 
-    /// Whoever is first in line for what nobody has would have got it long ago.
+    /// Checks that the host is not first in line for a free article, which it should have claimed
+    /// by now.
     private func checkTurn(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {

@@ -2,8 +2,8 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// What must come to pass once faults have stopped: a connected core converges in ten seconds, and
-/// in the end every lock has one living, acknowledged holder.
+/// Checks progress after the faults stop: connected nodes converge within ten seconds, and at the
+/// end every lock has one live, acknowledged holder.
 final class Liveness: Checker {
     /// How long a new entry may take to reach every node. See Architecture.md, Invariants.
     private static let propagation = Delay.seconds(2)
@@ -54,18 +54,19 @@ final class Liveness: Checker {
         }
         if Set(digests).count > 1 && !isBusy {
             simulation.fail(
-                .liveness, "nodes hold different things \(moment): \(difference(among: hosts))")
+                .liveness, "nodes have different state \(moment): \(difference(among: hosts))")
         }
         for host in hosts {
             let here = host.process?.state.membersHere.count ?? 0
             if here != hosts.count {
                 simulation.fail(
-                    .liveness, "node \(host.index) sees \(here) of \(hosts.count) here \(moment)")
+                    .liveness, "node \(host.index) sees \(here) of \(hosts.count) members \(moment)"
+                )
             }
         }
     }
 
-    /// Whose entries are not the same everywhere, and how far each node is with them.
+    /// Describes the members whose entries differ between nodes, and each node's progress on them.
     private func difference(among hosts: [Host]) -> String {
         let members = Set(hosts.flatMap { $0.process?.state.roster.orderedIDs ?? [] }).sorted()
         var lines: [String] = []
@@ -96,7 +97,8 @@ final class Liveness: Checker {
             guard let state = host.process?.state else { continue }
             if let other = state.membersAtOdds.first {
                 simulation.fail(
-                    .liveness, "node \(host.index) warns of \(TraceText.short(other)) at the end")
+                    .liveness, "node \(host.index) warns about \(TraceText.short(other)) at the end"
+                )
             }
             for article in state.lockTable.contests.keys.sorted() {
                 let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
@@ -114,12 +116,13 @@ final class Liveness: Checker {
         }
     }
 
-    /// A held claim that does not decide is pending, and only for as long as no majority is here.
+    /// Checks that a held claim that does not decide is pending, and only while no majority is
+    /// present.
     private func checkWaiting(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
         guard let pending = state.pending(of: article).first(where: { $0.missing != nil }) else {
-            // Whoever lost its promises with its disk may have let two claims of a term be
+            // A node that lost its promises with its disk may have let two claims of one term be
             // certified.
             let isExcused =
                 simulation.options.policy == .quorum

@@ -1,47 +1,50 @@
 internal import Newsroom
 internal import Replication
 
-/// I7: every loser is told once, and what an editor was told is true when all has come to rest.
+/// I7: an editor who loses a lock is notified once, and what the editor was told is true after the
+/// newsroom settles.
 ///
-/// An editor's spell at an article begins with the answer "held", and ends with the answer
-/// "released" or with the notice of its loss; never with both, never with neither.
+/// An editor's tenure of an article begins with the reply "held". It ends with exactly one of the
+/// reply "released" and a loss notice.
 final class Notices: Checker {
     private enum End {
         case released
         case lost
-        /// The daemon crashed before the claim was on disk, or was away beyond the horizon.
+        /// The daemon crashed before the claim was on disk, or was away for longer than the
+        /// horizon.
         case forgotten
     }
 
     private struct Spell {
         let article: ArticleID
-        /// The stamp of its first claim; the holder may have claimed again since.
+        /// The stamp of the first claim. The holder may have claimed again since.
         var start: LamportStamp
         let since: WallTime
         var end: End?
-        /// The stamp of the claim that was released, where the editor was told of it: a later one
-        /// begins another spell, though it be in the same millisecond.
+        /// The stamp of the released claim, if the release was reported to the editor. A later
+        /// claim begins a new tenure, even within the same millisecond.
         var released: LamportStamp?
     }
 
     private var spells: [Int: [Spell]] = [:]
     private var absences = Absences()
-    /// The stamp up to which each machine's claims were dropped. An answer that waits for a slow
-    /// disk may come after.
+    /// The stamp below which each host's claims were dropped. A reply that was waiting for a slow
+    /// disk can arrive afterwards.
     private var dropped: [Int: LamportStamp] = [:]
-    /// The articles about which an editor's request failed: the claim may stand or not.
+    /// The articles for which an editor's request failed, so the claim may or may not stand.
     private var doubts: [Int: Set<ArticleID>] = [:]
     private var told: Set<StampID> = []
-    /// Losses on their way to the disk.
+    /// Losses whose notice is being written to disk.
     private var noticed: Set<StampID> = []
-    /// Losses that may be told twice.
+    /// Losses that may be reported twice.
     private var retold: Set<StampID> = []
-    /// Whether the winner held the article when its claimant's loss was noticed; the notice is told
-    /// once the disk has it, when the winner may have been removed already.
+    /// Whether the winner held the article when the loss was detected. The notice is delivered once
+    /// it is on disk, and the winner may have been removed by then.
     private var winnerHeld: [StampID: Bool] = [:]
-    /// Somebody waits in line or gives away: claims are also made without being asked for.
+    /// Whether any member waits in line or gives articles away, so that daemons also claim without
+    /// a request.
     private var hasLines = false
-    /// The locks as each node's watchers know them from announcements alone.
+    /// The locks as each node's subscribers would derive them from announcements alone.
     private var watched: [Int: [ArticleID: MemberID]] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -53,13 +56,14 @@ final class Notices: Checker {
         case .carriesOut(let host, let effect):
             if isWatched(host) { carriesOut(effect, host, simulation) }
         case .stopped(let host):
-            // A claim or release is answered before the disk has it: a crash may undo it.
+            // A claim or release is answered before it is on disk, so a crash can undo it.
             doubts[host.index, default: []].formUnion(host.unwritten)
         case .reduced(let host, let event, let effects) where isWatched(host):
             if case .refused(_, let records) = event { refused(records, host) }
             if case .started = event { watchLastKnownLocks(of: host) }
             noteWinners(effects, host)
-            // A removal ends all, and says so itself; another may take the removal back.
+            // A removal ends all tenures and has its own announcement. Another removal can overrule
+            // it.
             if simulation.changedHost != nil, host.process?.ask({ $0.isOutsider }) == true {
                 back(host)
             }
@@ -72,7 +76,8 @@ final class Notices: Checker {
         }
     }
 
-    /// Colleagues' locks from the disk are not announced; watchers have them from their snapshot.
+    /// Adds the peers' locks loaded from disk. They are not announced: subscribers get them from
+    /// the snapshot.
     private func watchLastKnownLocks(of host: Host) {
         for lock in host.process?.state.locks ?? [] where lock.claim.member != host.member {
             watched[host.index, default: [:]][lock.claim.article] = lock.claim.member
@@ -81,7 +86,7 @@ final class Notices: Checker {
 
     private func note(_ command: Command) {
         switch command {
-        // Whoever goes on under a fresh key claims by itself, too.
+        // A member that continues under a new key also claims automatically.
         case .wait, .give, .ask, .answer, .rekey: hasLines = true
         default: return
         }
@@ -101,7 +106,8 @@ final class Notices: Checker {
 
     private func isWatched(_ host: Host) -> Bool { !host.hasMisbehaved && !host.isTainted }
 
-    /// Whoever was away beyond the horizon, or was removed, has dropped its claims.
+    /// Marks the open tenures as forgotten. A node drops its claims when it is removed or was away
+    /// for longer than the horizon.
     private func back(_ host: Host) {
         dropped[host.index] = host.process?.state.instance.start
         for place in (spells[host.index] ?? []).indices where spells[host.index]?[place].end == nil
@@ -118,8 +124,8 @@ final class Notices: Checker {
         }
     }
 
-    /// The disk took nothing. Until it does, a crash forgets a release or a notice that the editor
-    /// has already heard of: the daemon would rather tell twice than never.
+    /// Records a failed write. Until a retry succeeds, a crash can lose a release or a notice that
+    /// the editor has already seen. The daemon prefers to notify twice rather than never.
     private func refused(_ records: [Record], _ host: Host) {
         for record in records {
             switch record {
@@ -130,7 +136,7 @@ final class Notices: Checker {
         }
     }
 
-    /// The disk took nothing, and the editor was told so; what the daemon had claimed may stand.
+    /// Records a command that was answered with a disk error. The daemon's claim may still stand.
     private func failed(_ command: Command, _ host: Host) {
         switch command {
         case .unwait: return
@@ -153,7 +159,7 @@ final class Notices: Checker {
                 spells[host.index]?[place].end = .released
                 spells[host.index]?[place].released = claim.id.lamport
             } else if hasLines {
-                // That its turn had come is not told yet, for the disk is slow.
+                // The disk is slow, so the claim made at the editor's turn is not announced yet.
                 began(claim, host, end: .released)
             }
         default: return
@@ -161,7 +167,8 @@ final class Notices: Checker {
     }
 
     private func began(_ claim: Claim, _ host: Host, end: End? = nil) {
-        // Claiming what one holds changes nothing; what was released may be told of late.
+        // Claiming an article that is already held changes nothing, and a released claim can be
+        // announced late.
         if let place = place(of: claim.id, claim.article, host),
             let spell = spells[host.index]?[place],
             spell.end == nil || spell.end == .released, spell.since == claim.since,
@@ -170,11 +177,12 @@ final class Notices: Checker {
             return
         }
         let isDropped = dropped[host.index].map { claim.id.lamport < $0 } ?? false
-        // That its turn had come may be told after the answer to a later wish.
+        // The claim made at the editor's turn can be announced after the reply to a later wait
+        // request.
         let later = spells[host.index]?.firstIndex {
             $0.article == claim.article && $0.start > claim.id.lamport
         }
-        // The answer may have been about the claim that followed it, of the same spell.
+        // The reply may have been for a later claim of the same tenure.
         if let later, spells[host.index]?[later].since == claim.since {
             spells[host.index]?[later].start = claim.id.lamport
             return
@@ -190,14 +198,14 @@ final class Notices: Checker {
         _ announcement: Announcement, _ host: Host, _ simulation: Simulation
     ) {
         let index = host.index
-        // So is what a member showers the others with.
+        // A flood of gifts also causes claims without a request.
         hasLines = hasLines || simulation.hosts.contains { $0.misconduct?.kind == .shower }
         switch announcement {
         case .claimed(let claim):
             if watched[index]?[claim.article] == claim.member {
                 simulation.fail(
                     .notices,
-                    "node \(index) announces \(TraceText.name(claim)) as claimed by who had it")
+                    "node \(index) announces \(TraceText.name(claim)) as claimed by its holder")
             }
             watched[index, default: [:]][claim.article] = claim.member
             if hasLines && claim.member == host.member { began(claim, host) }
@@ -205,7 +213,7 @@ final class Notices: Checker {
             if watched[index]?[claim.article] != from.member {
                 simulation.fail(
                     .notices,
-                    "node \(index) announces \(TraceText.name(claim)) as taken from who had it not")
+                    "node \(index) announces \(TraceText.name(claim)) as taken from a non-holder")
             }
             watched[index, default: [:]][claim.article] = claim.member
             if hasLines && claim.member == host.member { began(claim, host) }
@@ -213,7 +221,7 @@ final class Notices: Checker {
             if watched[index]?[claim.article] == nil {
                 simulation.fail(
                     .notices,
-                    "node \(index) announces \(TraceText.name(claim)) as released, which was free")
+                    "node \(index) announces \(TraceText.name(claim)) as released, but it was free")
             }
             watched[index, default: [:]][claim.article] = nil
             if announcement != .uncertified(claim) { ended(claim, host, simulation) }
@@ -229,7 +237,7 @@ final class Notices: Checker {
         }
     }
 
-    /// What goes with its session is not asked back.
+    /// Ends a tenure that was released with its session, without a release request.
     private func ended(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
         guard simulation.options.hasSessions, claim.member == host.member,
             let place = place(of: claim.id, claim.article, host),
@@ -238,8 +246,8 @@ final class Notices: Checker {
         spells[host.index]?[place].end = .released
     }
 
-    /// What goes with its session may be claimed again at once, if who ended it waits in line;
-    /// then nothing is announced.
+    /// Ends tenures from the written releases. If the editor also waits in line, an article
+    /// released with its session can be claimed again at once, with no announcement.
     private func written(_ records: [Record], _ host: Host) {
         for case .notice(let notice) in records { noticed.insert(notice.claim) }
         for case .ownClaim(let claim, _) in records
@@ -256,7 +264,7 @@ final class Notices: Checker {
         let index = host.index
         let name = TraceText.name(notice.claim)
         if !told.insert(notice.claim).inserted && !retold.contains(notice.claim) {
-            simulation.fail(.notices, "node \(index) tells of the loss of \(name) twice")
+            simulation.fail(.notices, "node \(index) reports the loss of \(name) twice")
         }
         if watched[index]?[notice.article] == notice.claim.member {
             let isHeld =
@@ -266,21 +274,22 @@ final class Notices: Checker {
         if doubts[index]?.contains(notice.article) == true { return }
         guard let place = place(of: notice.claim, notice.article, host) else {
             return simulation.fail(
-                .notices, "node \(index) tells of the loss of \(name), which nobody asked for")
+                .notices, "node \(index) reports the loss of \(name), which was never requested")
         }
-        // Whose turn it is may have it again as it releases it, of which its watchers hear nothing.
+        // A member whose turn it is can regain the article as it releases it, with no announcement.
         let isLater = hasLines && spells[index]?[place].start != notice.claim.lamport
-        // A notice may come from the disk after the sleep that made the claim too old.
+        // A notice can be loaded from disk after the sleep that made the claim expire.
         if let before = spells[index]?[place].end, before != .forgotten, !isLater,
             !retold.contains(notice.claim), doubts[index]?.contains(notice.article) != true
         {
             simulation.fail(
-                .notices, "node \(index) tells of the loss of \(name), which was \(before) before")
+                .notices, "node \(index) reports the loss of \(name), which was already \(before)")
         }
         spells[index]?[place].end = .lost
     }
 
-    /// What a run begins with is what its disk holds, whatever was answered before.
+    /// Reconciles the tenures with the disk. A run starts from its disk, regardless of earlier
+    /// replies.
     private func started(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
         let index = host.index
         watched[index] = [:]
@@ -295,7 +304,7 @@ final class Notices: Checker {
                 continue
             }
             if kept.isHeld {
-                // It crashed as the claim came to its disk, before anybody was told of that.
+                // The daemon crashed after writing the claim but before reporting it.
                 guard spell.since == kept.since else {
                     began(kept, host)
                     continue
@@ -306,7 +315,7 @@ final class Notices: Checker {
                     doubts[index]?.contains(kept.article) != true
                 {
                     simulation.fail(
-                        .notices, "node \(index) lost \(TraceText.name(kept)) without a word")
+                        .notices, "node \(index) lost \(TraceText.name(kept)) without a notice")
                 }
                 spells[index]?[place].end = .lost
             }
@@ -326,26 +335,26 @@ final class Notices: Checker {
                 let end = last.end.map { "\($0)" } ?? "held"
                 simulation.fail(
                     .notices,
-                    "the editor of node \(host.index) was told \(end) of \(article); "
-                        + "holds: \(holds)"
+                    "the editor of node \(host.index) last saw \(article) as \(end); "
+                        + "node holds it: \(holds)"
                 )
             }
             if let open = ofArticle.dropLast().first(where: { $0.end == nil }) {
                 simulation.fail(
                     .notices,
-                    "the editor of node \(host.index) was never told the end of \(article), "
+                    "the editor of node \(host.index) was never notified of losing \(article), "
                         + "claimed at \(open.start.value)")
             }
         }
         for article in state.lockTable.contests.keys.sorted()
         where watched[host.index]?[article] != state.lock(of: article)?.claim.member {
             simulation.fail(
-                .notices, "the watchers of node \(host.index) are wrong about \(article)")
+                .notices, "subscribers of node \(host.index) have the wrong holder of \(article)")
         }
     }
 
-    /// Whether it has the article now: a claim that lost its certificate, because a voter was
-    /// removed, may give way to a pending one.
+    /// Returns whether the winner holds the article now. A claim that lost its certificate when a
+    /// voter was removed can lose to a pending claim.
     private func isHolder(_ winner: Claim, _ host: Host) -> Bool {
         guard winner.isHeld, let state = host.process?.state else { return false }
         return state.policy == .advisory

@@ -1,7 +1,7 @@
 internal import Newsroom
 internal import Replication
 
-/// I2: an article has one holder in a state, and the holder is a member.
+/// I2: in each node's state, an article has at most one holder, and the holder is a member.
 final class OneHolder: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
@@ -20,12 +20,12 @@ final class OneHolder: Checker {
             guard let lock = contest.lock?.claim else { continue }
             if !process.state.roster.includes(lock.member) {
                 simulation.fail(
-                    .oneHolder, "node \(host.index) shows \(lock.article) held by a stranger")
+                    .oneHolder, "node \(host.index) shows \(lock.article) held by a non-member")
             }
         }
     }
 
-    /// What `byline who` shows is what `byline locks` shows.
+    /// Checks that `byline who` and `byline locks` would show the same holders.
     private func compareViews(of host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state else { return }
         var editing: [ArticleID: [MemberID]] = [:]

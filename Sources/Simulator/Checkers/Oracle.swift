@@ -7,15 +7,15 @@ internal import Replication
 struct Oracle {
     let policy: LockPolicy
     let members: [MemberID]
-    /// All who ever voted together, from the founder on (policy `quorum`).
+    /// Every voter configuration since the founding (policy `quorum`).
     var voters: [VoterChain.Decided] = []
 
-    /// The claim that decides an article, of each member's newest.
+    /// Returns the claim that decides an article, given each member's newest claim.
     func deciding(_ claims: [Claim]) -> Claim? {
         switch policy {
         case .advisory:
-            // The highest term; within it one that is established; then the lowest stamp; then the
-            // lowest member.
+            // The highest term wins, then an established claim, then the lowest stamp, then the
+            // lowest member id.
             let highest = claims.map(\.term).max()
             let ofTerm = claims.filter { $0.term == highest }
             let settled = ofTerm.filter(isEstablished)
@@ -28,7 +28,8 @@ struct Oracle {
         }
     }
 
-    /// A pending claim goes on to show its claimant's last certified one, which was released.
+    /// Returns the released, certified claim that a pending claim carries, or else the claim
+    /// itself.
     private func asCertified(_ claim: Claim) -> Claim {
         guard let past = claim.past else { return claim }
         return Claim(
@@ -37,12 +38,14 @@ struct Oracle {
             certificate: claim.certificate)
     }
 
-    /// Whether a claim is settled: by its claimant's word, or by what it shows.
+    /// Returns whether a claim is established: by its claimant's flag under `advisory`, or by its
+    /// certificate under `quorum`.
     func isEstablished(_ claim: Claim) -> Bool {
         policy == .advisory ? claim.isEstablished : hasMajority(claim)
     }
 
-    /// Whether a majority of one roster, the claimant among it, acknowledged exactly this claim.
+    /// Returns whether a majority of one roster, including the claimant, acknowledged exactly this
+    /// claim.
     private func hasMajority(_ claim: Claim) -> Bool {
         guard let acks = claim.certificate?.acks, let first = acks.first else { return false }
         if policy == .quorum, !voters.isEmpty { return wasVotedFor(claim, acks, first) }
@@ -60,8 +63,9 @@ struct Oracle {
         return first.rosterSize > 0 && voters.count >= majority && voters.contains(claim.member)
     }
 
-    /// Whether a majority of those who voted together, with the claimant if it did, acknowledged a
-    /// claim whose numbers lie between their floor and that of the next ones.
+    /// Returns whether a majority of one configuration acknowledged the claim, including the
+    /// claimant if it is a voter. The claim's stamp and term must lie between that configuration's
+    /// floor and the next one's.
     private func wasVotedFor(_ claim: Claim, _ acks: [Ack], _ first: Ack) -> Bool {
         guard let place = voters.firstIndex(where: { $0.id.digest == first.rosterDigest }) else {
             return false

@@ -1,14 +1,14 @@
 internal import Newsroom
 internal import Replication
 
-/// I9: nobody takes an orphan while any peer that it can reach holds a fresh beacon of the holder.
+/// I9: no node claims an orphan while a reachable peer has a fresh beacon from the holder.
 final class Orphans: Checker {
     private struct Sight: Hashable {
         let of: MemberID
         let by: Int
     }
 
-    /// Since when a node shows a member as here.
+    /// Since when each node has shown each member as here.
     private var here: [Sight: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -29,7 +29,7 @@ final class Orphans: Checker {
 
     private func judge(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state, host.isHonest,
-            // It may have been taken over in the same millisecond, and claimed once more.
+            // The article may have been taken over and claimed again in the same millisecond.
             claim.since == state.now.wall, !claim.isTakeover
         else { return }
         for named in claim.supersedes where named.member != host.member {
@@ -37,10 +37,10 @@ final class Orphans: Checker {
                 let before = state.lockTable.contests[claim.article]?.contenders[named.member]?
                     .claim,
                 before.id == named, before.isHeld,
-                // An editor goes on with its own.
+                // An editor may move her own lock between her devices.
                 !state.isSameEditor(named.member, host.member)
             else { continue }
-            // A link to the key of two machines may lead to the other one.
+            // If two machines share a key, the link may lead to the other machine.
             for peer in simulation.hosts
             where peer !== host && peer.isHonest && peer.isRunning && !peer.isTainted {
                 guard isReached(peer, by: host, state, simulation),
@@ -48,7 +48,7 @@ final class Orphans: Checker {
                 else { continue }
                 simulation.fail(
                     .orphans,
-                    "node \(host.index) took \(TraceText.name(before)) as an orphan, and its peer "
+                    "node \(host.index) took \(TraceText.name(before)) as an orphan, but its peer "
                         + "node \(peer.index) hears the holder")
             }
         }

@@ -1,5 +1,5 @@
-/// What a checker keeps of each host, by its index. It is looked up after every event, so it hashes
-/// nothing.
+/// A checker's state for each host, by host index. It is read after every event, so it uses an
+/// array instead of hashing.
 struct PerHost<Value> {
     private var values: [Value?] = []
 

@@ -1,8 +1,8 @@
 internal import Newsroom
 internal import Replication
 
-/// What was answered as failed was not done: this node has written nothing that was asked for, so
-/// that nothing is permitted now, and nothing happens by itself once the disk has room.
+/// Checks that a request reported as failed had no effect. The node must not have written the
+/// requested entry, so nothing is permitted now and nothing takes effect when the disk recovers.
 final class Refused: Checker {
     private struct Progress {
         var instance: Instance
@@ -10,7 +10,7 @@ final class Refused: Checker {
     }
 
     private var progress: [Int: Progress] = [:]
-    /// Commands that have written something and are not answered yet.
+    /// The commands that have written an entry and have not been answered yet.
     private var done: [Int: Set<RequestID>] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -33,14 +33,15 @@ final class Refused: Checker {
             else { return }
             simulation.fail(
                 .refused,
-                "node \(host.index) answers that it failed to \(TraceText.name(command)), and has "
-                    + "done it")
+                "node \(host.index) reported that \(TraceText.name(command)) failed, but it "
+                    + "took effect")
         case .carriesOut(let host, .answer(let request, _)): done[host.index]?.remove(request)
         default: return
         }
     }
 
-    /// Whether an own entry about the command's subject was written in its own action.
+    /// Returns whether the command's action wrote one of the node's own entries about the command's
+    /// subject.
     private func hasWritten(
         for command: Command, _ host: Host, _ state: NewsroomState
     ) -> Bool {

@@ -59,7 +59,7 @@ final class ReportedSaves: Checker {
         typing[host.index] = typing[host.index]?.filter {
             $0.article != article || $0.session != report.session
         }
-        // A report that waits for the disk is not held against the node.
+        // A report that is still waiting for the disk does not count against the node.
         for case .answer(_, .reported(let claim)) in effects where report.state.isUnsaved {
             typing[host.index, default: []].insert(
                 Typing(article: article, tenure: claim.since, session: report.session))
@@ -74,7 +74,7 @@ final class ReportedSaves: Checker {
         else { return }
         simulation.fail(
             .reportedSaves,
-            "\(TraceText.short(member)) is said to have saved \(article), and has not")
+            "\(TraceText.short(member)) is reported to have saved \(article), but did not")
     }
 
     private func checkTyping(_ host: Host, _ state: NewsroomState, _ simulation: Simulation) {

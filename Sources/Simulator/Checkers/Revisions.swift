@@ -1,14 +1,13 @@
 internal import Newsroom
 
-/// Of two holders in a row, only the first may save what was made from one revision: once it has
-/// released the article with another one, the next holder's node permits no older copy, for as long
-/// as that tenure lasts.
+/// Checks that a holder cannot overwrite its predecessor's save. Once an article is released with a
+/// revision, the next holder's node permits no save of an older copy for that whole tenure.
 final class Revisions: Checker {
-    /// What a node knows.
+    /// The checker's state for one node.
     private struct Known {
-        /// The articles that others released with a revision, as they were before what happens now.
+        /// The claims that other members released with a revision, as of before the current event.
         var released: [ArticleID: Claim] = [:]
-        /// Since when own claims last that were made after such a release.
+        /// The start times of the node's own tenures that followed such a release.
         var successors: [ArticleID: WallTime] = [:]
     }
 
@@ -44,7 +43,7 @@ final class Revisions: Checker {
             }
             return
         }
-        // What is forgotten in the same moment, nobody can be held to.
+        // Skip a release that the node forgot in the same action.
         if let last = known.released.removeValue(forKey: article),
             case .command(_, .claim) = event, contest.contenders[last.member]?.claim == last
         {
@@ -56,6 +55,6 @@ final class Revisions: Checker {
             process.ask({ simulation.permits(article, mine.id, revision: older, on: $0) })
         else { return }
         simulation.fail(
-            .revisions, "an older copy may be saved over what \(TraceText.name(mine)) follows")
+            .revisions, "saving a stale copy is permitted under \(TraceText.name(mine))")
     }
 }

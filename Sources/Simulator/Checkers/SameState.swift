@@ -1,15 +1,15 @@
 internal import Newsroom
 internal import Replication
 
-/// I1: the same entries and facts give the same derived state, on every node and at any time; and
-/// it is the state that the oracle derives from them.
+/// I1: the same entries and facts give the same derived state on every node at any time, and that
+/// state matches the oracle's.
 ///
-/// An article's derived state follows from the members' newest claims of it and from the roster. So
-/// after every event each article of the node is looked up by exactly these: whoever had the same
-/// before, in this run or an earlier one, must have derived the same.
+/// An article's derived state depends on the roster and on each member's newest claim. After every
+/// event, the checker looks up each of the node's articles by these inputs. Any node that had the
+/// same inputs before, in this daemon run or an earlier one, must have derived the same state.
 final class SameState: Checker {
     private var known: [UInt64: UInt64] = [:]
-    /// The mark of each node's sources and derived state when they were last looked at.
+    /// The fingerprint of each node's inputs and derived state at the last check.
     private var looks = PerHost<UInt64>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -22,7 +22,7 @@ final class SameState: Checker {
     private func look(
         at process: Process, of host: Host, _ simulation: Simulation
     ) {
-        // Most events change nothing of it.
+        // Most events change neither the inputs nor the derived state.
         let mark = mark(of: process)
         guard exchange(&looks[host.index], with: mark) != mark else { return }
         for article in process.state.lockTable.contests.keys.sorted() {
@@ -30,8 +30,9 @@ final class SameState: Checker {
         }
     }
 
-    /// Changes with what counts of any namespace, and with what decides any article. Copies of the
-    /// dictionaries would tell the same, and make each node copy them at its next write.
+    /// Returns a hash that changes with any namespace's current log and any article's deciding
+    /// claim. Keeping copies of the dictionaries instead would force each node to copy them on its
+    /// next write.
     private func mark(of process: Process) -> UInt64 {
         var sum: UInt64 = 0
         // order-free: a sum
@@ -83,7 +84,7 @@ final class SameState: Checker {
             if before != derived {
                 simulation.fail(
                     .sameState,
-                    "node \(host.index) derives \(article) unlike others from the same claims")
+                    "node \(host.index) derives a different \(article) from the same claims")
             }
             return
         }
@@ -91,7 +92,7 @@ final class SameState: Checker {
         process.ask { ask(article, $0, host, simulation) }
     }
 
-    /// What was never seen before is shown to the oracle.
+    /// Compares the state derived from new inputs with the oracle's result.
     private func ask(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
@@ -108,11 +109,11 @@ final class SameState: Checker {
             deciding?.claim.id != expected?.id || deciding?.claim.isHeld != expected?.isHeld
                 || deciding?.isEstablished != expected.map(oracle.isEstablished)
         else { return }
-        let found = deciding.map { TraceText.name($0.claim) } ?? "nobody's"
-        let says = expected.map(TraceText.name) ?? "nobody's"
+        let found = deciding.map { TraceText.name($0.claim) } ?? "unclaimed"
+        let says = expected.map(TraceText.name) ?? "unclaimed"
         simulation.fail(
             .oracle,
-            "for node \(host.index) \(article) is \(found), for the oracle \(says), of "
+            "node \(host.index) derives \(found) for \(article), but the oracle \(says); claims: "
                 + claims.map(TraceText.name).joined(separator: ", "))
     }
 }

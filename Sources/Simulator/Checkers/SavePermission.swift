@@ -5,12 +5,12 @@ internal import Replication
 /// is heard is read from what the other nodes really received, not from what the node concludes.
 final class SavePermission: Checker {
     private struct Run {
-        /// The start or wake.
+        /// When the daemon started or the machine woke.
         let awake: Instant
         var lastEvent: Instant
         /// When each peer's beacon or greeting last arrived.
         var heard: [MemberID: Instant] = [:]
-        /// The network may be another one than that on which a peer was last heard.
+        /// Whether the network may have changed since a peer was last heard.
         var isElsewhere = true
         /// When the gateway of a known network last answered.
         var gatewayAnswered: Instant?
@@ -28,7 +28,7 @@ final class SavePermission: Checker {
         switch observation {
         case .starts(let host, let boot):
             runs[host.index] = Run(awake: now, lastEvent: now)
-            // A cloned disk brings them along.
+            // A cloned disk includes the known networks.
             if host.isTainted { knownNetworks[host.index] = Set(boot.memory.knownNetworks) }
         case .wakes(let host):
             guard let run = runs[host.index], now - run.lastEvent > Self.nap else { return }
@@ -90,11 +90,12 @@ final class SavePermission: Checker {
         guard let permitted else { return }
         simulation.fail(
             .savePermission,
-            "node \(host.index) is neither connected nor alone, and permits a save under "
+            "node \(host.index) is neither connected nor alone, but permits a save under "
                 + TraceText.name(permitted))
     }
 
-    /// What peers received before the start or wake does not connect this run.
+    /// Returns whether the node started or woke recently. Packets that peers received before then
+    /// do not make this run connected.
     private func isStarting(_ host: Host, _ now: Instant) -> Bool {
         runs[host.index].map { now - $0.awake <= Self.margin } ?? false
     }
@@ -120,12 +121,12 @@ final class SavePermission: Checker {
         return run.gatewayAnswered.map { now - $0 <= Self.margin } ?? false
     }
 
-    /// The documented 7.4 s, and drift.
+    /// The documented 7.4 s, plus clock drift.
     private static let margin = Delay.milliseconds(7_450)
     private static let listening = Delay.milliseconds(4_990)
-    /// How long a node stays alone while it connects to an arriving colleague, and a tick or two.
+    /// How long a node stays alone while it connects to an arriving colleague, plus a tick or two.
     private static let arrival = Delay.milliseconds(
         NewsroomLimits.arrivalGrace.milliseconds + 1_300)
-    /// A machine does not sleep longer than this unnoticed.
+    /// The longest sleep that a daemon can fail to detect.
     private static let nap = Delay.milliseconds(5_500)
 }

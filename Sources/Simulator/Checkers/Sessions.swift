@@ -5,9 +5,10 @@ internal import Newsroom
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>
-        /// The editor claimed it besides, or before: no session ends it.
+        /// Whether the editor also claimed the article outside a session, so that no session
+        /// releases it.
         var isLasting: Bool
-        /// The spell's begin: a holder's later claims of it keep it.
+        /// The start of the tenure. The holder's later claims of the article keep this time.
         let since: WallTime
         var wasHeld = true
     }
@@ -34,7 +35,7 @@ final class Sessions: Checker {
         case .starts(let host, let boot): start(host, boot, simulation)
         case .stopped(let host): runs[host.index] = nil
         case .reduced(let host, let event, let effects):
-            // Whoever lies to the others serves its own programs all the same.
+            // A Byzantine node still serves its own programs correctly, so track it too.
             guard runs[host.index]?.isInUse(by: event) == true, let state = host.process?.state
             else { return }
             note(event, effects, host, state)
@@ -66,14 +67,14 @@ final class Sessions: Checker {
     ) {
         switch event {
         case .sessionClosed(let id):
-            // One that the disk refused to open is not open.
+            // A session whose opening failed with a disk error is not open.
             guard let open = runs[host.index]?.connections[id], open > 0 else { break }
             runs[host.index]?.connections[id] = open - 1
             if open == 1 { runs[host.index]?.closed[id] = state.now.monotonic }
         default: break
         }
-        // Commands may have waited for their stamps, and be answered together: what the first has
-        // claimed is not new to the next.
+        // Commands that waited for stamps can be answered together. A claim is new only for the
+        // first of them.
         var answers: Set<StampID> = []
         for case .answer(let request, let reply) in effects {
             guard let command = host.process?.waiting[request] else { continue }
@@ -112,7 +113,8 @@ final class Sessions: Checker {
         }
     }
 
-    /// An article of which nothing is noted is the daemon's own.
+    /// Records the sessions that own a claim. An article with no record belongs to the daemon
+    /// itself.
     private func claimed(
         _ claim: Claim, isNew: Bool, in session: SessionID?, _ host: Host
     ) {
@@ -128,14 +130,14 @@ final class Sessions: Checker {
         runs[host.index]?.owned[claim.article] = owned
     }
 
-    /// A session that is over has nothing, should it ever come back.
+    /// Removes an ended session from all articles. It owns nothing if it reconnects.
     private func forget(_ id: SessionID, _ host: Host) {
         for article in runs[host.index]?.owned.keys.sorted() ?? [] {
             runs[host.index]?.owned[article]?.sessions.remove(id)
         }
     }
 
-    /// Time ends sessions, at the next tick.
+    /// Ends the sessions whose grace period has expired. The daemon does so on a tick.
     private func forgetAbandoned(_ host: Host, _ state: NewsroomState) {
         guard let run = runs[host.index] else { return }
         // order-free: sorted
@@ -162,21 +164,22 @@ final class Sessions: Checker {
             let isHeld = own.isHeld && own.since == owned.since
             if isTick && isHeld && isOver {
                 simulation.fail(
-                    .sessions, "node \(host.index) holds \(article), and its sessions are over")
+                    .sessions, "node \(host.index) holds \(article) after its sessions ended")
             }
             if !isHeld && !isOver && owned.wasHeld && own.since == owned.since,
                 !Sessions.tellsLoss(of: article, effects)
             {
                 simulation.fail(
                     .sessions,
-                    "node \(host.index) released \(article), and "
+                    "node \(host.index) released \(article), but "
                         + (owned.isLasting
                             ? "its editor did not" : "a session has it open: \(owned.sessions)"))
             }
         }
     }
 
-    /// Only what such an event itself releases is its doing: much else ends a claim in between.
+    /// Records which articles are still held. Many other events end claims, so a tick or the end of
+    /// a session is blamed only for its own releases.
     private func lookAgain(_ host: Host, _ state: NewsroomState) {
         for article in (runs[host.index]?.owned.keys.sorted() ?? []) {
             let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
@@ -185,7 +188,7 @@ final class Sessions: Checker {
         }
     }
 
-    /// Whether a claim was made just now, and not earlier.
+    /// Returns whether the effects write the claim, which means that it is new.
     private static func writes(_ claim: Claim, _ effects: [Effect]) -> Bool {
         effects.contains {
             guard case .write(_, let records) = $0 else { return false }

@@ -1,19 +1,19 @@
 internal import Newsroom
 internal import Replication
 
-/// Beacons count as signs of life only above all that was heard of their run, and only of a run
-/// that a link has shown to be alive: what somebody recorded raises nobody.
+/// Checks that a replayed beacon never makes a member look alive. A beacon counts only if its
+/// counter is new for its instance, and the instance was proven live by a link or by a recent echo.
 final class SignsOfLife: Checker {
-    /// What a node has heard of a member.
+    /// A node's knowledge of one member.
     private struct Sight {
-        /// The runs that links have shown to be alive, each with the highest beacon that counted.
+        /// The instances proven live, each with the highest beacon counter accepted.
         var proven: [Instance: UInt64] = [:]
-        /// When a sign of life last counted, by the node's own clock.
+        /// When the node last accepted a sign of life, by its own clock.
         var heard: Moment?
     }
 
     private var sights = PerHost<[MemberID: Sight]>()
-    /// When beacons were signed, by their marks: what echoes one was signed later.
+    /// When each beacon was signed, by its mark. A beacon that echoes a mark was signed later.
     private var signed: [BeaconMark: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -47,8 +47,9 @@ final class SignsOfLife: Checker {
         }
     }
 
-    /// Whether the beacon shows that it is not much older than what the network may delay: what it
-    /// echoes may itself have come by a relay, as late as its member was thought to be here.
+    /// Returns whether the beacon echoes a recent one, which shows that it is not much older than
+    /// the network's maximum delay. The echoed beacon may itself have been relayed for as long as
+    /// its member counted as here.
     private func echoesNews(_ beacon: Beacon, _ simulation: Simulation) -> Bool {
         let most = Delay.seconds(simulation.rates.stragglers > 0 ? 80 : 20)
         return beacon.echoes.contains { mark in
@@ -60,7 +61,7 @@ final class SignsOfLife: Checker {
         _ beacons: [Beacon], _ linked: MemberID?, _ process: Process, _ host: Host,
         _ simulation: Simulation
     ) {
-        // A member that lies about its clock signs its beacons anew on their way.
+        // A member that lies about its clock re-signs its beacons as they are sent.
         for beacon in beacons where signed[beacon.mark] == nil {
             signed[beacon.mark] = simulation.now
         }
@@ -72,7 +73,8 @@ final class SignsOfLife: Checker {
             }
             let highest = known ?? 0
             if beacon.counter > highest || linked == beacon.member { fresh.append(beacon.member) }
-            // One that the node did not count, as before a greeting was complete, may come again.
+            // A beacon that the node ignored, for example during a handshake, may count if it
+            // arrives again.
             let peer = process.state.detector.peers[beacon.member]
             let isCounted =
                 peer?.instance == beacon.instance && peer?.counter ?? 0 >= beacon.counter
@@ -85,8 +87,8 @@ final class SignsOfLife: Checker {
             else { continue }
             simulation.fail(
                 .beacons,
-                "for node \(host.index) the old beacon \(beacon.counter) of "
-                    + "\(TraceText.short(beacon.member)) is a sign of life")
+                "node \(host.index) accepted the old beacon \(beacon.counter) of "
+                    + "\(TraceText.short(beacon.member)) as a sign of life")
         }
     }
 }

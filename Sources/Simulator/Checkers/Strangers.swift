@@ -2,7 +2,7 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// I6: a foreign or removed key changes nothing, and nobody speaks in another's name.
+/// I6: a foreign or removed key changes nothing, and no member impersonates another.
 final class Strangers: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         if case .finished = observation { checkKeys(simulation) }
@@ -18,7 +18,8 @@ final class Strangers: Checker {
     }
 
     private func look(at process: Process, of host: Host, _ simulation: Simulation) {
-        // Whoever comes with the invite of an admin unknown to it is no member by its own facts.
+        // A node that joined with an invite from an admin that it does not know yet is missing from
+        // its own roster.
         func isStranger(_ member: MemberID) -> Bool {
             !process.state.roster.includes(member) && member != host.member
         }
@@ -26,7 +27,7 @@ final class Strangers: Checker {
         if let stranger = process.state.replica.namespaces.keys.first(where: isStranger) {
             simulation.fail(
                 .strangers,
-                "node \(host.index) keeps entries of the stranger \(TraceText.short(stranger))")
+                "node \(host.index) keeps entries of non-member \(TraceText.short(stranger))")
         }
         // order-free: any of them
         if let peer = process.state.detector.peers.keys.first(where: {
@@ -35,7 +36,7 @@ final class Strangers: Checker {
             simulation.fail(
                 .strangers, "node \(host.index) shows \(TraceText.short(peer)) as here")
         }
-        // Whoever is out itself still hears those who were in with it, to learn of it.
+        // A removed node keeps its links to former peers, so that it can learn of the removal.
         // order-free: any of them
         let stranger = process.state.linkTable.links.values.first {
             isStranger($0.member) && $0.isGreeted && !$0.isEnding
@@ -43,7 +44,7 @@ final class Strangers: Checker {
         if let link = stranger, !process.state.isOutsider {
             simulation.fail(
                 .strangers,
-                "node \(host.index) has greeted the stranger \(TraceText.short(link.member))")
+                "node \(host.index) has a link to non-member \(TraceText.short(link.member))")
         }
         // order-free: any of them
         for claim in process.state.lockTable.acknowledged.values {
@@ -52,7 +53,7 @@ final class Strangers: Checker {
             if let voter {
                 simulation.fail(
                     .strangers,
-                    "node \(host.index) counts an ack of the stranger \(TraceText.short(voter))")
+                    "node \(host.index) counts an ack from non-member \(TraceText.short(voter))")
             }
         }
         guard host.newsroom != simulation.founded.newsroom else { return }
@@ -63,7 +64,8 @@ final class Strangers: Checker {
         }
     }
 
-    /// A key that was sealed to others alone, after its removal, has not come to a removed machine.
+    /// Checks that no removed machine has a newsroom key that was sealed only to others after its
+    /// removal.
     private func checkKeys(_ simulation: Simulation) {
         let rotations = simulation.newsroomHosts.compactMap {
             $0.process?.state.facts.keyRotation?.rotation
@@ -77,13 +79,14 @@ final class Strangers: Checker {
             where rotation.box(for: host.member) == nil && rotation.commitment == key.commitment {
                 simulation.fail(
                     .strangers,
-                    "node \(host.index) was removed and has the key of generation \(key.generation)"
+                    "node \(host.index) was removed but has the key of generation \(key.generation)"
                 )
             }
         }
     }
 
-    /// What came in was signed by whoever it is of, whatever the verifier said.
+    /// Checks that an accepted entry was signed by its author, independently of the node's
+    /// verifier.
     private func verify(
         _ entry: NewsroomEntry, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
@@ -95,8 +98,8 @@ final class Strangers: Checker {
         if signature != statement.signature {
             simulation.fail(
                 .strangers,
-                "node \(host.index) takes in version \(entry.version.number) of "
-                    + "\(TraceText.short(entry.member)), which signed none of it")
+                "node \(host.index) accepted version \(entry.version.number) of "
+                    + "\(TraceText.short(entry.member)), who did not sign it")
         }
     }
 }

@@ -1,14 +1,15 @@
 internal import Newsroom
 internal import Replication
 
-/// I4, advisory: after heal an article has one holder, no rival of the holder's term is left, and
-/// its token beats every token that a rival may have shown to the CMS. Until then two sides may
-/// have one token for two claims: no node permits a save under the one that it does not know as the
-/// lock.
+/// I4, under `advisory`: once a partition heals, an article has one holder, no rival of the
+/// holder's term remains, and the holder's token beats every token that a rival may have presented
+/// to the CMS. Until then, two claims can have the same token, but a node permits a save only under
+/// the claim that it knows as the lock.
 final class Tokens: Checker {
-    /// The tokens that holders may have shown, and who did.
+    /// The tokens that holders may have presented, each with its member.
     private var shown: [ArticleID: Set<StampID>] = [:]
-    /// The articles of which two claims had one token: few, and none of the others is looked at.
+    /// The few articles for which two claims had the same token. Only these are checked for equal
+    /// tokens.
     private var ambiguous: Set<ArticleID> = []
     private var absences = Absences()
     /// When claims were released, by their owner's clock.
@@ -19,13 +20,14 @@ final class Tokens: Checker {
         let isBack = absences.endBeyondHorizon(observation)
         switch observation {
         case .reduced(let host, _, _):
-            // Whoever was away beyond the horizon has dropped its claims; nobody remembers them.
+            // A node that was away for longer than the horizon has dropped its claims, and no peer
+            // remembers them.
             if isBack { forget(host) }
             guard simulation.changedHost != nil, let process = host.process else { return }
             note(process)
             look(at: process, simulation)
         case .carriesOut(let host, .write(_, let records)):
-            // Each machine here has a clock of its own.
+            // Each simulated machine has its own clock.
             let now = host.clock.time(at: simulation.now).monotonic
             for case .ownClaim(let claim, _) in records where !claim.isHeld {
                 released[claim.id] = released[claim.id] ?? now
@@ -62,7 +64,7 @@ final class Tokens: Checker {
         }
     }
 
-    /// Asks for the locks of this node with the equal tokens of others.
+    /// Checks that the node permits no save under another claim with the same token as the lock.
     private func look(at process: Process, _ simulation: Simulation) {
         // order-free: any of them
         for article in ambiguous {
@@ -76,7 +78,8 @@ final class Tokens: Checker {
             {
                 simulation.fail(
                     .tokens,
-                    "\(TraceText.name(other)) may save what \(TraceText.name(lock)) holds")
+                    "\(TraceText.name(other)) may save although \(TraceText.name(lock)) is the lock"
+                )
             }
         }
     }
@@ -87,7 +90,8 @@ final class Tokens: Checker {
         }
     }
 
-    /// What was never written was shown for a blink of the disk: nothing can be promised of it.
+    /// Forgets the tokens that never reached the disk. They existed only for the duration of a
+    /// write, and have no guarantee.
     private func forgetUnwritten(by host: Host) {
         for article in shown.keys.sorted() {
             let written = host.disk.ownClaim(article)?.id
@@ -110,7 +114,7 @@ final class Tokens: Checker {
             if let rival = rivals.min(by: { $0.id < $1.id }) {
                 simulation.fail(
                     .tokens,
-                    "\(TraceText.name(rival)) still stands against \(TraceText.name(lock))")
+                    "\(TraceText.name(rival)) still competes with \(TraceText.name(lock))")
             }
             // Ignore the tokens of removed members. See Simulation.md, Open failures.
             let members = state.roster.members

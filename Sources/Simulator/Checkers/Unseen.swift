@@ -1,30 +1,30 @@
 internal import Newsroom
 internal import Replication
 
-/// I7, its other half: what an editor was told of losses and answers and has not seen is there
-/// after every restart, what it has seen is not shown again, and no answer is told twice.
+/// The second half of I7: unseen losses and answers survive every restart, seen ones are not shown
+/// again, and no answer is reported twice.
 final class Unseen: Checker {
     private struct Pile {
-        /// Told, on disk, and not said to be seen.
+        /// Notices that were reported and are on disk, but are not marked as seen.
         var unseen: Set<StampID> = []
-        /// Said to be seen, and answered so.
+        /// Notices that were marked as seen, with a confirming reply.
         var seen: Set<StampID> = []
     }
 
     private var piles: [Int: Pile] = [:]
-    /// Of these the disk may say the one or the other.
+    /// Notices that are being marked as seen. The disk may have either state.
     private var asked: [Int: Set<StampID>] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .carriesOut(let host, .notify(.lost(let notice))):
-            // A disk that refused it is excused: told all the same, it may be forgotten.
+            // A notice whose write failed is exempt: it is still reported, but may be lost.
             if host.disk.holdsNotice(of: notice.claim) {
                 piles[host.index, default: Pile()].unseen.insert(notice.claim)
             }
         case .carriesOut(let host, .notify(.answered(let heard))): told(heard, host, simulation)
         case .reduced(let host, .command(_, .see(let claims)), _):
-            // From here on the disk may say the one or the other, until it is answered.
+            // Until the reply, the disk may have either state.
             let unseen = piles[host.index]?.unseen.intersection(claims) ?? []
             asked[host.index, default: []].formUnion(unseen)
             piles[host.index]?.unseen.subtract(claims)
@@ -51,7 +51,7 @@ final class Unseen: Checker {
         else { return }
         simulation.fail(
             .notices,
-            "node \(host.index) tells twice of the answer about \(heard.answer.article)")
+            "node \(host.index) reports the answer about \(heard.answer.article) twice")
     }
 
     private func started(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
@@ -62,7 +62,7 @@ final class Unseen: Checker {
         {
             simulation.fail(
                 .notices,
-                "node \(host.index) forgot to tell of \(TraceText.name(lost)), which nobody saw")
+                "node \(host.index) lost the unseen notice about \(TraceText.name(lost))")
         }
         if let again = pile.seen.intersection(shown).min() {
             simulation.fail(

@@ -1,21 +1,21 @@
 internal import Newsroom
 internal import Replication
 
-/// I8: after a suspend or a restart no node shows an earlier claim as "held by me" before it has
-/// heard what happened meanwhile. If it is alone it may, provided that it left no colleague behind
-/// or that its editor has claimed the article again.
+/// I8: after a suspend or restart, a node does not show an earlier claim as held until it has
+/// synced. A node that is alone may do so if it left no colleague behind, or if its editor has
+/// claimed the article again.
 final class Unverified: Checker {
     private struct Run {
-        /// When the machine fell asleep or the daemon started, until a link has brought news.
+        /// When the machine went to sleep or the daemon started. Nil once the node has synced.
         var blindSince: Instant?
         /// Whether colleagues were present then.
         var hasLeftColleagues: Bool
-        /// What a person has claimed since.
+        /// The articles that a person has claimed since then.
         var confirmed: Set<ArticleID> = []
-        /// The highest stamp of what the run began with: what it claims itself is above.
+        /// The highest stamp at the start of the run. The run's own claims are above it.
         var known = LamportStamp.max
-        /// The hash of all that it held after its last event. What it hears is compared with that:
-        /// by the end of the action it may have written something more.
+        /// The node's digest hint after its previous event. Incoming beacons are compared with it,
+        /// because the node may write more entries during the current action.
         var hint: UInt64?
     }
 
@@ -27,7 +27,7 @@ final class Unverified: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _):
-            // The disk may not have had the time, or the room, to note that colleagues came.
+            // A slow or full disk may have failed to record that colleagues arrived.
             let isOnDisk = !simulation.options.faults.contains(.disk) && !host.isTainted
             runs[host.index] = Run(
                 blindSince: simulation.now, hasLeftColleagues: leavesColleagues(host) && isOnDisk)
@@ -36,8 +36,8 @@ final class Unverified: Checker {
             runs[host.index]?.known = host.process?.state.instance.start ?? .max
         case .stopped(let host): runs[host.index] = nil
         case .wakes(let host):
-            // A nap that nobody's timeouts notice is no suspend. Between two of them the daemon may
-            // have had no tick, and yet noticed the first one.
+            // A sleep too short to trigger a timeout is not a suspend. The daemon can detect the
+            // first of two sleeps even with no tick between them.
             let since = lastEvent[host.index] ?? simulation.now
             guard simulation.now - since > Unverified.nap, runs[host.index] != nil else { return }
             runs[host.index] = Run(blindSince: since, hasLeftColleagues: leavesColleagues(host))
@@ -74,7 +74,7 @@ final class Unverified: Checker {
         case .datagram(let message, _), .message(_, let message):
             guard var run = runs[host.index], run.blindSince != nil else { return }
             switch event {
-            // An answer to a digest, or a greeting that shows that nothing is missing.
+            // A reply to a digest, or a handshake that shows that nothing is missing.
             case .message(_, .deltas), .message(_, .hello), .message(_, .digest),
                 .message(_, .facts):
                 run.blindSince = nil
@@ -85,7 +85,7 @@ final class Unverified: Checker {
         }
     }
 
-    /// A fresh beacon of somebody who holds what this node holds.
+    /// Marks the run as synced if a fresh beacon shows that a peer has the same state.
     private func seeEqual(_ message: Message, _ run: inout Run, _ host: Host) {
         let beacons: [Beacon]
         switch message {
@@ -114,10 +114,10 @@ final class Unverified: Checker {
         }
         guard let own else { return }
         simulation.fail(
-            .unverified, "node \(host.index) was away and shows \(TraceText.name(own)) as held")
+            .unverified, "node \(host.index) shows \(TraceText.name(own)) as held before syncing")
     }
 
-    /// A claim that was made after the machine woke up or the daemon started is not of the past.
+    /// Returns whether the claim was made after the machine woke or the daemon started.
     private func isNew(_ claim: Claim, since run: Run, _ host: Host) -> Bool {
         guard let blind = run.blindSince else { return false }
         if claim.id.lamport > run.known { return true }
@@ -125,6 +125,6 @@ final class Unverified: Checker {
         return claim.since.millisecondsSinceEpoch >= began
     }
 
-    /// Longer than this a machine does not sleep unnoticed.
+    /// The longest sleep that a daemon can fail to detect.
     private static let nap = Delay.milliseconds(5_500)
 }

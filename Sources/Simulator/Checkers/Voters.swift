@@ -1,11 +1,13 @@
 internal import Newsroom
 internal import Replication
 
-/// Who votes under the policy `quorum`: no configuration has two successors, whoever looks; and
-/// once faults have stopped all members for good vote, where a majority is left to agree to it.
+/// Checks the voters under `quorum`: no configuration has two successors on any nodes. After the
+/// faults stop, every confirmed member must become a voter, provided that a majority remains to
+/// approve the change.
 final class Voters: Checker {
     private var next: [FactID: FactID] = [:]
-    /// After these the recovery key has decided: alone, and whatever others had decided unheard.
+    /// The configurations whose successor was set by the recovery key, which overrides any decision
+    /// that it had not heard of.
     private var recovered: Set<FactID> = []
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -32,12 +34,12 @@ final class Voters: Checker {
                 next[last.id] = following.id
                 continue
             }
-            // Whoever lost its disk, or never kept its word, may have agreed to two.
+            // A voter that lost its disk or broke its promises may have accepted two successors.
             if known != following.id,
                 simulation.hosts.allSatisfy({ !$0.isTainted && !$0.hasMisbehaved })
             {
                 simulation.fail(
-                    .voters, "node \(host.index) knows of other voters than those decided before")
+                    .voters, "node \(host.index) has a conflicting voter configuration")
             }
         }
     }
@@ -52,10 +54,10 @@ final class Voters: Checker {
             if voters != state.facts.voters.called {
                 simulation.fail(
                     .voters,
-                    "for node \(host.index) \(voters.count) members vote at the end, and "
-                        + "\(state.facts.voters.called.count) are to")
+                    "node \(host.index) has \(voters.count) voters at the end, expected "
+                        + "\(state.facts.voters.called.count)")
             } else if state.facts.voters.isSealed(by: host.member) {
-                simulation.fail(.voters, "node \(host.index) acknowledges nothing at the end")
+                simulation.fail(.voters, "node \(host.index) still withholds acks at the end")
             }
         }
     }

@@ -3,11 +3,12 @@ internal import Redux
 internal import Replication
 internal import Wire
 
-/// Changes a message that comes in, from a link or a datagram; nil drops it.
+/// Transforms a message received over a link or in a datagram. Returning nil drops the message.
 typealias MessageChange = @Sendable (Message, LinkID?, NewsroomState) -> Message?
 
 extension Simulation {
-    /// How a node with the planted bug reads what comes, if that is where the bug is.
+    /// The transformation of incoming messages that simulates the planted bug, if the bug affects
+    /// input.
     var incomingSabotage: MessageChange? {
         switch bug {
         case .instanceNotCompared: Simulation.takingOldRuns
@@ -72,7 +73,8 @@ extension Simulation {
         }
     }
 
-    /// As if the member had signed something of the run that a delta without entries names.
+    /// Treats an empty delta as if the member had signed an entry of the instance that the delta
+    /// names.
     private static let takingAnyRun: MessageChange = { message, _, state in
         message.changingDeltas { delta in
             guard delta.entries.isEmpty, delta.member != state.member,
@@ -83,7 +85,7 @@ extension Simulation {
         }
     }
 
-    /// As if the member had signed that no more counts than is held with the delta.
+    /// Treats a partial delta as if the member had signed a census of only the entries received.
     private static let takingAnyPartForAll: MessageChange = { message, _, state in
         message.changingDeltas { delta in
             guard let last = delta.entries.last, delta.member != state.member else {
@@ -149,7 +151,7 @@ extension Simulation {
 }
 
 extension Event {
-    /// What somebody said, if the event is that.
+    /// The received message, if the event carries one.
     var said: Message? {
         switch self {
         case .datagram(let message, _), .message(_, let message): message
@@ -159,7 +161,7 @@ extension Event {
 }
 
 extension Message {
-    /// The entries in it.
+    /// The entries in the message.
     var carried: [NewsroomEntry] {
         switch self {
         case .entries(let entries): entries
@@ -169,7 +171,7 @@ extension Message {
         }
     }
 
-    /// A delta is of the run that its entries are of.
+    /// Replaces the entries of each delta. The delta takes the instance of its new entries.
     fileprivate func changingDeltas(_ change: (NewsroomDelta) -> [NewsroomEntry]) -> Message {
         guard case .deltas(let deltas) = self else { return self }
         return .deltas(

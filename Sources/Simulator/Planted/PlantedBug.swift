@@ -1,60 +1,60 @@
 public import Newsroom
 
-/// A bug that a run is to find: the simulator is tested itself.
+/// A deliberate bug that a run must detect, which tests the simulator itself.
 ///
-/// Most are planted where the production code meets the simulated world: what a node takes in or
-/// gives out is changed to what it would be if the production code had the bug. Those in the middle
-/// of a decision are a wrong value among the `LockRules` that its reducer is given.
+/// Most bugs are injected at the boundary between the production code and the simulation: a node's
+/// input or output is changed to match what the bug would cause. A bug inside a decision is
+/// injected as a wrong value in the `LockRules` passed to the reducer.
 public enum PlantedBug: String, CaseIterable, Sendable {
-    // Who decides an article.
+    // Lock rules.
     case highestStampWins, establishedEvictedByLowerStamp, withdrawalForgotten, restampForgotten
     case tokenAloneCompared
     case ackTwiceInATerm, ackCountsAcrossRosters
     case quorumPendingCounts, quorumMinorityCertifies, quorumUnnamedTenure, quorumOpenPromiseIgnored
-    // Who votes.
+    // Voters.
     case quorumAckOfAnyVoters
-    // What is replicated.
+    // Replication.
     case instanceNotCompared, tombstoneFloorIgnored, lamportNotMerged, digestOffByOne
     case relaysRunOpened, relaysOmissionBelieved, relayedEntriesDropped, unverifiedEntries
     case removedMemberKept
-    // What is on disk before it is acted on.
+    // Durability.
     case promiseNotDurable, promiseRecordedAfterItsAck, ceilingNotReserved
     case quorumWordBeforeItsDisk, doneAnsweredAsRefused, rosterChangedBeforeItsDisk
-    // What people are told.
+    // Notifications.
     case noticeSentTwice, noticeNotSent, actionOutOfOrder, actionTwice
-    // What one member may do to all.
+    // Limits on a single member.
     case clockUnbounded, factsUnbounded, giftsUnbounded
-    // Who is alive.
+    // Failure detection.
     case beaconReplayAccepted, unprovenInstanceHeard, orphanJudgedFromOwnHearingOnly
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
-    // Who may save, and what.
+    // Permission to save.
     case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
     // Unsaved changes.
     case unsavedOrphanClaimed, silenceTakenForSave
-    // Whose turn it is.
+    // The wait line.
     case offerIgnored, turnForgotten, turnTakenTooSoon
-    // What belongs to a session.
+    // Sessions.
     case newestSessionAlone
 
-    /// What it does, in a line.
+    /// A one-line description of the bug.
     public var summary: String { row.summary }
-    /// What must be found not to hold.
+    /// The invariant that the bug must violate.
     public var invariant: Invariant { row.invariant }
-    /// The policy under which it is sought.
+    /// The policy used to search for the bug.
     public var policy: LockPolicy { row.policy }
-    /// Whether it shows only where editors wait in line.
+    /// Whether the bug appears only when editors wait in line.
     var needsLines: Bool {
         self == .offerIgnored || self == .turnForgotten || self == .turnTakenTooSoon
     }
-    /// Whether it shows only where programs come and go.
+    /// Whether the bug appears only when programs open and close sessions.
     var needsSessions: Bool { self == .newestSessionAlone }
-    /// Whether it shows only where editors report changes.
+    /// Whether the bug appears only when editors report changes.
     var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .silenceTakenForSave }
-    /// Whether it is sought in a working week.
+    /// Whether the search uses the working-week scenario.
     public var needsWorkingWeek: Bool {
         [.hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored].contains(self)
     }
-    /// The faults under which it is sought.
+    /// The faults injected during the search.
     public var faults: FaultKinds { row.faults }
 }
 
@@ -79,42 +79,42 @@ extension PlantedBug {
             replicationRow
         case .quorumAckOfAnyVoters:
             Row(
-                summary: "acks count together, whoever voted when they were given",
+                summary: "acks from different voter configurations are counted together",
                 invariant: .oracle, policy: .quorum, faults: .none)
         case .offerIgnored:
             Row(
-                summary: "what is left to somebody is anybody's", invariant: .lines,
+                summary: "anyone can claim an offered article", invariant: .lines,
                 faults: .network)
         case .clockUnbounded:
             Row(
-                summary: "one member's word moves a clock by any distance", invariant: .caps,
+                summary: "one message can advance a clock without limit", invariant: .caps,
                 faults: .byzantine)
         case .factsUnbounded:
             Row(
-                summary: "whatever a member says of who belongs here is kept", invariant: .caps,
+                summary: "a member's roster facts are stored without limit", invariant: .caps,
                 faults: .byzantine)
         case .giftsUnbounded:
             Row(
-                summary: "one member may fill another's hands with articles", invariant: .caps,
+                summary: "one member can give another unlimited articles", invariant: .caps,
                 faults: .byzantine)
         case .rosterChangedBeforeItsDisk:
             Row(
-                summary: "a change of the roster takes effect before it is on disk",
+                summary: "a roster change takes effect before it is on disk",
                 invariant: .refused, faults: .disk)
         case .twinReportIgnored:
             Row(
-                summary: "nobody believes a member whose key runs on two machines",
+                summary: "reports of a key that runs on two machines are ignored",
                 invariant: .clones, faults: .identity)
         case .turnForgotten:
             Row(
-                summary: "whose turn it is does not take it", invariant: .lines, faults: .none)
+                summary: "a waiter does not claim at its turn", invariant: .lines, faults: .none)
         case .turnTakenTooSoon:
             Row(
-                summary: "who waits, and has just started, claims what it has not heard of",
+                summary: "a waiter that has just started claims before it has synced",
                 invariant: .lines, faults: .process)
         case .newestSessionAlone:
             Row(
-                summary: "an article is free once its newest session has ended",
+                summary: "an article is released when only its newest session has ended",
                 invariant: .sessions, faults: .none)
         case .hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored: weekRow
         case .unsavedOrphanClaimed:
@@ -123,7 +123,7 @@ extension PlantedBug {
                 invariant: .unsavedLocks, faults: .process)
         case .silenceTakenForSave:
             Row(
-                summary: "a yield that nobody answers counts as a save", invariant: .reportedSaves,
+                summary: "an unanswered yield counts as a save", invariant: .reportedSaves,
                 faults: .none)
         default: otherRow
         }
@@ -141,7 +141,7 @@ extension PlantedBug {
                 faults: .none)
         default:
             Row(
-                summary: "colleagues' claims and revisions are kept in memory alone",
+                summary: "colleagues' claims and revisions are not persisted",
                 invariant: .lastRevision, faults: .none)
         }
     }
@@ -154,14 +154,15 @@ extension PlantedBug {
                 faults: .network)
         case .establishedEvictedByLowerStamp:
             Row(
-                summary: "within a term the lowest stamp decides, established or not",
+                summary: "within a term the lowest stamp beats an established claim",
                 invariant: .oracle, faults: [.network, .process])
         case .withdrawalForgotten:
             Row(
-                summary: "who lost does not withdraw", invariant: .notices, faults: .network)
+                summary: "the loser does not withdraw", invariant: .notices, faults: .network)
         case .restampForgotten:
             Row(
-                summary: "who won does not claim again above its rivals", invariant: .tokens,
+                summary: "the winner does not claim again above its rivals' tokens",
+                invariant: .tokens,
                 faults: .network)
         case .tokenAloneCompared:
             Row(
@@ -169,11 +170,11 @@ extension PlantedBug {
                 invariant: .tokens, faults: .network)
         case .ackTwiceInATerm:
             Row(
-                summary: "a second claim of a term is acknowledged, too", invariant: .honesty,
+                summary: "a second claim of a term is also acknowledged", invariant: .honesty,
                 faults: .network)
         case .ackCountsAcrossRosters:
             Row(
-                summary: "acks given under several rosters count together", invariant: .oracle,
+                summary: "acks from different rosters are counted together", invariant: .oracle,
                 policy: .quorum, faults: .network)
         case .quorumPendingCounts:
             Row(
@@ -185,11 +186,11 @@ extension PlantedBug {
                 faults: .network)
         case .quorumUnnamedTenure:
             Row(
-                summary: "a certified held claim that is not named stands in nobody's way",
+                summary: "voters ignore a certified held claim that is not named",
                 invariant: .certificates, policy: .quorum, faults: [.network, .process])
         default:
             Row(
-                summary: "an earlier open promise stands in nobody's way",
+                summary: "voters ignore an earlier open promise",
                 invariant: .certificates, policy: .quorum, faults: [.network, .process])
         }
     }
@@ -198,35 +199,35 @@ extension PlantedBug {
         switch self {
         case .instanceNotCompared:
             Row(
-                summary: "entries of an older run count like those of the newest",
+                summary: "entries of an older instance are accepted as current",
                 invariant: .liveness, faults: [.network, .process])
         case .tombstoneFloorIgnored:
             Row(
-                summary: "a collected tombstone is kept by the others", invariant: .liveness,
+                summary: "peers keep a collected tombstone", invariant: .liveness,
                 faults: .process)
         case .lamportNotMerged:
             Row(
-                summary: "clocks do not take in what others say", invariant: .clocks,
+                summary: "clocks ignore received stamps", invariant: .clocks,
                 faults: .network)
         case .digestOffByOne:
             Row(
-                summary: "anti-entropy leaves out the first entry that is lacking",
+                summary: "anti-entropy omits the first missing entry",
                 invariant: .liveness, faults: .network)
         case .relaysRunOpened:
             Row(
-                summary: "a relay's unsigned word opens a run of another member",
+                summary: "a relay's unsigned delta starts another member's instance",
                 invariant: .liveness, faults: [.network, .process, .byzantine])
         case .relaysOmissionBelieved:
             Row(
-                summary: "what a relay leaves out is taken for dead", invariant: .liveness,
+                summary: "entries that a relay omits count as deleted", invariant: .liveness,
                 faults: [.network, .disk])
         case .relayedEntriesDropped:
             Row(
-                summary: "entries count only from their own author", invariant: .liveness,
+                summary: "relayed entries are dropped", invariant: .liveness,
                 faults: .network)
         case .removedMemberKept:
             Row(
-                summary: "what a removed member wrote stays", invariant: .strangers,
+                summary: "a removed member's entries are kept", invariant: .strangers,
                 faults: .network)
         default:
             Row(
@@ -239,53 +240,53 @@ extension PlantedBug {
         switch self {
         case .promiseNotDurable:
             Row(
-                summary: "a promise is kept in memory alone", invariant: .honesty,
+                summary: "a promise is not persisted", invariant: .honesty,
                 faults: .process)
         case .promiseRecordedAfterItsAck:
             Row(
-                summary: "an ack leaves before its promise is on disk", invariant: .honesty,
+                summary: "an ack is sent before its promise is on disk", invariant: .honesty,
                 faults: .disk)
         case .quorumWordBeforeItsDisk:
             Row(
-                summary: "a member ends its claim before its disk has it",
+                summary: "a member sends the end of its claim before it is on disk",
                 invariant: .certificates, policy: .quorum, faults: [.process, .disk])
         case .doneAnsweredAsRefused:
             Row(
-                summary: "a command begins before its stamps are on disk, and is then denied",
+                summary: "a command runs before its stamps are on disk, then reports failure",
                 invariant: .refused, faults: [.process, .disk])
         case .ceilingNotReserved:
             Row(
                 summary: "the clock's ceiling is never written", invariant: .honesty,
                 faults: .process)
         case .noticeSentTwice:
-            Row(summary: "a loss is told twice", invariant: .notices, faults: .network)
+            Row(summary: "a loss is reported twice", invariant: .notices, faults: .network)
         case .noticeNotSent:
-            Row(summary: "a loss is not told", invariant: .notices, faults: .network)
+            Row(summary: "a loss is not reported", invariant: .notices, faults: .network)
         case .actionOutOfOrder:
             Row(
-                summary: "actions that come together are told newest first", invariant: .actions,
+                summary: "batched actions are delivered newest first", invariant: .actions,
                 faults: .network)
         case .actionTwice:
-            Row(summary: "an action is told twice", invariant: .actions, faults: .none)
+            Row(summary: "an action is delivered twice", invariant: .actions, faults: .none)
         case .beaconReplayAccepted:
             Row(
-                summary: "a beacon that was heard before is a sign of life", invariant: .beacons,
+                summary: "a replayed beacon counts as a sign of life", invariant: .beacons,
                 faults: .network)
         case .unprovenInstanceHeard:
             Row(
-                summary: "a beacon of a run that no link has shown is a sign of life",
+                summary: "a beacon of an unproven instance counts as a sign of life",
                 invariant: .beacons, faults: [.network, .process])
         case .orphanJudgedFromOwnHearingOnly:
             Row(
-                summary: "relayed beacons are no signs of life", invariant: .orphans,
+                summary: "relayed beacons are ignored", invariant: .orphans,
                 faults: .network)
         case .suspendUnnoticed:
             Row(
-                summary: "the clock that is read stands still in a suspend",
+                summary: "the monotonic clock stops during a suspend",
                 invariant: .unverified, faults: .process)
         default:
             Row(
-                summary: "who hears nobody shows locks as held", invariant: .savePermission,
+                summary: "a node that hears nobody shows locks as held", invariant: .savePermission,
                 faults: .network)
         }
     }

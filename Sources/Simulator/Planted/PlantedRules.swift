@@ -2,7 +2,7 @@ internal import Newsroom
 internal import Replication
 
 extension PlantedBug {
-    /// The production rules, but for the one that is wrong, if the bug is one of them.
+    /// Returns the production rules, with one rule replaced if this bug is a wrong rule.
     func rules(of policy: LockPolicy) -> LockRules {
         var rules = policy.rules
         switch self {
@@ -54,13 +54,13 @@ extension PlantedBug {
         return rules
     }
 
-    /// The claims of the highest term.
+    /// Returns the claims of the highest term.
     private static func newest(_ contenders: [Contender]) -> [Contender] {
         let term = contenders.map(\.claim.term).max()
         return contenders.filter { $0.claim.term == term }
     }
 
-    /// Lets certificates count that should not.
+    /// Makes the rules accept invalid certificates for which `isEnough` returns true.
     private func forgive(
         _ rules: inout LockRules, _ isEnough: @escaping @Sendable (Int, Int) -> Bool
     ) {
@@ -72,7 +72,8 @@ extension PlantedBug {
         }
     }
 
-    /// Lets certified held claims, or all other promised ones, stand in nobody's way.
+    /// Makes voters ignore conflicting claims: the certified held ones if `tenures` is true,
+    /// otherwise all other promised ones.
     private func overlook(_ rules: inout LockRules, tenures: Bool) {
         let judge = rules.judge
         rules.judge = { state, claim, configuration in
@@ -94,7 +95,8 @@ extension PlantedBug {
 }
 
 extension Simulation {
-    /// Whether a node permits a save under a claim; with some bugs its answer is wrong.
+    /// Returns whether a node permits a save under a claim. Some planted bugs make the result
+    /// wrong.
     func permits(
         _ article: ArticleID, _ claim: StampID, revision copy: Text? = nil, on state: NewsroomState
     ) -> Bool {

@@ -1,9 +1,9 @@
-/// Looks for planted bugs.
+/// Searches for seeds that detect planted bugs.
 public enum PlantedSearch {
-    /// The first seed at which a planted bug is found as it should be, and how it shows.
+    /// Returns the first seed that detects a planted bug, with the violation.
     ///
-    /// A seed counts only if what is found wrong is the bug's own invariant, and if nothing is
-    /// wrong in the same run without the bug.
+    /// A seed counts only if it violates the bug's own invariant, and the same run passes without
+    /// the bug.
     public static func find(
         _ bug: PlantedBug, seeds: ClosedRange<UInt64>
     ) -> (seed: UInt64, violation: Violation)? {

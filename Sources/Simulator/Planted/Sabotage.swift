@@ -6,7 +6,7 @@ internal import Wire
 typealias Sabotage = Middleware<NewsroomState, Action, Effect>
 
 extension Simulation {
-    /// What makes a node behave as if it had the planted bug.
+    /// Returns the middleware that makes a node behave as if it had the planted bug.
     func sabotage(of host: Host) -> [Sabotage] {
         switch bug {
         case .ackTwiceInATerm: [Simulation.acknowledgingAll]
@@ -23,14 +23,14 @@ extension Simulation {
         }
     }
 
-    /// What nodes verify with: Ed25519, or what stands in for it; with its bug, nothing does.
+    /// The nodes' signature verifier: Ed25519 or its substitute, or none if that bug is planted.
     var verifier: any SignatureVerifier {
         if options.signatures == .ed25519 { return Ed25519Verifier() }
         return bug == .unverifiedEntries ? NoVerifier() : KeyedHash()
     }
 
-    /// Reads an envelope, leaving out what the node knows; with some bugs nothing, for they take in
-    /// what is old.
+    /// Decodes an envelope and skips the statements that the node already knows. Bugs that accept
+    /// old statements skip nothing.
     func decode(
         _ envelope: [UInt8], _ process: Process, from sender: Sender
     ) throws(WireError) -> Message {
@@ -40,7 +40,7 @@ extension Simulation {
         }
     }
 
-    /// Acknowledges every claim that comes, besides what the store promises.
+    /// Acknowledges every incoming claim, even if the store has promised the term to another.
     private static var acknowledgingAll: Sabotage {
         { state, action, next in
             var effects = next(action)
@@ -56,7 +56,7 @@ extension Simulation {
         }
     }
 
-    /// Takes a promise for written as soon as it is handed to the disk.
+    /// Treats a promise as durable as soon as its write is submitted.
     private static func trustingTheDisk() -> Sabotage {
         let disk = TrustedDisk()
         return { _, action, next in
@@ -78,7 +78,7 @@ extension Simulation {
         }
     }
 
-    /// A monotonic clock that does not count the time of a suspend.
+    /// Simulates a monotonic clock that stops during a suspend.
     private static func sleepingClock() -> Sabotage {
         let clock = StoppedClock()
         return { state, action, next in
@@ -92,7 +92,7 @@ extension Simulation {
         }
     }
 
-    // MARK: What a node gives out
+    // MARK: Outgoing effects
 
     private static func giving(_ change: @escaping (Effect) -> [Effect]) -> Sabotage {
         { _, action, next in next(action).flatMap(change) }
@@ -119,18 +119,18 @@ extension Simulation {
     }
 }
 
-/// How long a clock stood still, in milliseconds.
+/// The total time for which a clock was stopped, in milliseconds.
 private final class StoppedClock {
     var slept: Int64 = 0
 }
 
-/// A disk that is believed to have what it was given.
+/// The writes that a node wrongly treats as durable.
 private final class TrustedDisk {
     var trusted: UInt64 = 0
     var pending: [Record] = []
 }
 
-/// Takes any bytes for a signature.
+/// A verifier that accepts any signature.
 struct NoVerifier: SignatureVerifier {
     func verify(
         _ signature: [UInt8], over content: [UInt8], by member: MemberID
@@ -158,7 +158,7 @@ extension Effect {
         return .write(write, kept.isEmpty ? [.memory(.savesImported)] : kept)
     }
 
-    /// The disk's refusal, told as if nothing had been done.
+    /// The effect, with a disk error changed to report that the command had no effect.
     fileprivate var deniedIfRefused: Effect {
         guard case .answer(let request, .diskRefused) = self else { return self }
         return .answer(request, .diskRefused(isDone: false))

@@ -16,7 +16,8 @@ final class ArticleStore {
         try? Text("\(revisions[article] ?? 0)", limit: NewsroomLimits.revisionBytes)
     }
 
-    /// The token that a claim would have to exceed; nil if the store accepts the claim.
+    /// Returns the token that the claim would have to exceed, or nil if the store accepts the
+    /// claim.
     func fence(against claim: Claim) -> LamportStamp? {
         guard let fence = fences[claim.article], fence != claim.id,
             fence.lamport >= claim.id.lamport
@@ -24,7 +25,7 @@ final class ArticleStore {
         return fence.lamport
     }
 
-    /// Saves a text, and gives its revision.
+    /// Saves a text and returns its revision.
     func save(under claim: Claim) -> Text? {
         fences[claim.article] = claim.id
         revisions[claim.article, default: 0] += 1

@@ -8,12 +8,12 @@ final class OfficeEditor {
         let article: ArticleID
         /// She has been at her desk on a healthy network ever since she claimed it.
         var isUninterrupted = true
-        /// How many losses her daemon had reported by then.
+        /// The number of losses that her daemon had reported before the claim.
         let earlierLosses: Int
     }
 
     let host: Host
-    /// From when on the office's network is healthy; nil while it is not.
+    /// Since when the office network has been healthy. Nil while it is unhealthy.
     var healthyFrom: Instant? = Instant(microseconds: 0)
 
     private unowned let simulation: Simulation
@@ -22,7 +22,7 @@ final class OfficeEditor {
     private var random: SplitMix64
     private var work: Work?
     private var isInOffice = false
-    /// Counts the times that she sat down or stood up, so that an old timer ends.
+    /// Increments whenever she sits down or stands up, which cancels older timers.
     private var sittings = 0
 
     init(_ simulation: Simulation, host: Host, store: ArticleStore, seed: UInt64) {
@@ -74,7 +74,7 @@ final class OfficeEditor {
 
     private func tryToSave(_ current: Work) {
         let article = current.article
-        // The CMS tells her when the text has changed under her, and she reloads it.
+        // The CMS notifies her when the text has changed, and she reloads it.
         let copy = store.revision(of: article)
         simulation.dispatch(.checked(article, revision: copy), to: host)
         guard let verdict = host.process?.ask({ $0.check(article, nil, revision: copy) }) else {
@@ -89,7 +89,8 @@ final class OfficeEditor {
         simulation.observe(isHealthy ? .triesToSave(host, refusal: refusal) : .pauses(host))
     }
 
-    /// Acts on a verdict; gives the refusal, unless she may save or has rightly lost the article.
+    /// Acts on a verdict. Returns the refusal, or nil if she may save or has legitimately lost the
+    /// article.
     private func respond(to verdict: Verdict, _ current: Work, _ copy: Text?) -> String? {
         let article = current.article
         switch verdict {
@@ -104,7 +105,7 @@ final class OfficeEditor {
             return nil
         case .staleCopy(_, let last):
             if case .unknown? = host.process?.ask({ $0.status(ofCopy: copy, of: article) }) {
-                // Her text is the newest, and its saver is away.
+                // Her text is the newest, and the member who saved it is away.
                 simulation.ask(.release(article, revision: copy), host)
                 work = nil
             }

@@ -1,16 +1,16 @@
 internal import Newsroom
 internal import Replication
 
-/// Five ordinary days in a small office. People arrive one by one, close their lids for lunch, log
-/// out or shut down, open the laptop at home, and take days off. At night everything is off.
+/// Five ordinary days in a small office. Editors arrive one by one, close their laptops for lunch,
+/// log out or shut down, work from home, and take days off. At night everything is off.
 ///
-/// A day lasts 100 simulated seconds, and the night is a leap of all clocks.
+/// A day lasts 100 simulated seconds. At night all clocks jump forward.
 final class WorkingWeek {
     private let simulation: Simulation
     private var random: SplitMix64
     private var editors: [OfficeEditor] = []
     private var atHome: Set<Int> = []
-    /// A machine that hears the others, and that nobody hears.
+    /// The machine that receives packets but whose own packets are all dropped, if any.
     private var unheard: Int?
     /// The days off that each editor has left.
     private var daysOff: [Int] = []
@@ -135,7 +135,7 @@ final class WorkingWeek {
 
     private func silence(_ host: Int?) {
         unheard = host
-        simulation.trace.note(simulation.now, host, host == nil ? "all are heard" : "is unheard")
+        simulation.trace.note(simulation.now, host, host == nil ? "unmuted all" : "is muted")
         // Failed dials are repeated after a pause, so the office needs a moment to recover.
         let healthy = host == nil ? simulation.now + .seconds(5) : nil
         for editor in editors { editor.healthyFrom = healthy }
@@ -154,7 +154,7 @@ final class WorkingWeek {
         simulation.roadsChanged()
     }
 
-    // MARK: Drawing
+    // MARK: Scheduling and randomness
 
     private func at(_ seconds: Double, _ act: @escaping (WorkingWeek) -> Void) {
         simulation.later(.milliseconds(Int64(seconds * 1_000))) { [weak self] in

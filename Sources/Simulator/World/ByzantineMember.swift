@@ -2,28 +2,29 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// How a member breaks the rules. It has its key, so all that it says is well signed.
+/// The misbehavior of a Byzantine member. It has a valid key, so its messages are correctly signed.
 struct ByzantineMember {
     enum Kind: CaseIterable {
-        /// It signs two different writes of one version, and sends each to some.
+        /// Signs two different entries with the same version, and sends each to some peers.
         case fork
-        /// Its stamps and terms run ahead, in steps that a clock follows and in others.
+        /// Inflates its stamps and terms, by steps both within and beyond the limit that a clock
+        /// accepts.
         case inflate
-        /// Its stamps are of the past.
+        /// Uses stamps from the past.
         case backdate
-        /// It says some things to some only.
+        /// Sends some messages to only some peers.
         case withhold
         case flood
-        /// It says of itself and of others what changes nothing, and would be kept for ever.
+        /// Sends useless facts, which peers would keep forever without a quota.
         case babble
-        /// It leaves articles that it invents to its colleagues.
+        /// Gives invented articles to its colleagues.
         case shower
-        /// It passes on nothing that others claim, and says that this was all.
+        /// Omits other members' claims when it relays, and reports the delta as complete.
         case omit
-        /// It speaks of runs and versions of others that never were.
+        /// Reports instances and versions of other members that never existed.
         case invent
 
-        /// Whether it lies only where nobody signs: what it says for itself is true.
+        /// Whether it lies only in unsigned data, while its own signed entries stay correct.
         var isTrueToItself: Bool { self == .omit || self == .invent }
     }
 
@@ -35,15 +36,15 @@ extension Simulation {
     func corrupt(_ host: Host, using random: inout SplitMix64) {
         let kind = ByzantineMember.Kind.allCases.randomElement(using: &random) ?? .withhold
         host.misconduct = ByzantineMember(kind: kind, random: SplitMix64(seed: random.next()))
-        // What a relay said wrong must do no harm, though it is never begun anew.
+        // A relay's lies must be harmless even if the relay is never restarted.
         host.hasMisbehaved = !kind.isTrueToItself
-        trace.note(now, host.index, "begins to \(kind)")
+        trace.note(now, host.index, "misbehaves: \(kind)")
         if kind == .flood { flood(host, left: 40) }
         if kind == .shower { shower(host) }
         if kind == .babble { babble(host) }
     }
 
-    /// What a host really says where its store wants to say `message`.
+    /// Returns the messages that a host actually sends when its store emits `message`.
     func said(_ message: Message, by host: Host, to link: LinkID?) -> [Message] {
         guard var misconduct = host.misconduct else { return [message] }
         defer { host.misconduct = misconduct }
@@ -76,7 +77,7 @@ extension Simulation {
         }
     }
 
-    /// The message with this host's own claims made anew and signed again.
+    /// Returns the message with the host's own claims modified and signed again.
     func twisted(
         _ message: Message, _ host: Host, _ random: inout SplitMix64,
         _ change: (Claim, inout SplitMix64) -> Claim
@@ -96,7 +97,7 @@ extension Simulation {
             })
     }
 
-    /// Bursts of claims of articles that nobody knows, and of kinds of a later version.
+    /// Sends bursts of claims for unknown articles, and entries of kinds from a later version.
     private func flood(_ host: Host, left: Int) {
         guard left > 0, host.misconduct != nil else { return }
         later(.milliseconds(50)) { [weak self] in
@@ -125,7 +126,7 @@ extension Simulation {
         }
     }
 
-    /// More facts than are kept of any editor.
+    /// Sends more facts than an editor's quota allows.
     private func babble(_ host: Host) {
         guard let process = host.process else { return }
         let facts = (0..<3 * NewsroomLimits.factsOfEditor).map { place in
@@ -138,7 +139,7 @@ extension Simulation {
         }
     }
 
-    /// Bytes that mean nothing, from a stranger, from a member's sealed datagrams, or over a link.
+    /// Sends meaningless bytes as a raw datagram, in a member's sealed datagram, and over a link.
     func sendGarbage(from host: Host, to other: Host, using random: inout SplitMix64) {
         var bytes = (0..<Int.random(in: 0...1_300, using: &random)).map { _ in
             UInt8.random(in: .min ... .max, using: &random)
@@ -162,7 +163,7 @@ extension Simulation {
 }
 
 extension HistoryChange {
-    /// The same change, of whose claim one byte is another.
+    /// A copy of the change with one byte of its claim altered.
     fileprivate var forged: HistoryChange {
         var content = statement.content
         content[content.count - 1] ^= 1
@@ -173,7 +174,7 @@ extension HistoryChange {
 }
 
 extension Claim {
-    /// The same claim with other numbers or another note.
+    /// Returns a copy of the claim with a different stamp, term or note.
     func with(
         lamport: LamportStamp? = nil, term: Term? = nil, note: String? = nil
     ) -> Claim {

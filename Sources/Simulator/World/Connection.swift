@@ -9,10 +9,10 @@ final class Connection {
         var other: Side { self == .dialler ? .acceptor : .dialler }
     }
 
-    /// What travels, in order.
+    /// A unit of data on the connection. Segments arrive in order.
     enum Segment {
         case frame([UInt8])
-        /// The other side closed it.
+        /// The other side closed the connection.
         case end
     }
 
@@ -22,9 +22,10 @@ final class Connection {
         let run: Int
         let link: LinkID
         var isOpen = true
-        /// Nothing arrives at this end before this: TCP keeps the order.
+        /// The arrival time of the latest segment. TCP preserves order, so no new segment arrives
+        /// earlier.
         var lastArrival = Instant(microseconds: 0)
-        /// What the network could not bring to this end yet.
+        /// The segments that the network could not deliver to this end yet.
         var stalled: [Segment] = []
     }
 
@@ -37,7 +38,7 @@ final class Connection {
         set { ends[side.rawValue] = newValue }
     }
 
-    /// Takes the stalled segments out.
+    /// Removes and returns the stalled segments.
     func takeStalled(_ side: Side) -> [Segment] {
         defer { self[side].stalled = [] }
         return self[side].stalled

@@ -1,13 +1,13 @@
-/// Which ways between machines carry nothing. Datagrams and TCP fail apart from each other, as
-/// where a switch drops multicast or a firewall drops connections.
+/// The network paths between machines that are cut. Datagrams and TCP fail independently, as when a
+/// switch drops multicast or a firewall drops connections.
 struct Connectivity {
     private var count = 0
     private var datagramsCut: [Bool] = []
     private var streamsCut: [Bool] = []
     private(set) var isAnyCut = false
-    /// The machines behind another router than the office's.
+    /// The machines that are behind a home router instead of the office's.
     private var atHome: Set<Int> = []
-    /// When a way was last cut or mended, or a machine fell asleep or woke up.
+    /// When a path was last cut or restored, or a machine slept or woke.
     var lastChange = Instant(microseconds: 0)
 
     mutating func grow(to count: Int) {
@@ -22,7 +22,7 @@ struct Connectivity {
         streamsCut = datagramsCut
     }
 
-    /// Cuts one way from one machine to another.
+    /// Cuts the path from one machine to another, in that direction only.
     mutating func cut(from: Int, to: Int, datagrams: Bool = true, streams: Bool = true) {
         isAnyCut = true
         if datagrams { datagramsCut[from * count + to] = true }
@@ -38,7 +38,8 @@ struct Connectivity {
         streamsCut[from * count + to] = false
     }
 
-    /// Whether all ways are what they were for some seconds: what could pass has passed.
+    /// Returns whether all paths have been unchanged for long enough that pending traffic has
+    /// arrived.
     func hasRested(_ now: Instant) -> Bool { now - lastChange > .seconds(4) }
 
     func carriesDatagrams(from: Host, to: Host) -> Bool {
@@ -46,7 +47,7 @@ struct Connectivity {
             && (!isAnyCut || !datagramsCut[from.index * count + to.index])
     }
 
-    /// TCP needs both ways.
+    /// Returns whether TCP works between two machines, which requires both directions.
     func carriesStreams(_ one: Host, _ other: Host) -> Bool {
         guard one.isReachable && other.isReachable else { return false }
         return !isAnyCut

@@ -1,23 +1,23 @@
 package import Newsroom
 package import Replication
 
-/// What a machine's database holds, as values: the tables of Storage, with the same rules for what
-/// replaces what. A test holds the two against each other.
+/// A machine's database as a value. It models the tables of `Storage`, with the same replacement
+/// rules. A test compares the two.
 package struct Disk: Equatable {
     private struct StoredNotice: Equatable {
         let notice: Notice
-        /// Rises with each notice: of one time, the later one is the newer.
+        /// A sequence number that orders notices with the same time.
         let place: UInt64
         var isSeen: Bool
     }
 
     private struct Contact: Equatable {
         let member: MemberID
-        /// Rises with every contact.
+        /// A sequence number that increases with every contact.
         let place: UInt64
     }
 
-    /// What a daemon starts from, as far as it is kept as it is read.
+    /// The parts of the boot state that are stored in the form in which they are read.
     private var stored = Boot(
         member: MemberID(.zero), newsroom: NewsroomID(of: FactID(.zero)), facts: [])
     private var factIDs: Set<FactID> = []
@@ -31,16 +31,16 @@ package struct Disk: Equatable {
     private var memory = StoredMemory()
     private var lastPlace: UInt64 = 0
 
-    /// How long it is remembered that a notice was seen.
+    /// How long a seen notice is retained.
     package static let seenNotices = Span.days(30)
 
     package init(facts: [Fact], newsroomKey: NewsroomKey?) {
         apply(facts.map { .fact($0) } + (newsroomKey.map { [.newsroomKey($0)] } ?? []))
     }
 
-    /// Carries out one transaction, whole or not at all.
+    /// Applies one transaction atomically.
     ///
-    /// - Returns: false, having written nothing, when it would break a promise that is kept.
+    /// - Returns: False, with nothing written, if the transaction would break a stored promise.
     @discardableResult
     package mutating func apply(_ records: [Record]) -> Bool {
         guard let promises = promises(after: records) else { return false }
@@ -120,7 +120,7 @@ package struct Disk: Equatable {
 
     // MARK: Promises
 
-    /// The promises once these records are written; nil if one of them breaks another.
+    /// Returns the promises after these records are written, or nil if two promises conflict.
     private func promises(after records: [Record]) -> [ArticleID: [Term: StampID]]? {
         var promises = stored.promises
         for record in records {
@@ -133,7 +133,8 @@ package struct Disk: Equatable {
         return promises
     }
 
-    /// Of the terms beyond the cap each claimant's newest stays: its claim may still stand.
+    /// Drops the oldest terms above the limit, but keeps each claimant's newest, whose claim may
+    /// still stand.
     private static func pruned(_ terms: [Term: StampID]) -> [Term: StampID] {
         guard terms.count > NewsroomLimits.promisedTerms else { return terms }
         let newest = terms.keys.sorted().suffix(NewsroomLimits.promisedTerms)
@@ -145,8 +146,8 @@ package struct Disk: Equatable {
 
     // MARK: Notices
 
-    /// Keeps the newest notices of each kind, and seen ones no longer than their time; the
-    /// time is the one at which the daemon last said it was alive.
+    /// Keeps the newest seen and unseen notices, and drops seen ones after their retention period.
+    /// The current time is taken from the daemon's last `alive` record.
     private mutating func pruneNotices() {
         let now = stored.lastAlive?.millisecondsSinceEpoch ?? 0
         let oldest = WallTime(
@@ -189,27 +190,27 @@ package struct Disk: Equatable {
         return boot
     }
 
-    /// Whether the disk keeps this promise, or has kept it and outlived its use.
+    /// Returns whether the disk has this promise, or had it and pruned it as obsolete.
     func keeps(_ article: ArticleID, _ term: Term, _ claim: StampID) -> Bool {
         guard let terms = stored.promises[article] else { return false }
         if let promised = terms[term] { return promised == claim }
-        // Gone with the cap, under a newer one of the same claimant.
+        // Pruned at the limit in favor of a newer promise to the same claimant.
         return terms.count >= NewsroomLimits.promisedTerms
             && terms.contains { $0.key > term && $0.value.member == claim.member }
     }
 
     func ownClaim(_ article: ArticleID) -> Claim? { ownClaims[article] }
 
-    /// Whether this own action is kept, or was and is older than the window.
+    /// Returns whether the node's own action is stored, or was stored and has left the window.
     func holds(_ action: StampID) -> Bool {
         ownActions[action.lamport] != nil
             || ownActions.count >= NewsroomLimits.actionWindow
                 && ownActions.keys.min().map { action.lamport < $0 } ?? false
     }
 
-    /// Whether a loss of this claim is on disk, seen or not.
+    /// Returns whether a loss notice for this claim is on disk, seen or not.
     func holdsNotice(of claim: StampID) -> Bool { notices[claim] != nil }
 
-    /// Whether an unseen answer to the question of this stamp is on disk.
+    /// Returns whether an unseen answer to the ask with this stamp is on disk.
     func holdsAnswer(to question: LamportStamp) -> Bool { answers[question] != nil }
 }

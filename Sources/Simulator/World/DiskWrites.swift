@@ -1,9 +1,9 @@
 internal import Newsroom
 internal import Replication
 
-// What daemons write: it takes its time, fails, and may be the last that a machine does.
+// Simulated disk writes, which take time, can fail, and can coincide with a crash.
 extension Simulation {
-    /// Hands the disk all that waits, unless it is busy.
+    /// Starts a transaction with all queued records, unless the disk is busy.
     func beginWrite(_ host: Host, _ process: Process) {
         guard let records = process.writes.begin() else { return }
         process.transaction = records
@@ -20,18 +20,18 @@ extension Simulation {
         }
         let records = process.transaction.filter(isKept)
         if happens(rates.writeCrashes) {
-            // The power fails at this very write: it is on the disk whole, or not at all.
+            // The power fails during this write, which reaches the disk either whole or not at all.
             if Bool.random(using: &random) { host.disk.apply(records) }
-            trace.note(now, host.index, "crashes at a write")
+            trace.note(now, host.index, "crashes during a write")
             return crash(host)
         }
         let isWritten = !happens(rates.diskRefusals) && host.disk.apply(records)
         dispatch(process.writes.end(isWritten: isWritten), to: host)
-        // What was refused goes along with the next write.
+        // Records of a failed write are retried with the next write.
         if isWritten && host.process === process { beginWrite(host, process) }
     }
 
-    /// Some planted bugs keep in memory alone what a disk must have.
+    /// Returns whether the record reaches the disk. Some planted bugs keep it only in memory.
     private func isKept(_ record: Record) -> Bool {
         switch record {
         case .ceiling: bug != .ceilingNotReserved

@@ -1,18 +1,18 @@
 internal import Newsroom
 internal import Replication
 
-/// The people: each works for a while, then asks the daemon of its machine for something. A few
-/// articles are wanted by everybody.
+/// The simulated editors. Each pauses for a random time, then sends a command to her daemon. All
+/// editors compete for a few articles.
 final class Editors {
     private unowned let simulation: Simulation
     private var random: SplitMix64
     let articles: [ArticleID]
     private let pause: Int64
     private var isWorking = true
-    /// Machines that have not joined yet, by their place in the newsroom's list.
+    /// The machines that have not joined yet, by index in the newsroom's identities.
     private var late: [Int]
 
-    /// - Parameter late: who joins in the course of the run.
+    /// - Parameter late: The indices of the machines that join during the run.
     init(_ simulation: Simulation, seed: UInt64, late: [Int]) {
         self.simulation = simulation
         self.late = late
@@ -22,12 +22,12 @@ final class Editors {
         pause = [300, 2_000, 8_000].randomElement(using: &random) ?? 2_000
     }
 
-    /// The editor of a machine begins to work.
+    /// Starts the editor of a machine.
     func employ(_ host: Host) {
         let next = Int64.random(in: 1...(2 * pause), using: &random)
         simulation.later(.milliseconds(next)) { [weak self] in
             guard let self, isWorking else { return }
-            // Whoever is joining has no daemon yet that could be asked.
+            // A machine that is still joining cannot accept commands yet.
             if host.isRunning, host.process?.state.keyring.newsroomKey != nil { act(host) }
             employ(host)
         }
@@ -35,7 +35,7 @@ final class Editors {
 
     func goHome() { isWorking = false }
 
-    /// All who are to join do so within this time, whatever else the others do.
+    /// Schedules all remaining machines to join within `seconds`, regardless of other activity.
     func welcomeAll(within seconds: Int64) {
         for _ in late {
             let next = Int64.random(in: 1...seconds * 1_000, using: &random)
@@ -45,7 +45,8 @@ final class Editors {
         }
     }
 
-    /// Who decides about members: where they vote, one of the admins, so that something happens.
+    /// Returns the host that issues a membership command. Under `quorum` it is an admin, so that
+    /// the command has an effect.
     private func decider(_ host: Host) -> Host {
         guard simulation.options.policy == .quorum else { return host }
         let admins = simulation.newsroomHosts.filter {
@@ -66,11 +67,12 @@ final class Editors {
         case 95: remove(decider(host))
         case 96: rekey(host)
         case 97: inviteTwo(host)
-        default: break  // reads, and is not heard of
+        default: break  // The editor only reads.
         }
     }
 
-    /// Whoever holds something gives it back and says what it saved last; others try, too.
+    /// Releases one of the host's articles with its last revision. A host that holds nothing tries
+    /// to release an article anyway.
     private func releaseSomething(_ host: Host) {
         let held = host.process?.state.locks.map(\.claim).filter { $0.member == host.member }
         guard let claim = held?.randomElement(using: &random) else {
@@ -80,14 +82,15 @@ final class Editors {
         ask(.release(claim.article, revision: revision), host)
     }
 
-    /// Mostly the founder's work; others ask, too, and are told that they may not.
+    /// Requests a promotion to admin. Usually only the founder succeeds, and other members are
+    /// refused.
     private func grant(_ host: Host) {
         if let other = simulation.hosts.randomElement(using: &random) {
             ask(.grant(other.member), host)
         }
     }
 
-    /// Somebody leaves the newsroom for good; a few always stay.
+    /// Removes a random member, unless only a few are left.
     private func remove(_ host: Host) {
         guard let state = host.process?.state, state.roster.members.count > 3,
             simulation.options.policy == .quorum || Int.random(in: 0..<3, using: &random) == 0,
@@ -96,7 +99,7 @@ final class Editors {
         ask(.remove(other), host)
     }
 
-    /// Somebody's machine was stolen, and its editor goes on on another one under a fresh key.
+    /// Simulates a stolen machine: its editor continues on another machine with a new key.
     private func rekey(_ host: Host) {
         guard let state = host.process?.state, state.roster.members.count > 3,
             let other = state.roster.orderedIDs.randomElement(using: &random)
@@ -104,13 +107,13 @@ final class Editors {
         if let successor = simulation.rekey(other, by: host, using: &random) { come(successor) }
     }
 
-    /// An admin invites a colleague, and somebody else gets hold of the code, too.
+    /// Simulates a leaked invite: two machines receive the same code.
     private func inviteTwo(_ host: Host) {
         let joiners = simulation.invite(2, by: host, using: &random) { .invite($0) }
         for joiner in joiners { come(joiner) }
     }
 
-    /// A new machine is started, sooner or later.
+    /// Starts a new machine after a random delay.
     private func come(_ joiner: Host) {
         simulation.later(.milliseconds(.random(in: 0...20_000, using: &random))) { [weak self] in
             guard let self, isWorking else { return }
@@ -127,7 +130,7 @@ final class Editors {
         ask(.emit(type, Array(repeating: 0x2e, count: length)), host)
     }
 
-    /// A colleague's new machine comes with the code of an invite, and knows nothing else.
+    /// Starts a new machine that has only an invite code.
     private func join() {
         guard let index = late.popLast() else { return }
         let founded = simulation.founded
@@ -141,7 +144,7 @@ final class Editors {
 
     private func ask(_ command: Command, _ host: Host) { simulation.ask(command, host) }
 
-    /// The first article is wanted as often as all others together.
+    /// Returns a random article. The first is chosen at least half of the time.
     private func article() -> ArticleID {
         Bool.random(using: &random)
             ? articles[0] : articles.randomElement(using: &random) ?? articles[0]

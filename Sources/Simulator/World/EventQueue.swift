@@ -1,8 +1,7 @@
 internal import HeapModule
 internal import Newsroom
 
-/// The future: what will happen, in the order of time, and at one time in the order in which it was
-/// planned.
+/// The scheduled events, ordered by time and then by the order in which they were scheduled.
 struct EventQueue {
     private struct Slot: Comparable {
         let at: Instant
@@ -24,7 +23,7 @@ struct EventQueue {
         heap.insert(Slot(at: instant, sequence: sequence, occurrence: occurrence))
     }
 
-    /// Takes out the next occurrence, if it is not after `end`.
+    /// Removes and returns the next event, unless it is after `end`.
     mutating func next(until end: Instant) -> (at: Instant, occurrence: Occurrence)? {
         guard let first = heap.min, first.at <= end else { return nil }
         let slot = heap.removeMin()
@@ -32,17 +31,17 @@ struct EventQueue {
     }
 }
 
-/// Something that will happen to a host.
+/// An event that is scheduled for a host.
 enum Occurrence {
-    /// A running daemon looks at its clock.
+    /// A running daemon's timer fires.
     case tick(Host, run: Int)
-    /// A datagram reaches a network card.
+    /// A datagram reaches a network interface.
     case datagram([UInt8], from: Endpoint, to: Host)
-    /// Something reaches the end of a connection.
+    /// A segment reaches one end of a connection.
     case segment(Connection, Connection.Side, Connection.Segment)
-    /// The disk has done the next transaction of a run.
+    /// The disk finishes a run's current transaction.
     case written(Host, run: Int)
-    /// Anything rarer.
+    /// Any less frequent event.
     case task(() -> Void)
 }
 

@@ -1,38 +1,38 @@
 internal import Newsroom
 
-/// How badly the network and the disks do, drawn once a seed. Rates are of a thousand.
+/// The fault rates of the network and the disks, drawn once per seed. Rates are per thousand.
 struct FaultRates {
     /// Multicast datagrams lost.
     var loss = 0
-    /// Multicast datagrams that come twice.
+    /// Multicast datagrams delivered twice.
     var duplication = 0
-    /// Multicast datagrams of which a bit is flipped.
+    /// Multicast datagrams with one bit flipped.
     var flips = 0
-    /// Multicast datagrams cut short.
+    /// Multicast datagrams truncated.
     var truncation = 0
-    /// How much longer a datagram may take: they overtake each other.
+    /// The maximum delay of a datagram. Varying delays reorder datagrams.
     var jitter = Delay.microseconds(250)
-    /// Datagrams that take up to a minute.
+    /// Datagrams delayed by up to a minute.
     var stragglers = 0
-    /// TCP segments that are lost and sent again after some time.
+    /// TCP segments lost and retransmitted after a delay.
     var retransmission = 0
-    /// How long a transaction takes at the most.
+    /// The maximum duration of a transaction.
     var diskDelay = Delay.milliseconds(4)
-    /// How long a transaction takes at the least, if the most is not less.
+    /// The minimum duration of a transaction, capped at `diskDelay`.
     var leastDiskDelay = Delay.microseconds(500)
-    /// Transactions that the disk refuses.
+    /// Transactions that fail.
     var diskRefusals = 0
-    /// Transactions at which the machine crashes, before or after.
+    /// Transactions during which the machine crashes, before or after the commit.
     var writeCrashes = 0
-    /// Parts per million of a clock's drift, either way.
+    /// The maximum clock drift in either direction, in parts per million.
     var drift: Int64 = 0
-    /// Whether multicast and mDNS arrive at all.
+    /// Whether multicast and mDNS are delivered at all.
     var isMulticastOn = true
 
-    /// Nothing goes wrong beyond what a good LAN does.
+    /// The rates of a healthy LAN.
     static let calm = FaultRates()
 
-    /// Draws the rates of a seed.
+    /// Returns random rates for the given kinds of fault.
     static func drawn(_ faults: FaultKinds, using random: inout SplitMix64) -> FaultRates {
         var rates = FaultRates()
         func pick<Value>(_ values: [Value], _ random: inout SplitMix64) -> Value {
@@ -58,12 +58,12 @@ struct FaultRates {
     }
 }
 
-/// What may go wrong in a run.
+/// The kinds of fault that a run can inject.
 public struct FaultKinds: OptionSet, Hashable, Sendable {
-    /// One bit a kind.
+    /// A bit mask with one bit per kind.
     public let rawValue: Int
 
-    /// A set by its bits.
+    /// Creates a set from a bit mask.
     public init(rawValue: Int) { self.rawValue = rawValue }
 
     /// Loss, duplication, reordering, delays, replays, flipped bits, partitions of all shapes.
@@ -72,12 +72,13 @@ public struct FaultKinds: OptionSet, Hashable, Sendable {
     public static let process = FaultKinds(rawValue: 2)
     /// Crashes at a write, slow and full disks.
     public static let disk = FaultKinds(rawValue: 4)
-    /// Old disks put back, disks cloned with their key, strangers on the same network.
+    /// Disks restored from old copies, disks cloned with their key, and another newsroom on the
+    /// same network.
     public static let identity = FaultKinds(rawValue: 8)
-    /// Members that do not follow the rules, and members of a later version.
+    /// Members that violate the protocol, and members that run a later version.
     public static let byzantine = FaultKinds(rawValue: 16)
-    /// Nothing.
+    /// No faults.
     public static let none: FaultKinds = []
-    /// Everything.
+    /// All kinds of fault.
     public static let all: FaultKinds = [.network, .process, .disk, .identity, .byzantine]
 }

@@ -2,9 +2,9 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-// Lies that a signature, or a look at what was signed, gives away.
+// Forgeries that a node can detect by checking a signature or the signed content.
 extension Simulation {
-    /// The message without what others claim; a delta's range stays.
+    /// Returns the message without other members' claims. Each delta keeps its version range.
     func withoutOthersClaims(_ message: Message, _ host: Host) -> Message {
         func rest(_ entries: [NewsroomEntry]) -> [NewsroomEntry] {
             entries.filter { entry in
@@ -24,8 +24,8 @@ extension Simulation {
         }
     }
 
-    /// Now and then a delta of another member that brings nothing: of a run that never was, or of
-    /// the newest one up to a version that was never written.
+    /// Occasionally returns an empty delta for another member. It names either an instance that
+    /// never existed, or a version of the newest instance that was never written.
     func inventedHeader(by host: Host, using random: inout SplitMix64) -> NewsroomDelta? {
         let others = hosts.filter { $0.newsroom == host.newsroom && $0.member != host.member }
         guard Int.random(in: 0..<4, using: &random) == 0,
@@ -38,11 +38,11 @@ extension Simulation {
             from: .zero, upTo: isOfKnownRun ? Version(1 << 40) : .zero, entries: [])
     }
 
-    /// Some claims in other members' names, under what is no signature of their keys, in this
-    /// host's own datagrams and links.
+    /// Sends claims in other members' names, with invalid signatures, over this host's own
+    /// datagrams and links.
     func forge(from host: Host, using random: inout SplitMix64) {
         guard host.isRunning, let process = host.process else { return }
-        trace.note(now, host.index, "forges")
+        trace.note(now, host.index, "forges claims")
         for _ in 0..<5 {
             guard let entry = forged(by: host, process.state, &random) else { return }
             multicast(.entries([entry]), from: host)

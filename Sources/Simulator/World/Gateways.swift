@@ -1,9 +1,10 @@
 internal import Newsroom
 internal import Replication
 
-// Routers, and what a daemon learns by probing its network.
+// Simulated routers and network probes.
 extension Simulation {
-    /// The network of a machine. Every home has the office's subnet, as most routers' defaults do.
+    /// Returns a machine's network. Every home uses the office's subnet, as is common with default
+    /// router settings.
     func network(of host: Host) -> NetworkID? {
         let gateway = connectivity.isAtHome(host.index) ? "home-\(host.index)" : "office"
         guard hasRouters, let subnet = try? Text("10.0.0.0/16", limit: NewsroomLimits.networkBytes),
@@ -38,7 +39,7 @@ extension Simulation {
         }
     }
 
-    /// Carries a machine to its editor's home, which it notices.
+    /// Moves a machine to its editor's home network and notifies its daemon.
     func carryHome(_ host: Host) {
         connectivity.moveHome(host.index)
         isolate(host)

@@ -3,39 +3,39 @@ internal import Redux
 internal import Replication
 internal import Wire
 
-/// A machine of the newsroom: a key, a disk and clocks that outlive its daemon's runs.
+/// A simulated machine, whose key, disk and clocks persist across runs of its daemon.
 final class Host {
     let index: Int
     let newsroom: NewsroomID
     let identity: Wire.Identity
     private(set) var signer: Signer
-    /// What a newcomer holds.
+    /// The invite with which a new machine joins.
     private(set) var invitation: HeldInvite?
-    /// Where it is reached.
+    /// The machine's network address.
     let endpoint: Endpoint
     var disk: Disk
     var clock: HostClock
-    /// What happened to the locks, if the run is about that.
+    /// The journal of lock changes, if the run simulates history.
     var journal: HostJournal?
-    /// The daemon's run, if one is running.
+    /// The running daemon, if any.
     var process: Process?
-    /// Counts the daemon's runs.
+    /// The number of times that the daemon has started.
     var runs = 0
-    /// The power is on: the network card answers.
+    /// Whether the machine is powered on, so that its network interface responds.
     var isOn = true
-    /// The lid is closed.
+    /// Whether the machine is suspended.
     var isAsleep = false
-    /// The daemon was told of this sleep, and is told of its end.
+    /// Whether the daemon was notified of this sleep, and so will be notified of the wake.
     var isSleepAnnounced = false
-    /// What was written to this disk was undone by putting an older copy back, or its key runs on
-    /// another machine, too: what it promised is not in its hands any more.
+    /// Whether the disk was restored from an older copy, or the key also runs on another machine.
+    /// Such a host cannot guarantee its promises.
     var isTainted = false
-    /// The articles of which something was on its way to the disk when the last run ended.
+    /// The articles that had unwritten claims when the last run ended.
     var unwritten: Set<ArticleID> = []
-    /// How it breaks the rules, if it does.
+    /// The host's Byzantine behavior, if any.
     var misconduct: ByzantineMember?
-    /// It has broken the rules: only a new run lets the others forget it, and what its editor was
-    /// told is of no interest.
+    /// Whether the host has violated the protocol. Only a restart clears its bad entries from its
+    /// peers, and notices to its editor are not checked.
     var hasMisbehaved = false
 
     init(
@@ -53,36 +53,36 @@ final class Host {
 
     var member: MemberID { identity.member }
 
-    /// Hands a code to a machine that is to join.
+    /// Gives an invite code to a machine that will join.
     func invite(as names: Names, with code: JoinCode, signer: Signer) {
         invitation = code.invitation(of: identity, names: names)
         self.signer = signer
     }
 
-    /// A daemon runs and is not asleep.
+    /// Whether a daemon is running and the machine is awake.
     var isRunning: Bool { process != nil && !isAsleep }
 
-    /// Whether the network card answers at all.
+    /// Whether the network interface responds.
     var isReachable: Bool { isOn && !isAsleep }
 
-    /// It follows the rules, as far as it can.
+    /// Whether the host currently follows the protocol, as far as it can.
     var isHonest: Bool { misconduct == nil }
 
     static let port: UInt16 = 7947
 }
 
-/// One run of a daemon: the production store and packets, and the shell's bookkeeping.
+/// One run of a daemon: the production store and packet codec, and the state of their I/O.
 final class Process {
     let run: Int
     let store: Store<NewsroomReducer>
     var packets: PacketCodec
     var ends: [LinkID: (connection: Connection, side: Connection.Side)] = [:]
     var writes = WriteQueue()
-    /// The transaction that the disk is busy with.
+    /// The transaction that is being written.
     var transaction: [Record] = []
-    /// What editors asked for, until it is answered.
+    /// The commands that have not been answered yet.
     var waiting: [RequestID: Command] = [:]
-    /// Datagrams that came while the machine slept: what the kernel keeps for the daemon.
+    /// The datagrams that the kernel buffered for the daemon while the machine slept.
     private var unread: [(packet: [UInt8], endpoint: Endpoint)] = []
     private var requests: UInt64 = 0
     private var lastLink: UInt64 = 0
@@ -95,10 +95,10 @@ final class Process {
 
     var state: NewsroomState { _read { yield store.state } }
 
-    /// What `question` makes of the state, without a copy of it.
+    /// Returns the result of `question` on the state, without copying the state.
     func ask<Answer>(_ question: (NewsroomState) -> Answer) -> Answer { store.ask(question) }
 
-    /// Has the packets follow the store.
+    /// Updates the packet codec with the store's roster, instance and key.
     func follow() {
         packets.follow(
             roster: state.facts.rosterDigest, state.roster.orderedIDs, instance: state.instance,
@@ -106,7 +106,7 @@ final class Process {
             at: state.now.monotonic)
     }
 
-    /// More than this finds no room in the kernel.
+    /// The capacity of the kernel's receive buffer, in datagrams.
     private static let mostUnread = 64
 
     func keepUnread(_ packet: [UInt8], from endpoint: Endpoint) {
@@ -119,7 +119,7 @@ final class Process {
         return unread
     }
 
-    /// The articles whose claims wait for the disk.
+    /// The articles whose claims are not on disk yet.
     var unwritten: Set<ArticleID> {
         var articles: Set<ArticleID> = []
         for case .ownClaim(let claim, _) in writes.pending { articles.insert(claim.article) }

@@ -2,10 +2,10 @@ package import Newsroom
 internal import Replication
 package import Wire
 
-/// A machine's journal as a value: the tables of Storage's journal, with the same rules for what
-/// replaces what. A test holds the two against each other.
+/// A machine's journal as a value. It models the journal tables of `Storage`, with the same
+/// replacement rules. A test compares the two.
 package struct HostJournal {
-    /// What an entry tells. That is kept once, however often the claim is written again.
+    /// The change that an entry records. It is stored once, however often the claim is rewritten.
     struct Change: Hashable {
         let article: ArticleID
         let claim: StampID
@@ -20,20 +20,20 @@ package struct HostJournal {
         }
     }
 
-    /// How long a real journal keeps a change, unless its daemon was told otherwise.
+    /// The default retention period of a real journal.
     static let keeping = Span.days(90)
 
     private let number: UInt64
     private let newsroom: NewsroomID
     private let verifier: any SignatureVerifier
-    /// In the order in which they came: the place of each is its index, counted from 1.
+    /// The entries in arrival order. An entry's place is its index plus one.
     private(set) var entries: [JournalEntry] = []
     private var marks: [UInt64] = []
     private var knownMarks: Set<UInt64> = []
     private var indices: [Change: Int] = [:]
     private var cursors: [MemberID: JournalCursor] = [:]
 
-    /// An empty journal.
+    /// Creates an empty journal.
     package init(number: UInt64, newsroom: NewsroomID, verifier: any SignatureVerifier) {
         self.number = number
         self.newsroom = newsroom
@@ -42,7 +42,7 @@ package struct HostJournal {
 
     func holds(_ change: Change) -> Bool { indices[change] != nil }
 
-    /// Does a task; gives what came of it, or nil for a task that has no answer.
+    /// Performs a task and returns its result, or nil if the task has none.
     package mutating func carryOut(_ task: JournalTask) -> JournalAnswer? {
         switch task {
         case .note(let changes):
@@ -99,7 +99,8 @@ package struct HostJournal {
         }
     }
 
-    /// Keeps an entry that tells something new, or tells it better than the one that is kept.
+    /// Stores an entry that is new or takes precedence over the stored one. Returns whether it was
+    /// stored.
     private mutating func adopt(_ fresh: JournalEntry) -> Bool {
         guard let index = indices[Change(fresh)] else {
             insert(fresh)
@@ -125,7 +126,7 @@ package struct HostJournal {
 }
 
 extension Simulation {
-    /// Has a machine's journal do a task, if it keeps one.
+    /// Passes a task to the machine's journal, if it has one.
     func carryOut(_ task: JournalTask, of host: Host, _ process: Process) {
         guard let answer = host.journal?.carryOut(task) else { return }
         tell(answer, to: host, process, after: .milliseconds(2))

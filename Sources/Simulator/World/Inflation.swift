@@ -2,10 +2,10 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// A member that drives the newsroom's clock and the terms of articles towards the end of the
-/// numbers, where no token could rise any more.
+/// A Byzantine member that pushes the Lamport clock and the terms towards their maximum, where
+/// tokens could no longer rise.
 extension Simulation {
-    /// The message with this host's claims and beacons ahead of what it knows.
+    /// Returns the message with inflated stamps in the host's own claims and beacons.
     func inflated(
         _ message: Message, _ host: Host, _ random: inout SplitMix64
     ) -> Message {
@@ -31,7 +31,8 @@ extension Simulation {
             })
     }
 
-    /// Some steps are within what one word may do, some far beyond, and some go to the very end.
+    /// Returns a stamp ahead of `clock`: within the limit for one message, far beyond it, or at the
+    /// maximum.
     private static func ahead(
         of clock: LamportStamp, _ random: inout SplitMix64
     ) -> LamportStamp {

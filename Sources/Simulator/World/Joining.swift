@@ -2,11 +2,11 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-// Machines that join in the course of a run, with a code that an admin's daemon made.
+// Machines that join during a run, with a code from an admin's daemon.
 extension Simulation {
-    /// Has an admin invite, by the command that `inviting` makes of the invite's terms; gives so
-    /// many machines that hold the code, each with a key of its own, their daemons off. None where
-    /// the admin's daemon did not sign the invite at once. Its disk may still refuse it.
+    /// Sends an admin the command that `inviting` builds, and returns `joiners` stopped machines
+    /// that hold the code, each with its own key. Returns none if the admin's daemon did not sign
+    /// the invite immediately. The invite's disk write can still fail.
     func invite(
         _ joiners: Int, by admin: Host, using random: inout SplitMix64,
         _ inviting: (Invite) -> Command
@@ -30,7 +30,8 @@ extension Simulation {
         }
     }
 
-    /// Has an admin give a member's editor a fresh key; gives the machine that goes on with it.
+    /// Asks an admin to replace a member's key, and returns the machine that continues with the new
+    /// key.
     func rekey(_ member: MemberID, by admin: Host, using random: inout SplitMix64) -> Host? {
         invite(1, by: admin, using: &random) { .rekey(member, $0) }.first
     }

@@ -2,10 +2,10 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Stands in for Ed25519 where a run is about other things: a hash of the content under a key that
-/// only the simulation knows. Sixty times as fast, and nobody in the simulation forges it.
+/// A substitute for Ed25519 in runs that do not test signatures: a keyed hash of the content. It is
+/// sixty times as fast, and no simulated attacker forges it.
 struct KeyedHash: SignatureVerifier {
-    /// The 64 bytes that are `member`'s signature over `content`.
+    /// Returns `member`'s 64-byte signature over `content`.
     func signature(over content: [UInt8], by member: MemberID) -> [UInt8] {
         let words = hash(content, member)
         var bytes = [UInt8](repeating: 0, count: WireLimits.signatureBytes)
@@ -32,15 +32,16 @@ struct KeyedHash: SignatureVerifier {
 }
 
 extension KeyedHash: KeySealing {
-    /// Stands in for HPKE, which draws the system's randomness: the secret under a pad that
-    /// follows from the context, which names the recipient. Nobody in the simulation looks for it.
+    /// A deterministic substitute for HPKE, which uses system randomness. It XORs the secret with a
+    /// pad derived from the context, which names the recipient. No simulated attacker tries to
+    /// break it.
     func seal(_ secret: Bytes32, context: [UInt8], to sealingKey: Bytes32) -> [UInt8]? {
         let pad = signature(over: context, by: MemberID(.zero))
         return zip(secret.bytes, pad).map { $0 ^ $1 }
     }
 
-    /// The secret, if the context is the one that it was sealed in; else other bytes, which no
-    /// commitment fits.
+    /// Returns the secret if `context` is the one used to seal it. Otherwise returns bytes that
+    /// match no commitment.
     func open(_ sealed: [UInt8], context: [UInt8]) -> Bytes32? {
         Bytes32(sealed).flatMap { seal($0, context: context, to: .zero) }.flatMap { Bytes32($0) }
     }

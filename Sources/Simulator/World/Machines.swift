@@ -3,9 +3,9 @@ internal import Redux
 internal import Replication
 internal import Wire
 
-// Machines start, stop, sleep and find each other.
+// Starting, stopping, suspending and discovering machines.
 extension Simulation {
-    /// Starts a host's daemon from what its disk holds.
+    /// Starts a host's daemon from the state on its disk.
     func start(_ host: Host) {
         guard host.process == nil else { return }
         host.isOn = true
@@ -48,7 +48,7 @@ extension Simulation {
         discover(host)
     }
 
-    /// Ends a host's daemon without a word; the kernel closes its connections.
+    /// Kills a host's daemon without a goodbye message. The kernel closes its connections.
     func crash(_ host: Host) {
         guard let process = host.process else { return }
         trace.note(now, host.index, "crashes")
@@ -60,10 +60,10 @@ extension Simulation {
         }
     }
 
-    /// The machine loses its power: nobody tells its peers.
+    /// Cuts a machine's power. Its peers are not notified.
     func cutPower(_ host: Host) {
         guard let process = host.process else { return }
-        trace.note(now, host.index, "loses its power")
+        trace.note(now, host.index, "loses power")
         host.unwritten = process.unwritten
         host.process = nil
         host.isOn = false
@@ -71,7 +71,7 @@ extension Simulation {
         roadsChanged()
     }
 
-    /// Ends a host's daemon as a service manager does.
+    /// Stops a host's daemon gracefully, as a service manager does.
     func stop(_ host: Host) {
         guard let process = host.process, !host.isAsleep else { return }
         dispatch(.stopping, to: host)
@@ -80,7 +80,7 @@ extension Simulation {
         }
     }
 
-    /// Tells the daemon that its machine is about to sleep, as logind does.
+    /// Notifies the daemon that its machine is about to sleep, as logind does.
     func announceSleep(_ host: Host) {
         guard host.isRunning else { return }
         host.isSleepAnnounced = true
@@ -94,7 +94,7 @@ extension Simulation {
         roadsChanged()
     }
 
-    /// - Parameter leap: how much longer the sleep was by the host's own clocks.
+    /// - Parameter leap: The extra milliseconds that the sleep lasted by the host's own clocks.
     func wake(_ host: Host, leap: Int64 = 0) {
         guard host.isAsleep else { return }
         trace.note(now, host.index, "wakes up, \(leap) ms later")
@@ -114,7 +114,7 @@ extension Simulation {
         breakDeadConnections(of: host)
     }
 
-    /// Nothing passes between a machine and all others.
+    /// Cuts all paths between a machine and the others.
     func isolate(_ host: Host) {
         for other in hosts where other !== host {
             connectivity.cut(from: host.index, to: other.index)
@@ -123,13 +123,13 @@ extension Simulation {
         roadsChanged()
     }
 
-    /// A machine notices that its network is another one, as when its carrier is lost.
+    /// Notifies the daemon that its network changed, as when the carrier is lost.
     func changeNetwork(of host: Host) {
         if host.isRunning { dispatch(.networkChanged, to: host) }
     }
 
-    /// Members were removed before anybody else could agree to it, and no majority of the voters is
-    /// left: somebody fetches the founder's paper.
+    /// Sets new voters with the recovery code if removals have left no majority of the current
+    /// voters.
     func recoverVoters() {
         for host in newsroomHosts {
             guard let state = host.process?.state, let voters = state.votersToRecover,
@@ -144,8 +144,8 @@ extension Simulation {
 
     // MARK: mDNS
 
-    /// A daemon and the others hear of each other, where multicast passes; and again, as mDNS
-    /// announces and asks again when an interface comes back.
+    /// Makes a daemon and its peers discover each other where multicast works. Repeats
+    /// periodically, because mDNS announces and queries again when an interface comes back.
     private func discover(_ host: Host) {
         let run = host.runs
         later(options.discoveryPeriod) { [weak self] in

@@ -1,7 +1,7 @@
 internal import Replication
 
-/// A fast 64-bit hash of words and bytes, the same in every process (Swift's own is seeded
-/// differently in each). The step is that of wyhash: a 128-bit product, folded.
+/// A fast 64-bit hash of integers and bytes. Unlike Swift's `Hasher`, it gives the same result in
+/// every process. The mixing step is wyhash's folded 128-bit product.
 struct Mixer {
     private(set) var value: UInt64
 
@@ -40,7 +40,7 @@ struct Mixer {
         }
     }
 
-    /// The hash of what was mixed so far and `bytes`.
+    /// Returns the hash of the input so far followed by `bytes`, without changing the mixer.
     func mixing(_ bytes: [UInt8]) -> UInt64 {
         var copy = self
         copy.mix(bytes)

@@ -1,7 +1,7 @@
 internal import Newsroom
 internal import Replication
 
-/// What goes wrong, a step every few seconds.
+/// Injects a random fault every few seconds.
 final class Nemesis {
     private unowned let simulation: Simulation
     private var random: SplitMix64
@@ -47,18 +47,19 @@ final class Nemesis {
         }
     }
 
-    /// Does something after so many milliseconds, unless the faults are over by then.
+    /// Runs `act` after `milliseconds`, unless the faults have stopped by then.
     private func later(_ milliseconds: Int64, _ act: @escaping (Nemesis) -> Void) {
         simulation.later(.milliseconds(milliseconds)) { [weak self] in
             if let self, isAtWork { act(self) }
         }
     }
 
-    /// The faults stop: all that can be mended is, and every member's machine runs, clones as well.
+    /// Stops injecting faults, repairs what can be repaired, and starts every member's machine,
+    /// including clones.
     func end() {
         isAtWork = false
         simulation.rates = .calm
-        // Without multicast nobody finds whoever it has no address of.
+        // Without multicast, nodes can only find peers whose addresses they know.
         simulation.rates.isMulticastOn =
             !simulation.options.knowsAddresses || Int.random(in: 0..<3, using: &random) > 0
         simulation.connectivity.heal()
@@ -68,7 +69,7 @@ final class Nemesis {
             if !isMember(host) { simulation.crash(host) }
         }
         for host in simulation.hosts where isMember(host) {
-            // Whoever was just told to stop is started anew: the faults are over.
+            // Restart a daemon that was in the middle of stopping.
             let isStopping = host.process?.state.isStopping ?? false
             if host.hasMisbehaved || isStopping { simulation.crash(host) }
             simulation.start(host)
@@ -76,10 +77,10 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// Whether machines share a key.
+    /// Whether any machines share a key.
     var hasClones: Bool { simulation.hosts.contains(where: isTwin) }
 
-    /// Somebody has heeded the warning: of each key one machine is left, whichever came first.
+    /// Stops all but the first machine of each key, as an admin would after the warning.
     func removeClones() {
         for host in simulation.hosts where isTwin(host) { simulation.crash(host) }
     }
@@ -112,9 +113,9 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// One-way deafness, and neighbourhoods that are not transitive.
+    /// Cuts random paths, which creates one-way and non-transitive connectivity.
     private func cutOneWays() {
-        note("cut single ways")
+        note("cut random paths")
         simulation.connectivity.heal()
         for from in simulation.hosts.indices {
             for to in simulation.hosts.indices
@@ -126,21 +127,21 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// Every other time the machine is carried to another network, and notices.
+    /// Isolates a machine. Half of the time it moves to another network and detects the change.
     private func isolate() {
         let host = someHost
         let isCarried = simulation.now.microseconds % 2 == 0
-        note("\(isCarried ? "carry away" : "isolate") node \(host.index)")
+        note("\(isCarried ? "relocate" : "isolate") node \(host.index)")
         if isCarried { simulation.carryHome(host) } else { simulation.isolate(host) }
     }
 
     private func dropMulticast() {
-        note("multicast is dropped between some")
+        note("multicast is dropped between some nodes")
         cutSome(datagrams: true, streams: false)
     }
 
     private func dropStreams() {
-        note("connections are dropped between some")
+        note("connections are dropped between some nodes")
         cutSome(datagrams: false, streams: true)
     }
 
@@ -154,7 +155,7 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// Cuts all ways one by one, and mends them in another order (FoundationDB's swizzle).
+    /// Cuts all paths one by one, then restores them in a different order (FoundationDB's swizzle).
     private func swizzle() {
         note("swizzle")
         var ways = simulation.hosts.indices.flatMap { from in
@@ -182,7 +183,7 @@ final class Nemesis {
         simulation.roadsChanged()
     }
 
-    /// Somebody sends recorded packets again, of any age, to everyone.
+    /// Replays recorded packets of any age to every machine.
     private func replay() {
         for _ in 0..<Int.random(in: 1...20, using: &random) {
             guard let packet = simulation.sample.packets.randomElement(using: &random) else {
@@ -195,7 +196,7 @@ final class Nemesis {
         note("replay")
     }
 
-    /// One side of a connection loses it, and the other does not know.
+    /// Drops one side of a connection, possibly without notifying the other side.
     private func reset() {
         let host = someHost
         guard let process = host.process, host.isRunning,
@@ -229,14 +230,14 @@ final class Nemesis {
         if Bool.random(using: &random) { simulation.announceSleep(host) }
         simulation.sleep(host)
         let seconds = [1, 4, 7, 30, 60].randomElement(using: &random) ?? 1
-        // By its own clocks it may have slept for much longer.
+        // By the machine's own clocks, the sleep can be much longer.
         let days = [0, 0, 0, 1, 6, 8, 30].randomElement(using: &random) ?? 0
         later(Int64(seconds) * 1_000) {
             $0.simulation.wake(host, leap: Int64(days) * 86_400_000)
         }
     }
 
-    /// The whole newsroom closes for a night or a month.
+    /// Suspends every machine for between a night and a month.
     private func sleepAll() {
         // Two absences of six days make a tombstone older than the horizon.
         let days = [1, 3, 6, 6, 8, 30].randomElement(using: &random) ?? 1
@@ -265,7 +266,7 @@ final class Nemesis {
         simulation.rates.diskRefusals = 1_000
         let pause = Int64.random(in: 500...15_000, using: &random)
         if Bool.random(using: &random) {
-            // One machine begins anew before there is room.
+            // Restart one machine while the disks are still full.
             let host = someHost
             later(pause / 3) {
                 guard $0.isMember(host), host.process != nil else { return }
@@ -283,14 +284,14 @@ final class Nemesis {
             copies[host.index] = host.disk
             return note("the disk of node \(host.index) is copied")
         }
-        note("an old disk of node \(host.index) is put back")
+        note("an old disk of node \(host.index) is restored")
         simulation.crash(host)
         simulation.taint(host)
         host.disk = copy
         simulation.start(host)
     }
 
-    /// The same disk, key included, in another machine.
+    /// Copies a disk, including its key, to a new machine.
     private func clone() {
         let host = someHost
         guard isMember(host), host.runs > 0, simulation.hosts.count < SimulatorLimits.hosts else {
@@ -307,12 +308,12 @@ final class Nemesis {
 
     // MARK: Members
 
-    /// A member turns bad; at most a minority does.
+    /// Makes a member Byzantine, unless another already is.
     private func corrupt() {
         let bad = simulation.hosts.filter { !$0.isHonest }.count
         let host = someHost
         guard isMember(host), host.isHonest, bad == 0 else { return }
-        note("node \(host.index) turns bad")
+        note("node \(host.index) becomes Byzantine")
         simulation.corrupt(host, using: &random)
     }
 
@@ -324,8 +325,8 @@ final class Nemesis {
 }
 
 extension Simulation {
-    /// What was written to a disk was undone, or its key is in two machines: what it promised is
-    /// not in its hands any more.
+    /// Marks a key's hosts as unable to guarantee their promises, because a disk was restored or
+    /// cloned.
     func taint(_ host: Host) {
         for other in hosts where other.member == host.member { other.isTainted = true }
         observe(.tainted(host))

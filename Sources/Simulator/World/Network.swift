@@ -2,7 +2,7 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// Packets and bytes that a run has sent.
+/// Counters of the packets and bytes sent in a run.
 struct Traffic {
     var datagrams: UInt64 = 0
     var datagramBytes: UInt64 = 0
@@ -11,13 +11,13 @@ struct Traffic {
     var dials: UInt64 = 0
 }
 
-/// Datagrams that somebody on the network recorded, to send them again at any age.
+/// The datagrams that an eavesdropper recorded, to replay them at any later time.
 struct PacketSample {
     var isOn = false
     private(set) var packets: [(bytes: [UInt8], from: Endpoint)] = []
     private var seen = 0
 
-    /// A uniform sample of all packets so far, within a cap.
+    /// Adds a packet to a bounded, uniform sample of all packets so far.
     mutating func record(_ bytes: [UInt8], from: Endpoint, using random: inout SplitMix64) {
         guard isOn else { return }
         seen += 1
@@ -73,7 +73,7 @@ extension Simulation {
 
     func receive(_ packet: [UInt8], from endpoint: Endpoint, on host: Host) {
         guard let process = host.process else { return }
-        // The kernel had it before the machine fell asleep, the daemon has not.
+        // The kernel received the packet before the sleep, but the daemon has not read it.
         if host.isAsleep { return process.keepUnread(packet, from: endpoint) }
         do throws(WireError) {
             let envelope = try process.packets.open(packet, ownInstance: process.state.instance)
@@ -143,7 +143,7 @@ extension Simulation {
             traffic.frames += 1
             traffic.frameBytes += UInt64(frame.count)
             if happens(rates.flips / 10) {
-                // TLS ends a connection whose bytes were changed.
+                // TLS closes a connection whose bytes were corrupted.
                 later(.milliseconds(1)) { [weak self] in self?.reset(connection) }
             }
             send(.frame(frame), on: connection, from: side)
@@ -201,9 +201,9 @@ extension Simulation {
         }
     }
 
-    // MARK: Ends
+    // MARK: Closing connections
 
-    /// Closes a link from this side, once what was sent on it is out.
+    /// Closes a link from this side, after the data already sent on it.
     func close(_ link: LinkID, of host: Host) {
         guard let process = host.process, let (connection, side) = process.ends[link] else {
             return
@@ -216,7 +216,7 @@ extension Simulation {
         }
     }
 
-    /// This side is closed; the other learns of it if the connectivity let it.
+    /// Closes this side. The other side is notified if the network allows.
     func finish(_ connection: Connection, _ side: Connection.Side) {
         guard connection[side].isOpen else { return }
         connection[side].isOpen = false
@@ -224,7 +224,7 @@ extension Simulation {
         send(.end, on: connection, from: side)
     }
 
-    /// This side notices that the connection is no more.
+    /// Reports the loss of the connection to this side.
     private func down(_ connection: Connection, _ side: Connection.Side) {
         let end = connection[side]
         guard end.isOpen else { return }
@@ -237,7 +237,8 @@ extension Simulation {
         dispatch(.linkDown(end.link), to: end.host)
     }
 
-    /// A machine loses one of its connections; the other side learns of it, or stays half open.
+    /// Drops one of a machine's connections. The other side is notified, or stays half open if
+    /// `isSilent` is true.
     func lose(_ link: LinkID, of host: Host, isSilent: Bool) {
         guard let (connection, side) = host.process?.ends[link] else { return }
         down(connection, side)
@@ -250,8 +251,8 @@ extension Simulation {
         down(connection, .acceptor)
     }
 
-    /// After a change of the connectivity: stalled segments go on, or TCP begins to lose its
-    /// patience.
+    /// Updates the connections after a connectivity change: delivers stalled segments, or starts
+    /// the TCP timeout.
     func roadsChanged() {
         connectivity.lastChange = now
         for host in hosts {
@@ -288,8 +289,8 @@ extension Simulation {
         down(connection, side)
     }
 
-    /// A machine that woke up, or a network that came back: what the other side has given up, or
-    /// what died with the other machine's power, is answered with a reset.
+    /// Resets the connections that the other side has closed or lost in a power cut, as happens
+    /// when a machine wakes or the network returns.
     func breakDeadConnections(of host: Host) {
         guard let process = host.process else { return }
         for link in process.ends.keys.sorted() {

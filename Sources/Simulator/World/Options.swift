@@ -1,39 +1,39 @@
 public import Newsroom
 
-/// All that a run follows from.
+/// The parameters that fully determine a run.
 public struct Options: Sendable {
-    /// Everything that is drawn follows from it.
+    /// The seed for all random choices.
     public var seed: UInt64
-    /// The machines that are members at the beginning; nil draws 3 to 8.
+    /// The number of initial members. Nil picks 3 to 8 at random.
     public var nodes: Int?
-    /// How long things go wrong; nil draws half a minute to two minutes.
+    /// The duration of the fault phase. Nil picks 15, 30 or 60 seconds at random.
     public var minutes: Double?
-    /// The rule that decides locks.
+    /// The lock policy.
     public var policy: LockPolicy
-    /// What may go wrong.
+    /// The kinds of fault to inject.
     public var faults: FaultKinds
-    /// A bug to plant, which the run is to find.
+    /// A planted bug that the run should detect.
     public var bug: PlantedBug?
     /// How statements are signed.
     public var signatures = Signatures.keyedHash
-    /// Whether programs open and close sessions, too. A seed is another run with them.
+    /// Whether programs also open and close sessions. This changes the run of a seed.
     public var hasSessions = false
-    /// Whether editors wait in line, ask, answer and give, too. A seed is another run with them.
+    /// Whether editors also wait in line, ask, answer and give. This changes the run of a seed.
     public var hasLines = false
-    /// Whether editors type, save and fail to save, too. It needs sessions and lines.
+    /// Whether editors also type, save and fail to save. This implies `hasSessions` and `hasLines`.
     public var hasWriters = false
-    /// Whether daemons keep journals and compare them, too. A seed is another run with them.
+    /// Whether daemons also keep and sync journals. This changes the run of a seed.
     public var hasHistory = false
-    /// Whether the first members joined under format 1. A seed is another run then.
+    /// Whether the first members joined under format 1. This changes the run of a seed.
     public var isUpgraded = false
-    /// Whether to play an ordinary working week instead of a bad day.
+    /// Whether to simulate an ordinary working week instead of injecting faults.
     public var isWorkingWeek = false
-    /// Whether daemons begin with everybody's address.
+    /// Whether each daemon starts with the addresses of all others.
     var knowsAddresses = false
-    /// How often mDNS says again who is there.
+    /// The interval between mDNS announcements.
     var discoveryPeriod = Delay.seconds(5)
 
-    /// A run of this seed.
+    /// Creates the options for a seed.
     public init(seed: UInt64, policy: LockPolicy = .advisory, faults: FaultKinds = .all) {
         self.seed = seed
         self.policy = policy
@@ -41,24 +41,24 @@ public struct Options: Sendable {
     }
 }
 
-/// How statements are signed in a run; facts always bear real signatures.
+/// The signature scheme for statements in a run. Facts always have real signatures.
 public enum Signatures: Sendable {
-    /// As in production.
+    /// Ed25519, as in production.
     case ed25519
-    /// By a keyed hash, sixty times as fast.
+    /// A keyed hash, which is sixty times as fast.
     case keyedHash
 }
 
-/// What was found wrong in a run.
+/// A violation of an invariant, found in a run.
 public struct Violation: Sendable, CustomStringConvertible {
-    /// What does not hold.
+    /// The violated invariant.
     public let invariant: Invariant
-    /// How it shows.
+    /// A description of the failure.
     public let what: String
-    /// When it was noticed, in milliseconds of the run.
+    /// When the violation was detected, in milliseconds from the start of the run.
     public let milliseconds: Int64
 
-    /// One line.
+    /// A one-line summary.
     public var description: String {
         "\(invariant.rawValue) at \(milliseconds) ms: \(what)"
     }
@@ -68,27 +68,27 @@ public struct Violation: Sendable, CustomStringConvertible {
 public enum Invariant: String, Sendable, CaseIterable {
     /// The same entries and facts give the same derived state.
     case sameState = "I1"
-    /// One holder an article, and a member.
+    /// An article has at most one holder, who is a member.
     case oneHolder = "I2"
-    /// No clock is behind what its node has taken in.
+    /// A node's clock is never behind an entry that it has accepted.
     case clocks = "clocks"
-    /// Quorum: one certificate a term, tenures do not overlap, tokens rise.
+    /// Under `quorum`, a term has one certificate, tenures do not overlap, and tokens rise.
     case certificates = "I3"
-    /// Quorum: all nodes agree on who votes, and in the end all members do.
+    /// Under `quorum`, all nodes agree on the voters, and eventually every member is a voter.
     case voters = "voters"
-    /// Advisory: one holder after heal, whose token beats every rival's.
+    /// Under `advisory`, a healed partition leaves one holder, whose token beats every rival's.
     case tokens = "I4"
-    /// No honest node says two things under one name, or breaks a promise.
+    /// No honest node signs two entries with one version, reuses a stamp or breaks a promise.
     case honesty = "I5"
     /// Removed and foreign keys change nothing and read nothing.
     case strangers = "I6"
-    /// Every loser is told once.
+    /// An editor who loses a lock gets exactly one notice.
     case notices = "I7"
-    /// What cannot be known is shown as unverified.
+    /// A claim that the node cannot confirm is shown as unverified.
     case unverified = "I8"
-    /// Nobody takes an orphan whose holder a reachable peer hears.
+    /// No node claims an orphan while a reachable peer hears the holder.
     case orphans = "I9"
-    /// All stays within its caps.
+    /// Memory and queues stay within their limits.
     case caps = "I10"
     /// A node permits a save only while it is connected or alone.
     case savePermission = "I12"
@@ -100,24 +100,24 @@ public enum Invariant: String, Sendable, CaseIterable {
     case reportedSaves = "saves"
     /// On a healthy network an editor is not kept from saving her article.
     case usefulness = "usefulness"
-    /// Once faults stop, all comes to rest in time.
+    /// Once faults stop, the nodes converge in time.
     case liveness = "liveness"
     /// The production rule agrees with the oracle.
     case oracle = "oracle"
-    /// Application actions come once, in order.
+    /// Application actions are delivered once, in order.
     case actions = "actions"
-    /// A session's claims go in time with it, and not before.
+    /// A session's claims are released on time, and not earlier.
     case sessions = "sessions"
-    /// Nobody who waits is lost, and nobody else gets what is left to one.
+    /// No waiter is lost, and an offered article goes only to its recipient.
     case lines = "lines"
-    /// Two machines with one key harm nobody else.
+    /// Two machines with one key do not affect other members.
     case clones = "clones"
-    /// No older copy is saved over what the last holder left.
+    /// No older copy overwrites the last holder's save.
     case revisions = "revisions"
-    /// What was answered as failed was not done.
+    /// A request that was reported as failed has no effect.
     case refused = "refused"
-    /// Only fresh beacons of a run that is known to be alive are signs of life.
+    /// Only fresh beacons from an instance that is proven live count as signs of life.
     case beacons = "beacons"
-    /// Every member's journal tells what any of them knows, with the evidence.
+    /// Every member's journal has each change that any member recorded, with its signature.
     case history = "history"
 }

@@ -1,17 +1,17 @@
 internal import Newsroom
 
-/// The programs beside the editors, two a machine, which may have one article open at once: each
-/// opens a session with the daemon, claims with it, and is closed, ends it, or comes back, also to
-/// a daemon that has restarted meanwhile.
+/// Simulated client programs, two per machine, which can have the same article open. Each opens a
+/// session and claims articles in it. It then disconnects, ends the session or reconnects, possibly
+/// after the daemon has restarted.
 final class Programs {
     private struct Tab {
         let id: SessionID
-        /// The daemon's run that it talked to last.
+        /// The daemon run to which the program last connected.
         var run: Int
         var isOpen: Bool
     }
 
-    /// One of the programs.
+    /// Identifies one program on one host.
     private struct Seat: Hashable {
         let host: Int
         let place: Int
@@ -23,14 +23,14 @@ final class Programs {
     private var tabs: [Seat: Tab] = [:]
     private var isWorking = true
 
-    /// - Parameter articles: what the editors work on, too.
+    /// - Parameter articles: The articles that the editors also work on.
     init(_ simulation: Simulation, seed: UInt64, articles: [ArticleID]) {
         self.simulation = simulation
         self.articles = articles
         random = SplitMix64(seed: seed ^ 0x7461_6273)
     }
 
-    /// The programs of a machine begin to work.
+    /// Starts the programs of a machine.
     func begin(on host: Host) {
         for place in 0..<2 { goOn(Seat(host: host.index, place: place), host) }
     }
@@ -44,7 +44,7 @@ final class Programs {
         }
     }
 
-    /// All programs are closed.
+    /// Closes all programs.
     func goHome() {
         isWorking = false
         for host in simulation.hosts {
@@ -57,7 +57,7 @@ final class Programs {
             return open(tabs[seat]?.id, seat, on: host)
         }
         guard tab.isOpen else {
-            // Mostly too late for what it held.
+            // Usually it reconnects too late to keep its claims.
             if Int.random(in: 0..<4, using: &random) == 0 { open(tab.id, seat, on: host) }
             return
         }
@@ -69,18 +69,19 @@ final class Programs {
         case 85..<92:
             tabs[seat] = nil
             simulation.ask(.endSession(tab.id), host)
-        default: break  // is read
+        default: break  // The editor only reads.
         }
     }
 
-    /// Half the time one that no editor wants: only sessions end its locks.
+    /// Returns a random article. Half of the time it is one that no editor uses, so only sessions
+    /// release it.
     private func article() -> ArticleID {
         let own = try? ArticleID("draft")
         let others = articles.randomElement(using: &random) ?? articles[0]
         return Bool.random(using: &random) ? own ?? others : others
     }
 
-    /// The same program again, or a new one.
+    /// Reopens the previous session or opens a new one.
     private func open(_ last: SessionID?, _ seat: Seat, on host: Host) {
         let isBack = Bool.random(using: &random)
         let new = SessionID(high: random.next(), low: random.next())

@@ -1,22 +1,22 @@
 internal import Newsroom
 internal import Replication
 
-/// What editors do beside claiming: each waits in line for a while or for good, asks, answers,
-/// gives what it has, and leaves the line again.
+/// The workload for the wait line. Each editor waits in line, temporarily or indefinitely, and also
+/// asks, answers, gives articles away and leaves the line.
 final class Queue {
     private unowned let simulation: Simulation
     private let articles: [ArticleID]
     private var random: SplitMix64
     private var isWorking = true
 
-    /// - Parameter articles: what the editors work on, too.
+    /// - Parameter articles: The articles that the editors also work on.
     init(_ simulation: Simulation, seed: UInt64, articles: [ArticleID]) {
         self.simulation = simulation
         self.articles = articles
         random = SplitMix64(seed: seed ^ 0x71_7565_7565)
     }
 
-    /// The editor of a machine begins to care who is next.
+    /// Starts the workload on a machine.
     func begin(on host: Host) {
         let pause = Int64.random(in: 200...6_000, using: &random)
         simulation.later(.milliseconds(pause)) { [weak self] in
@@ -64,8 +64,8 @@ final class Queue {
     private func ask(_ command: Command, _ host: Host) { simulation.ask(command, host) }
 }
 
-/// Impatient people and programs: some claim what they hear was left to somebody, in the same
-/// moment, and some ask again for what they wait for as soon as their daemon is back.
+/// Simulates impatient people and programs. Some claim an article as soon as it is offered to
+/// another member, and some repeat a wait request as soon as their daemon restarts.
 extension Queue: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard isWorking else { return }

@@ -2,12 +2,12 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// A member that gives its colleagues more than they can want: what they hold counts against their
-/// own caps, and is theirs for days.
+/// A Byzantine member that floods its colleagues with gifts. The gifts count against the
+/// recipients' own limits, and stay held for days.
 extension Simulation {
     private static let prefix = "shower-"
 
-    /// Leaves invented articles to one colleague after another, as if they had been its own.
+    /// Gives invented articles to one colleague after another, as if it had held them.
     func shower(_ host: Host) {
         later(.seconds(2)) { [weak self] in
             guard let self, host.isRunning, let state = host.process?.state,
@@ -36,7 +36,7 @@ extension Simulation {
         }
     }
 
-    /// How many of such articles a node holds, by who left them.
+    /// Returns how many of these gifts a node holds, by giver.
     static func showered(_ state: NewsroomState) -> [MemberID: Int] {
         var counts: [MemberID: Int] = [:]
         // order-free: counts
@@ -46,7 +46,7 @@ extension Simulation {
         {
             // order-free: counts
             for (giver, contender) in contest.contenders {
-                // Whoever was given it first may have left it to this one.
+                // The first recipient may have passed the article on to this node.
                 guard let offer = contender.claim.offer, offer.member == state.member,
                     offer.wish == nil
                 else { continue }

@@ -3,55 +3,58 @@ internal import Redux
 internal import Replication
 internal import Wire
 
-/// One seeded run of a whole newsroom in one process and one thread: the production store,
-/// reducers, replication and wire code of every node, on simulated machines, disks, clocks and
-/// connectivity.
+/// One seeded run of a whole newsroom in one process and one thread. It runs every node's
+/// production store, reducers, replication and wire code on simulated machines, disks, clocks and
+/// networks.
 ///
-/// Everything that happens follows from the options: one seed gives one trace, in any process. The
-/// models are FoundationDB's simulation (Zhou et al., SIGMOD 2021) and TigerBeetle's VOPR.
+/// The options determine every event, so a seed gives the same trace in any process. The design
+/// follows FoundationDB's simulation (Zhou et al., SIGMOD 2021) and TigerBeetle's VOPR.
 public final class Simulation {
     let options: Options
     let founded: TestNewsroom
     var rates = FaultRates.calm
-    /// How much daemons that start from now on keep of what is over.
+    /// The retention policy for daemons that start from now on.
     var keeping = Keeping()
     private(set) var hosts: [Host] = []
     private(set) var hostsByEndpoint: [Endpoint: Host] = [:]
-    /// The connectivity between machines that carry nothing.
+    /// The network paths that are cut.
     var connectivity = Connectivity()
     /// Whether networks have gateways that answer.
     var hasRouters = false
     private(set) var now = Instant(microseconds: 0)
     private var queue = EventQueue()
     var trace = Trace()
-    /// Draws of the network, the disks and the machines; editors and faults have their own.
+    /// The random source for the network, disks and machines. Editors and faults have their own.
     var random: SplitMix64
     private var checkers: [any Checker] = []
-    /// The facts that running daemons of the newsroom hold between them, and of which sets.
+    /// The cached result of `knownFacts`, with the digests of the fact sets from which it was
+    /// merged.
     private var pooled: (digests: [Bytes32], facts: FactSet)?
-    /// What was first found wrong.
+    /// The first violation found.
     public internal(set) var violation: Violation?
-    /// The actions that the stores of all nodes have taken in.
+    /// The number of actions reduced by all nodes' stores.
     public private(set) var actions: UInt64 = 0
     var traffic = Traffic()
-    /// What was read lately in each newsroom: the same bytes come to every node, and say the same.
+    /// Each newsroom's cache of recently verified statements. Its nodes share it, because they all
+    /// receive the same bytes.
     private var memories: [NewsroomID: VerifiedStatements] = [:]
-    /// The host whose entries, facts or locks may have changed by what the checkers are shown now.
+    /// The host whose entries, facts or locks the current observation may have changed.
     private(set) var changedHost: Host?
-    /// Datagrams that somebody recorded.
+    /// The datagrams recorded for replay.
     var sample = PacketSample()
-    /// Begins the record of a host's next run, if one is wanted.
+    /// Returns a recorder for a host's next run, or nil to record nothing.
     var recorder: (Host) -> Recorder<Action, KeyUse>? = { _ in nil }
-    /// What a node verifies with, where each is to do so for itself.
+    /// Returns a node's own verifier. If set, nodes do not share the verification cache.
     var verifierOfHost: ((Host, any SignatureVerifier) -> any SignatureVerifier)?
-    /// Editors look at what they are told.
+    /// Whether editors mark their notices as seen.
     var looksAtNotices = true
     /// The bug that was planted, if any.
     let bug: PlantedBug?
 
-    /// A newsroom whose machines are there, and off.
+    /// Creates a simulation with no running machines.
     ///
-    /// - Parameter founded: whose keys the machines hold; nil takes the one of the options' policy.
+    /// - Parameter founded: The newsroom whose keys the machines hold. Nil selects the shared
+    ///   newsroom for the options' policy.
     init(_ options: Options, founded: TestNewsroom? = nil) {
         self.options = options
         self.founded = founded ?? (options.policy == .quorum ? TestNewsroom.quorum : .advisory)
@@ -59,7 +62,7 @@ public final class Simulation {
         random = SplitMix64(seed: options.seed)
     }
 
-    /// A machine joins the network, its daemon off.
+    /// Adds a machine to the network without starting its daemon.
     @discardableResult
     func addHost(
         identity: Wire.Identity, newsroom: NewsroomID, disk: Disk, signatures: Signatures
@@ -75,7 +78,7 @@ public final class Simulation {
                 number: UInt64(hosts.count + 1), newsroom: newsroom, verifier: verifier)
         }
         hosts.append(host)
-        // Of two at one address the first answers; there are none.
+        // Addresses are unique. If two hosts shared one, the first would answer.
         if hostsByEndpoint[host.endpoint] == nil { hostsByEndpoint[host.endpoint] = host }
         // Growing also heals the network, so stalled links must resume.
         let wasCut = connectivity.isAnyCut
@@ -96,7 +99,7 @@ public final class Simulation {
             opening: { KeyedHash().open($0, context: $1) })
     }
 
-    /// Hands a code to a machine that is to join.
+    /// Gives an invite code to a machine that will join.
     func invite(_ host: Host, with code: JoinCode) {
         host.invite(
             as: TestNewsroom.names(host.index), with: code,
@@ -123,7 +126,7 @@ public final class Simulation {
         plan(.task(run), in: delay)
     }
 
-    /// Lets `span` of the world's time pass, or less if something is found wrong.
+    /// Advances simulation time by `span`, or until a violation is found.
     func run(_ span: Delay) {
         let end = now + span
         while violation == nil, let next = queue.next(until: end) {
@@ -160,7 +163,7 @@ public final class Simulation {
         Action(at: host.clock.time(at: now), event)
     }
 
-    /// An editor asks the daemon of its machine for something.
+    /// Sends an editor's command to her daemon.
     @discardableResult
     func ask(_ command: Command, _ host: Host) -> RequestID? {
         guard let process = host.process else { return nil }
@@ -170,13 +173,13 @@ public final class Simulation {
         return request
     }
 
-    /// Shows the checkers what happened.
+    /// Passes an observation to the checkers.
     func observe(_ observation: Observation) {
         changedHost = observation.changedHost
         for checker in checkers where violation == nil { checker.observe(observation, in: self) }
     }
 
-    /// Notes what was found wrong; the first finding ends the run.
+    /// Records a violation. The first violation ends the run.
     func fail(_ invariant: Invariant, _ what: @autoclosure () -> String) {
         guard violation == nil else { return }
         violation = Violation(
@@ -185,7 +188,7 @@ public final class Simulation {
 
     private func carryOut(_ effects: [Effect], of host: Host, _ process: Process) {
         for effect in effects {
-            // A machine may lose its power in the middle.
+            // The machine can lose power between two effects.
             guard host.process === process else { return }
             observe(.carriesOut(host, effect))
             switch effect {
@@ -226,7 +229,8 @@ public final class Simulation {
         }
     }
 
-    /// What was gathered leaves; a machine that sleeps notices later.
+    /// Notifies the daemon that its batching delay has ended. A sleeping machine is notified after
+    /// it wakes.
     private func endGathering(_ host: Host, _ process: Process) {
         guard host.process === process else { return }
         guard !host.isAsleep else {
@@ -243,8 +247,8 @@ public final class Simulation {
         }
     }
 
-    /// Some editors look at once, some are away from the desk: the daemon may have restarted by
-    /// then, and shows the notice again.
+    /// Marks a notice as seen after a delay, which is long if the editor is away from her desk. A
+    /// daemon that restarts in the meantime shows the notice again.
     func show(_ notice: StampID, to host: Host, _ process: Process) {
         guard looksAtNotices else { return }
         let run = process.run
@@ -261,15 +265,15 @@ public final class Simulation {
         plan(.tick(host, run: run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
     }
 
-    /// Whether something of this rate, of a thousand, happens now.
+    /// Returns true with a probability of `rate` per thousand.
     func happens(_ rate: Int) -> Bool {
         rate > 0 && Int.random(in: 0..<1_000, using: &random) < rate
     }
 }
 
 extension Simulation {
-    /// All facts that running daemons of the newsroom hold between them: by these a member is one,
-    /// though some have not heard of it yet, or hear nothing any more.
+    /// The union of the facts of the newsroom's running daemons. It defines the true membership,
+    /// even if some nodes have not received a change or no longer can.
     var knownFacts: FactSet {
         let own = hosts.filter { $0.newsroom == founded.newsroom }
         let sets = own.compactMap { $0.process?.state.facts }

@@ -2,26 +2,26 @@ internal import Newsroom
 internal import Replication
 internal import Wire
 
-/// A founded newsroom: the keys and facts that simulated machines begin with. Facts bear real
-/// signatures, so they are made once a process and shared by all runs.
+/// A founded newsroom, with the keys and facts from which simulated machines start. The facts have
+/// real signatures, so they are created once per process and shared by all runs.
 final class TestNewsroom: Sendable {
     let identities: [Wire.Identity]
     let newsroom: NewsroomID
     let newsroomKey: NewsroomKey
     let genesis: Fact
-    /// The code of the recovery key.
+    /// The recovery code.
     let recovery: String
     let policy: LockPolicy
-    /// What each member but the founder joined with, or still can.
+    /// The invite code of each member except the founder.
     let codes: [JoinCode]
-    /// The genesis; then for each member but the founder its invite, its redemption and its
-    /// admission.
+    /// The genesis, followed by the invite, redemption and admission of each member except the
+    /// founder.
     private let facts: [Fact]
 
-    /// Founds a newsroom; everyone after the founder redeemed an invite of one use, and was
-    /// admitted.
+    /// Founds a newsroom in which every member after the founder has redeemed a single-use invite
+    /// and been admitted.
     ///
-    /// - Parameter admins: who is invited as an admin.
+    /// - Parameter admins: The indices of the members that are invited as admins.
     init(members: Int, policy: LockPolicy, admins: Set<Int> = [], seed: UInt64 = 0) {
         var random = SplitMix64(seed: seed ^ 0x6e65_7773)
         let identities = (0..<members).map { _ in Wire.Identity(using: &random) }
@@ -48,8 +48,8 @@ final class TestNewsroom: Sendable {
         self.policy = policy
     }
 
-    /// The facts by which the first `count` identities are members, and vote if anybody does, and
-    /// by which those that follow, up to `invited` in all, can join.
+    /// Returns the facts that make the first `count` identities members, and voters under `quorum`.
+    /// Includes invites for the following identities, up to `invited` in total.
     func facts(_ count: Int, inviting invited: Int = 0) -> [Fact] {
         let members =
             facts.prefix(1 + 3 * (count - 1))
@@ -62,8 +62,9 @@ final class TestNewsroom: Sendable {
                 lamport: LamportStamp(clamping: UInt64(count)))
     }
 
-    /// The same for a newsroom that was upgraded from format 1: the first `count` identities have
-    /// invites and redemptions of that format, and neither admissions nor a configuration.
+    /// Returns the equivalent facts for a newsroom upgraded from format 1. The first `count`
+    /// identities have format 1 invites and redemptions, with no admissions and no voter
+    /// configuration.
     func format1Facts(_ count: Int, inviting invited: Int) -> [Fact] {
         var old = [genesis]
         for index in 1..<count {
@@ -85,7 +86,7 @@ final class TestNewsroom: Sendable {
         return old + (count..<max(count, invited)).map { facts[3 * $0 - 2] }
     }
 
-    /// An invite for ever, its redemption, and the admission.
+    /// Returns an invite that never expires, its redemption and the admission.
     private static func admission(
         of joiner: Wire.Identity, index: Int, with code: JoinCode, by admin: Wire.Identity,
         role: Role, lamport: LamportStamp
@@ -113,16 +114,16 @@ final class TestNewsroom: Sendable {
 
     private static func text(_ string: String) -> Text {
         guard let text = try? Text(string, limit: VocabularyLimits.nameBytes) else {
-            preconditionFailure("a short name without control characters")
+            preconditionFailure("a name must be short and have no control characters")
         }
         return text
     }
 
     static let advisory = TestNewsroom(members: most, policy: .advisory)
     static let quorum = TestNewsroom(members: most, policy: .quorum)
-    /// Another newsroom on the same network.
+    /// A second newsroom on the same network.
     static let foreign = TestNewsroom(members: 2, policy: .advisory, seed: 1)
 
-    /// The most members that seeded runs have.
+    /// The maximum number of members in a seeded run.
     static let most = 12
 }

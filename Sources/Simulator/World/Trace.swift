@@ -1,11 +1,10 @@
-/// What happened in a run: always a hash of everything that left a node, and on demand lines for
-/// people.
+/// The trace of a run: a hash of all nodes' output and, optionally, human-readable lines.
 struct Trace {
     private var mixer = Mixer()
-    /// Takes the lines as they come, if anybody reads them.
+    /// Receives each line as it is produced. Nil disables the lines.
     var sink: ((String) -> Void)?
 
-    /// Two runs of one seed have the same hash, in any process.
+    /// The trace hash, which is the same for a given seed in every process.
     var hash: UInt64 { mixer.value }
 
     mutating func mix(_ at: Instant, _ host: Int, _ bytes: [UInt8]) {
@@ -14,7 +13,7 @@ struct Trace {
         mixer.mix(bytes)
     }
 
-    /// Notes something by a line; the line is only made when somebody reads it.
+    /// Records an event. `line` is evaluated only if there is a sink, and is not hashed.
     mutating func note(_ at: Instant, _ host: Int?, _ line: @autoclosure () -> String) {
         mixer.mix(at.microseconds)
         mixer.mix(host ?? -1)

@@ -1,8 +1,8 @@
 internal import Newsroom
 internal import Replication
 
-/// Events and effects in a line for people: each case by its name, with what it holds. Ids are cut
-/// short, and what only programs read is left out.
+/// Formats events and effects as readable lines: each case's name, followed by its values. Ids are
+/// shortened, and binary data is omitted.
 enum TraceText {
     static func line(_ event: Event, _ effects: [Effect]) -> String {
         let out = effects.map(text).joined(separator: ", ")

@@ -6,7 +6,7 @@ internal import Replication
 final class Writers {
     private struct Program {
         let session: SessionID
-        /// The daemon's run in which the session was opened.
+        /// The daemon run in which the session was opened.
         let run: Int
     }
 
@@ -17,7 +17,7 @@ final class Writers {
     private var saves = 0
     private var isWorking = true
 
-    /// - Parameter articles: what the other editors work on too.
+    /// - Parameter articles: The articles that the other editors also work on.
     init(_ simulation: Simulation, seed: UInt64, articles: [ArticleID]) {
         self.simulation = simulation
         self.articles = articles
@@ -63,7 +63,7 @@ final class Writers {
         closeLid(of: host)
     }
 
-    /// Leaves for long enough that the unsaved article is orphaned.
+    /// Suspends the machine for long enough that the unsaved article is orphaned.
     private func closeLid(of host: Host) {
         simulation.announceSleep(host)
         simulation.sleep(host)
@@ -114,7 +114,8 @@ final class Writers {
     }
 }
 
-/// A program that is asked to yield saves in time or too late, says that it cannot, or hangs.
+/// Responds to yield requests. A program saves in time, saves too late, reports that it cannot
+/// save, or hangs.
 extension Writers: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard isWorking, case .carriesOut(let host, .notify(.yield(let lock, _))) = observation

@@ -44,7 +44,7 @@ public struct FactSet: Hashable, Sendable {
         return (fact.author, rotation)
     }
 
-    /// Whether a removed or refused key's holder may know the current newsroom key.
+    /// Whether a removed or refused member may know the current newsroom key.
     public var needsRotation: Bool {
         keyRotation.map { $0.rotation.removed != removedDigest }
             ?? !(roster.removed.isEmpty && roster.refused.isEmpty)

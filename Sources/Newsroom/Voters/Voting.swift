@@ -80,7 +80,7 @@ extension NewsroomState {
         for (article, terms) in lockTable.promises {  // order-free: builds a set
             claims.formUnion(terms.values.map { OpenClaim(article: article, claim: $0) })
         }
-        for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: builds a set
+        for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: a set
             claims.insert(OpenClaim(article: lock.article, claim: lock.id))
         }
         let heard = heardOfAll

@@ -29,6 +29,8 @@ struct WriteFacts: Hashable, Sendable {
     var isLastRevision = false
     /// It is an earlier revision, or what the holder started from, and may arrive late by sync.
     var isLateArrival = false
+    /// It was written on a share before a colleague passed the lock to this editor.
+    var predatesHandover = false
     /// A colleague's watcher has reported this content as an overwrite.
     var isReported = false
     /// Whether the holder's machine records her saves. If not, they look like overwrites.
@@ -42,6 +44,8 @@ struct WriteFacts: Hashable, Sendable {
         case .nobody: return .expected
         case .me:
             if isLateArrival { return .expected }
+            // With the document open, her program has older text, which she must learn.
+            if predatesHandover, origin != .local, isByOwnProgram == nil { return .expected }
             return isFromElsewhere || isByOwnProgram == false ? .overwrite : .ownSave
         case .colleague:
             if origin == .local { return .overwrite }

@@ -80,7 +80,7 @@ extension WatchedFile {
         guard facts.verdict == .expected || facts.origin == .local || age >= patience else {
             return
         }
-        let (old, ownClaim) = (content, change?.ownClaim)
+        let (old, ownClaim) = (content, change?.ownClaim ?? (isMine ? lock?.claim : nil))
         let base = documents.first(where: \.knowsBase)?.base ?? old?.revision
         let hasMissedText = documents.contains { $0.base != old?.revision }
         accept(new, isOwnSave: facts.verdict == .ownSave)
@@ -89,6 +89,7 @@ extension WatchedFile {
         switch facts.verdict {
         case .expected:
             if facts.isReported || !facts.holderRecordsSaves { keep(old, because: .replaced) }
+            if facts.predatesHandover { keep(new, because: .opened) }
             await reportArrival(in: revisions)
         case .ownSave where facts.holder != .colleague:
             if hasMissedText { keep(old, because: .replaced) }
@@ -123,6 +124,10 @@ extension WatchedFile {
         let isKnown = revisions?.known.contains(new.revision) == true
         guard !wasMine, let lock = colleaguesLock else {
             facts.isLateArrival = isKnown && awaitedSave != nil
+            if folder.mode == .share, claim.isFromColleague, let lock {
+                facts.predatesHandover =
+                    change?.ownClaim == nil || stamp.changed < lock.since.since1970
+            }
             return facts
         }
         let predatesLock =

@@ -30,6 +30,9 @@ extension LabSuite {
                 try await steadily("nobody is alarmed", for: .seconds(3)) {
                     try (ada.alerts("fileChanged") + grace.alerts("fileChanged")).isEmpty
                 }
+                let lock = try grace.host.lock("Articles/story.md")
+                #expect(lock?.holder.editor == "Grace", "Ada's save does not end Grace's lock")
+                #expect(try !grace.versions(of: "story.md").contains { $0.hasPrefix("saved") })
             }
         }
 

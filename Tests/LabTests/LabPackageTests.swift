@@ -7,6 +7,8 @@ extension LabSuite {
         .enabled(if: Machine.isAvailable, "needs systemd-container, and overlays"),
         .enabled(if: Programs.chosenDirectory != nil, "needs the shipped programs in BYLINE_BIN"))
     struct Package {
+        private static let unitSource = "scripts/package.d/bylined.service"
+
         /// The commands of the README's section on installing.
         private func commands() throws -> [String] {
             let readme = try Command.text(of: Command.root.appendingPathComponent("README.md"))
@@ -52,7 +54,8 @@ extension LabSuite {
 
                 try machine.administer("apt-get remove --yes byline")
                 #expect(try machine.login("ada", "pgrep --exact bylined").status == 1)
-                #expect(try machine.login("ada", "pgrep --exact byline").status == 1)
+                let commands = try machine.login("ada", "pgrep --list-full --exact byline").output
+                #expect(!commands.contains("folder watch"), "the watcher is stopped: \(commands)")
                 let purge = try machine.administer("apt-get purge --yes byline 2>&1")
                 #expect(purge.contains("~/.local/state/byline"), "\(purge)")
                 let home = try machine.login("ada", "ls ~/.local/state/byline")
@@ -83,6 +86,11 @@ extension LabSuite {
             try machine.administer(
                 "! command -v lintian || lintian --allow-root --fail-on error,warning "
                     + "--suppress-tags \(expected.joined(separator: ",")) .build/byline_*.deb")
+            // Minimal images tell dpkg to skip documentation, so look into the package itself.
+            let files = try machine.administer("dpkg-deb --contents .build/byline_*.deb")
+            for page in ["README.md", "manual/Folders.md", "manual/images/speed.png"] {
+                #expect(files.contains("usr/share/doc/byline/\(page)"))
+            }
             let unit = try machine.login(
                 "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")
@@ -118,7 +126,10 @@ extension LabSuite {
             }
             let pid = "systemctl --user show --property MainPID bylined"
             let old = try machine.login("ada", pid).output
+            try machine.administer("sed -i 's/^Description=.*/& (new)/' \(Self.unitSource)")
             try machine.administer(#"apt-get install "$(REVISION=2 scripts/package)""#)
+            let unit = try machine.login("ada", "systemctl --user show -p Description bylined")
+            #expect(unit.output.contains("(new)"), "systemd has read the new unit: \(unit)")
             try await eventually("watch goes on with the new daemon") {
                 try Command.text(of: file).contains("the daemon is back")
             }

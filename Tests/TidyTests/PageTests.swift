@@ -1,28 +1,81 @@
 import Foundation
 import Testing
 
-/// The README and the pages of the DocC catalogues, as people read them in the repository.
+/// The README and the manual, as people read them in the repository.
 @Suite struct PageTests {
-    @Test("every link of a page leads to a file")
+    private static let manual = "Sources/Documentation/"
+    private let pages: [SourceFile]
+
+    init() throws {
+        pages = try Repository.files().filter { $0.path.hasSuffix(".md") }
+        try #require(pages.count > 10)
+    }
+
+    @Test("every link leads to a file, and to a heading if it names one")
     func links() throws {
-        let pages = try Repository.files().filter { $0.path.hasSuffix(".md") }
-        #expect(!pages.isEmpty)
         for page in pages {
-            let folder = Repository.root.appendingPathComponent(page.path)
-                .deletingLastPathComponent()
-            for target in Self.links(in: page) {
-                let file = folder.appendingPathComponent(target).standardized
+            let location = Repository.root.appendingPathComponent(page.path)
+            for (path, anchor) in Self.links(in: page) {
+                let file =
+                    path.isEmpty
+                    ? location
+                    : location.deletingLastPathComponent().appendingPathComponent(path).standardized
                 #expect(
                     FileManager.default.fileExists(atPath: file.path),
-                    "\(page.path) links to \(target), which is not there")
+                    "\(page.path) links to \(path), which does not exist")
+                guard let anchor else { continue }
+                let target = pages.first { file.path == Repository.root.path + "/" + $0.path }
+                #expect(
+                    target.map(Self.anchors)?.contains(anchor) == true,
+                    "\(page.path) links to \(path)#\(anchor), and there is no such heading")
             }
         }
     }
 
-    /// The targets of Markdown's links and pictures within the repository.
-    private static func links(in page: SourceFile) -> [String] {
+    @Test("the README lists every page of the manual")
+    func contents() throws {
+        let listed = Self.links(in: try page("README.md")).map(\.path)
+        for page in pages where page.path.hasPrefix(Self.manual) {
+            #expect(listed.contains(page.path), "add \(page.path) to the README's table")
+        }
+    }
+
+    /// A lab test compares `openapi.yaml` with the routes of a running daemon.
+    @Test("the API page lists exactly the routes of openapi.yaml")
+    func routes() throws {
+        let description = try #require(
+            try Repository.files().first { $0.path == "Sources/LocalAPI/openapi.yaml" })
+        var (path, routes) = ("", Set<String>())
+        for line in description.lines.prefix(while: { $0 != "components:" }) {
+            if let match = line.wholeMatch(of: /\s{2}(\/.*):/) { path = String(match.1) }
+            if let match = line.wholeMatch(of: /\s{4}(get|post|delete):/) {
+                routes.insert("\(match.1.uppercased()) \(path)")
+            }
+        }
+        let documented = try page(Self.manual + "API.md").lines.compactMap { line in
+            line.prefixMatch(of: /\| `((?:GET|POST|DELETE) [^`]+)`/).map { String($0.1) }
+        }
+        #expect(routes.count > 40)
+        #expect(routes.symmetricDifference(documented).sorted() == [])
+    }
+
+    private func page(_ path: String) throws -> SourceFile {
+        try #require(pages.first { $0.path == path })
+    }
+
+    /// The targets of a page's links and images within the repository.
+    private static func links(in page: SourceFile) -> [(path: String, anchor: String?)] {
         page.lines.filter { $0.utf8.contains(UInt8(ascii: "]")) }
-            .flatMap { line in line.matches(of: /\]\(([^)#]+)[^)]*\)/).map { $0.1 } }
-            .filter { !$0.hasPrefix("http") }.map(String.init)
+            .flatMap { line in line.matches(of: /\]\(([^)#]*)(?:#([^)]*))?\)/) }
+            .filter { !$0.1.hasPrefix("http") }.map { (String($0.1), $0.2.map(String.init)) }
+    }
+
+    /// The anchors of a page's headings, as GitHub and most Markdown viewers derive them.
+    private static func anchors(in page: SourceFile) -> [String] {
+        page.lines.filter { $0.hasPrefix("#") }.map { heading in
+            heading.drop { $0 == "#" || $0 == " " }.lowercased()
+                .filter { $0.isLetter || $0.isNumber || " -_".contains($0) }
+                .replacing(" ", with: "-")
+        }
     }
 }

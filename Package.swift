@@ -17,6 +17,10 @@ let nio: [Target.Dependency] = [
     .product(name: "NIOPosix", package: "swift-nio"),
 ]
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
+let subprocess: [Target.Dependency] = [
+    .product(name: "Subprocess", package: "swift-subprocess"),
+    .product(name: "SystemPackage", package: "swift-system"),
+]
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
 let argumentParser: Target.Dependency = .product(
     name: "ArgumentParser", package: "swift-argument-parser")
@@ -37,9 +41,11 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
         .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
         .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0"),
+        .package(url: "https://github.com/apple/swift-system", from: "1.8.1"),
         .package(url: "https://github.com/groue/GRDB.swift", from: "7.10.0"),
         .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
+        .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
     ],
     targets: [
         .systemLibrary(
@@ -87,7 +93,7 @@ let package = Package(
                 "PrivateFiles",
                 .product(name: "NIOHTTP1", package: "swift-nio"),
             ],
-            swiftSettings: strict),
+            exclude: ["BylineClient.docc"], swiftSettings: strict),
         .target(
             name: "LocalAPI",
             dependencies: nio + [
@@ -114,7 +120,8 @@ let package = Package(
                 ].map { .embedInCode("redux/src/\($0).js") },
             swiftSettings: strict),
         .target(
-            name: "Hooks", dependencies: ["BylineClient", "CSpawn", "PrivateFiles", logging],
+            name: "Hooks",
+            dependencies: subprocess + ["BylineClient", "PrivateFiles", logging],
             swiftSettings: strict),
         .target(
             name: "Notifications", dependencies: ["BylineClient", "CDBus", logging],
@@ -156,7 +163,7 @@ let package = Package(
         .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
         // What several test targets use.
         .target(
-            name: "TestSupport", dependencies: ["CDBus", "CSerialTests", "CSpawn"],
+            name: "TestSupport", dependencies: subprocess + ["CDBus", "CSerialTests"],
             path: "Tests/TestSupport", swiftSettings: strict),
         .testTarget(name: "ReduxTests", dependencies: ["Redux"], swiftSettings: tests),
         .testTarget(

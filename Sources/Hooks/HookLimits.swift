@@ -11,8 +11,6 @@ public struct HookLimits: Sendable {
     static let eventBytes = 65_536
     /// The number of bytes of a hook's output that are logged. The rest is read and discarded.
     static let outputBytes = 4_096
-    /// The interval at which a hook that has closed its output is polled for exit.
-    static let lookMilliseconds: Int32 = 50
 
     /// How long a hook may run before it is sent SIGTERM.
     public var patience = Duration.seconds(10)

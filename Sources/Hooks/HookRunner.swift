@@ -1,5 +1,4 @@
 public import BylineClient
-internal import Dispatch
 internal import Foundation
 public import Logging
 internal import Synchronization
@@ -7,7 +6,7 @@ internal import Synchronization
 /// Runs the executables in the home's `hooks` directory when events occur. Each receives the event
 /// on standard input, as the JSON that `byline watch --json` prints.
 ///
-/// The caller never waits for a hook. Hooks run on a few serial queues, or lanes. An article always
+/// The caller never waits for a hook. Hooks run in a few serial lanes. An article always
 /// uses the same lane, so its events are delivered in order.
 public final class HookRunner: Sendable {
     private let directory: String
@@ -15,14 +14,14 @@ public final class HookRunner: Sendable {
     private let environment: [String: String]
     private let limits: HookLimits
     private let logger: Logger
-    private let lanes: [DispatchQueue]
     private let state = Mutex(State())
 
     private struct State {
         var waiting = 0
         var isClosed = false
-        /// The deadline for hooks that are still running when the daemon stops.
-        var closing: ContinuousClock.Instant?
+        /// Each lane's queued events, and the task that processes them while there are any.
+        var lanes = [(events: [Event], task: Task<Void, Never>?)](
+            repeating: ([], nil), count: HookLimits.atOnce)
         var counts = Counts()
         /// The last error of each hook that has not succeeded since.
         var problems: [String: String] = [:]
@@ -52,7 +51,6 @@ public final class HookRunner: Sendable {
             .merging(location.named.map { ["BYLINE_HOME": $0] } ?? [:]) { $1 }
         self.limits = limits
         self.logger = logger
-        lanes = (0..<HookLimits.atOnce).map { DispatchQueue(label: "byline.hooks.\($0)") }
     }
 
     /// The counters since the daemon started.
@@ -65,34 +63,33 @@ public final class HookRunner: Sendable {
 
     /// Queues an event's hooks, if the hooks directory exists.
     public func take(_ event: Event) {
-        let names = HookName.names(for: event)
-        guard !names.isEmpty, let article = event.article, access(directory, F_OK) == 0 else {
-            return
-        }
-        let isTaken = state.withLock { state in
-            guard !state.isClosed else { return false }
-            guard state.waiting < HookLimits.waiting else {
-                state.counts.dropped += 1
-                return false
-            }
+        guard !HookName.names(for: event).isEmpty, let article = event.article,
+            access(directory, F_OK) == 0
+        else { return }
+        let lane = Self.lane(of: article)
+        state.withLock { state in
+            guard !state.isClosed else { return }
+            guard state.waiting < HookLimits.waiting else { return state.counts.dropped += 1 }
             state.waiting += 1
-            return true
-        }
-        guard isTaken else { return }
-        lanes[Self.lane(of: article)].async {
-            self.run(names, event, article)
-            self.state.withLock { $0.waiting -= 1 }
+            state.lanes[lane].events.append(event)
+            state.lanes[lane].task = state.lanes[lane].task ?? Task { await drain(lane) }
         }
     }
 
     /// Stops the runner. Drops the queued events, and waits for running hooks, which get the grace
     /// period to finish.
-    public func close() {
-        state.withLock {
+    public func close() async {
+        let tasks = state.withLock {
             $0.isClosed = true
-            $0.closing = .now + limits.grace
+            return $0.lanes.compactMap(\.task)
         }
-        for lane in lanes { lane.sync {} }
+        // Not a child task, because the caller has usually been cancelled.
+        let deadline = Task {
+            try await Task.sleep(for: limits.grace)
+            for task in tasks { task.cancel() }
+        }
+        for task in tasks { await task.value }
+        deadline.cancel()
     }
 
     private static func lane(of article: String) -> Int {
@@ -101,52 +98,53 @@ public final class HookRunner: Sendable {
 
     // MARK: Running on a lane
 
-    private func run(_ names: [String], _ event: Event, _ article: String) {
-        guard !state.withLock({ $0.isClosed }) else { return }
-        for name in names {
-            do throws(Obstacle) {
-                guard let path = try HookFile.path(of: name, in: directory) else {
-                    clear(name)
-                    continue
+    private func drain(_ lane: Int) async {
+        while let event = next(in: lane) {
+            for name in HookName.names(for: event) where !Task.isCancelled {
+                do {
+                    try await run(name, for: event)
+                } catch {
+                    fail(name, "hook \(name): \(error)")
                 }
-                try run(path, as: name, event, article)
-            } catch {
-                fail(name, "hook \(name): \(error)")
             }
+            state.withLock { $0.waiting -= 1 }
         }
     }
 
-    private func run(
-        _ path: String, as name: String, _ event: Event, _ article: String
-    ) throws(Obstacle) {
-        guard let input = try? APICoding.encode(event) else {
-            throw Obstacle("its event cannot be encoded as JSON; please report this bug")
+    /// Takes a lane's next event. If there is none, the lane's task must end.
+    private func next(in lane: Int) -> Event? {
+        state.withLock { state in
+            guard !state.isClosed, !state.lanes[lane].events.isEmpty else {
+                state.lanes[lane] = ([], nil)
+                return nil
+            }
+            return state.lanes[lane].events.removeFirst()
         }
+    }
+
+    private func run(_ name: String, for event: Event) async throws {
+        guard let path = try HookFile.path(of: name, in: directory) else { return clear(name) }
+        let article = event.article ?? ""
         let variables = ["BYLINE_EVENT": event.name.rawValue, "BYLINE_ARTICLE": article]
-        let process = try HookProcess(
-            path: path, in: home, environment: environment.merging(variables) { $1 },
-            input: input + Data("\n".utf8))
-        let due = ContinuousClock.now + limits.patience
-        let how = process.end(within: limits) {
-            state.withLock { $0.closing.map { min($0, due) } ?? due }
-        }
-        let said = String(decoding: process.said, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
-        guard let how else {
+        let process = HookProcess(
+            path: path, in: home, environment: environment.merging(variables) { $1 }, limits: limits)
+        let failure = try await process.run(input: APICoding.encode(event) + Data("\n".utf8))
+        guard let failure else {
             logger.info(
-                "hook \(name) ran", metadata: ["article": "\(article)", "said": "\(said)"])
+                "hook \(name) ran",
+                metadata: ["article": "\(article)", "said": "\(process.output)"])
             clear(name)
             return state.withLock { $0.counts.done += 1 }
         }
-        fail(name, "hook \(name) \(how); its output is in bylined's log", said: said)
+        fail(name, "hook \(name) \(failure); its output is in bylined's log", output: process.output)
     }
 
     private func clear(_ name: String) {
         state.withLock { $0.problems[name] = nil }
     }
 
-    private func fail(_ name: String, _ problem: String, said: String = "") {
-        logger.warning("\(problem)", metadata: said.isEmpty ? nil : ["said": "\(said)"])
+    private func fail(_ name: String, _ problem: String, output: String = "") {
+        logger.warning("\(problem)", metadata: output.isEmpty ? nil : ["said": "\(output)"])
         state.withLock {
             $0.counts.failed += 1
             $0.problems[name] = problem

@@ -66,21 +66,9 @@ public struct Bytes32: Hashable, Comparable, Sendable {
     /// An attacker who generates keys that share 64 bits can only slow down a table of bounded
     /// size.
     public func hash(into hasher: inout Hasher) { hasher.combine(words.0) }
-
-    /// Returns the hash that dictionaries and sets use.
-    public func _rawHashValue(seed: Int) -> Int { words.0.quickHash(seed: seed) }
 }
 
 extension UInt64 {
-    /// Returns a hash computed with one multiplication and a secret seed, as in wyhash. Members and
-    /// links are looked up about fifty times per packet, and the standard library's hash takes
-    /// twenty times as long.
-    @inlinable package func quickHash(seed: Int) -> Int {
-        let word = self ^ UInt64(bitPattern: Int64(seed)) ^ 0xa076_1d64_78bd_642f
-        let product = word.multipliedFullWidth(by: 0xe703_7ed1_a0b4_28db)
-        return Int(truncatingIfNeeded: product.high ^ product.low)
-    }
-
     /// 16 lower-case hexadecimal digits.
     package var hex: String { withUnsafeBytes(of: bigEndian, Array.init).hex }
 }

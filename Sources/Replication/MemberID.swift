@@ -10,9 +10,6 @@ public struct MemberID: Hashable, Comparable, Sendable, Codable, CustomStringCon
         self.key = key
     }
 
-    /// Returns the key's hash.
-    public func _rawHashValue(seed: Int) -> Int { key._rawHashValue(seed: seed) }
-
     /// Byte-wise order of the keys.
     public static func < (left: MemberID, right: MemberID) -> Bool {
         left.key < right.key

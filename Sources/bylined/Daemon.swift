@@ -71,7 +71,6 @@ struct Daemon {
         let sinks = EventSinks(
             hooks: HookRunner(of: location, logger: logger),
             notifier: notifier, logger: logger)
-        defer { sinks.close() }
         let budget = NewsBudget()
         let recent = RecentEvents()
         await node.start(boot, over: transport) { announcement, state in
@@ -122,7 +121,13 @@ struct Daemon {
             ] + ([buttons, reporter] as [(any Service)?]).compactMap(\.self),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
         services.maximumGracefulShutdownDuration = DaemonLimits.stopping
-        try await ServiceGroup(configuration: services).run()
+        do {
+            try await ServiceGroup(configuration: services).run()
+        } catch {
+            await sinks.close()
+            throw error
+        }
+        await sinks.close()
     }
 
     /// Starts listening on the configured port, or else on the default port, which firewalls can

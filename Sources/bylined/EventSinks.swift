@@ -61,9 +61,9 @@ final class EventSinks: Sendable {
     }
 
     /// Flushes the queued events and stops the sinks. Running hooks get a short grace period.
-    func close() {
+    func close() async {
         queue.sync { flush() }
         notifier?.close()
-        hooks.close()
+        await hooks.close()
     }
 }

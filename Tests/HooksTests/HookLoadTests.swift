@@ -28,7 +28,7 @@ import Testing
             running += run == "+" ? 1 : -1
             #expect(running <= HookLimits.atOnce)
         }
-        runner.close()
+        await runner.close()
     }
 
     @Test("without hooks nothing is run, kept or counted; one that appears is found")
@@ -56,7 +56,7 @@ import Testing
         #expect(await eventually { home.text("runs") == "+\n" })
         for _ in 0..<5 { runner.take(Events.claimed("a")) }
         let start = ContinuousClock.now
-        runner.close()
+        await runner.close()
         #expect(ContinuousClock.now - start < .seconds(5))
         runner.take(Events.claimed("a"))
         #expect(home.text("runs") == "+\n" && runner.counts.failed == 1)

@@ -1,23 +1,23 @@
-internal import CSpawn
 public import Foundation
+internal import Subprocess
 internal import Synchronization
+internal import SystemPackage
 
-/// A process that a test started, in the namespaces of the thread that started it and in a process
-/// group of its own. Not Foundation's `Process`: that one takes a child for running while anything
-/// that the child left behind lives, and `scripts/lab up` leaves hosts behind.
+/// A process that a test has started, in the namespaces of the starting thread and in its own
+/// process group. It gives swift-subprocess a blocking interface.
 public final class Child: Sendable {
     /// Its process id.
     public let pid: Int32
-    private let ended = Mutex<Ending?>(nil)
+    private let run: Run
 
     /// How a process ended.
     public enum Ending: Equatable, Sendable {
-        /// By itself, with this status.
+        /// It exited with this status.
         case exit(Int32)
-        /// By this signal.
+        /// It was terminated by this signal.
         case signal(Int32)
 
-        /// The status as a shell gives it.
+        /// The status as a shell reports it.
         public var status: Int32 {
             switch self {
             case .exit(let code): code
@@ -26,100 +26,125 @@ public final class Child: Sendable {
         }
     }
 
-    /// Starts a program, found in the test's own `PATH`.
+    /// Starts a program, which is looked up in the test's own `PATH`.
     ///
     /// - Parameters:
     ///   - words: the program and its arguments.
-    ///   - directory: where it starts; where the tests run if nil.
-    ///   - environment: all of its environment; that of the tests if nil.
-    ///   - input: its standard input; nothing if nil, as with `output` and `errors`.
+    ///   - directory: its working directory; the test's if nil.
+    ///   - environment: its whole environment; the test's if nil.
+    ///   - input: its standard input; `/dev/null` if nil, as with `output` and `errors`.
     public init(
         _ words: [String], in directory: URL? = nil, environment: [String: String]? = nil,
         input: FileHandle? = nil, output: FileHandle? = nil, errors: FileHandle? = nil
     ) throws {
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        // First copied above the three streams, so that none is overwritten before its turn.
-        let streams = [input, output, errors].map { stream in
-            stream.map { fcntl($0.fileDescriptor, F_DUPFD_CLOEXEC, 3) }
+        let null = try FileHandle(forUpdating: URL(fileURLWithPath: "/dev/null"))
+        defer { withExtendedLifetime((null, input, output, errors)) {} }
+        let streams = [input, output, errors].map {
+            FileDescriptor(rawValue: ($0 ?? null).fileDescriptor)
         }
-        defer { for stream in streams { stream.map { _ = close($0) } } }
-        for (number, stream) in zip(Int32(0)..., streams) {
-            if let stream {
-                posix_spawn_file_actions_adddup2(&actions, stream, number)
-            } else {
-                posix_spawn_file_actions_addopen(&actions, number, "/dev/null", O_RDWR, 0)
-            }
-        }
-        posix_spawn_file_actions_addclosefrom_np(&actions, 3)
-        if let directory { posix_spawn_file_actions_addchdir_np(&actions, directory.path) }
-
-        // The threads that run tests block signals; a child that inherits that hears no SIGTERM.
-        var attributes = posix_spawnattr_t()
-        posix_spawnattr_init(&attributes)
-        defer { posix_spawnattr_destroy(&attributes) }
-        var none = sigset_t()
-        sigemptyset(&none)
-        posix_spawnattr_setsigmask(&attributes, &none)
-        // Whoever started the tests may ignore some, as `nohup` does.
-        var ignorable = sigset_t()
-        sigemptyset(&ignorable)
-        for signal in [SIGHUP, SIGINT, SIGQUIT] { sigaddset(&ignorable, signal) }
-        posix_spawnattr_setsigdefault(&attributes, &ignorable)
-        posix_spawnattr_setflags(
-            &attributes,
-            Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP))
-
+        let command = try NamespacedThread.prefixForCurrentThread(in: directory) + words
         let variables = environment ?? ProcessInfo.processInfo.environment
-        var arguments = words.map { strdup($0) } + [nil]
-        var assignments = variables.map { strdup("\($0.key)=\($0.value)") } + [nil]
-        defer { for text in arguments + assignments { free(text) } }
-        var pid: pid_t = 0
-        let problem = posix_spawnp(&pid, words[0], &actions, &attributes, &arguments, &assignments)
-        guard problem == 0 else {
-            throw NotAsExpected(
-                description: "cannot start \(words): \(String(cString: strerror(problem)))")
+        let run = Run()
+        // Tests block the threads of the default executor while they wait for a process.
+        Task(executorPreference: ProcessExecutor.shared) {
+            await run.perform(command, in: directory, variables, streams)
         }
-        self.pid = pid
-        // Swift Testing waits for the process of an exit test by a look at whatever child ended
-        // first. One that nobody reaps, such as a killed daemon, would hide its own for ever.
-        Thread { self.wait() }.start()
+        run.started.wait()
+        self.run = run
+        pid = try run.state.withLock { state in
+            guard let pid = state.pid else {
+                throw NotAsExpected(description: "cannot start \(words): \(state.problem)")
+            }
+            return pid
+        }
     }
 
-    /// Whether it has not ended.
-    public var isRunning: Bool { ending() == nil }
+    /// Whether it is still running.
+    public var isRunning: Bool { run.state.withLock { $0.ending == nil } }
 
-    /// Sends it a signal if it has not ended.
+    /// Sends it a signal, unless it has ended.
     public func send(_ signal: Int32) {
-        // What is not reaped keeps its pid, and under this lock nobody reaps it.
-        ended.withLock { if $0 == nil { _ = kill(pid, signal) } }
+        if isRunning { kill(pid, signal) }
     }
 
-    /// Holds up the thread until it ends, which the caller has seen to.
+    /// Blocks the thread until the process ends.
     @discardableResult
     public func wait() -> Ending {
-        while true {
-            if let ending = ending() { return ending }
-            var information = siginfo_t()
-            waitid(P_PID, id_t(pid), &information, WEXITED | WNOWAIT)
-        }
+        run.ended.wait()
+        return ending
     }
 
-    /// Waits until it ends, and holds up no thread of the caller's.
+    /// Waits until the process ends, without blocking a thread.
     public func end() async -> Ending {
         await withCheckedContinuation { continuation in
-            Thread { continuation.resume(returning: self.wait()) }.start()
+            run.ended.notify(queue: ProcessExecutor.shared.queue) { continuation.resume() }
         }
+        return ending
     }
 
-    private func ending() -> Ending? {
-        ended.withLock { ended in
-            var status: Int32 = 0
-            guard ended == nil, waitpid(pid, &status, WNOHANG) == pid else { return ended }
-            let signal = status & 0x7f
-            ended = signal == 0 ? .exit((status >> 8) & 0xff) : .signal(signal)
-            return ended
+    private var ending: Ending { run.state.withLock { $0.ending } ?? .exit(-1) }
+}
+
+/// The progress of one process.
+private final class Run: Sendable {
+    struct State {
+        var pid: Int32?
+        var ending: Child.Ending?
+        var problem = ""
+    }
+
+    let state = Mutex(State())
+    let started = DispatchSemaphore(value: 0)
+    let ended = DispatchGroup()
+
+    init() { ended.enter() }
+
+    func perform(
+        _ words: [String], in directory: URL?, _ variables: [String: String],
+        _ streams: [FileDescriptor]
+    ) async {
+        defer { ended.leave() }
+        var options = PlatformOptions()
+        options.processGroupID = 0
+        let environment = variables.map { (Environment.Key(stringLiteral: $0.key), $0.value) }
+        do {
+            let path =
+                words[0].contains("/")
+                ? FilePath(words[0])
+                : try await Executable.name(words[0]).resolveExecutablePath(in: .inherit)
+            let result = try await Subprocess.run(
+                .path(path),
+                arguments: Arguments(
+                    executablePathOverride: words[0], remainingValues: Array(words.dropFirst())),
+                environment: .custom(Dictionary(uniqueKeysWithValues: environment)),
+                workingDirectory: directory.map { FilePath($0.path) }, platformOptions: options,
+                input: .fileDescriptor(streams[0], closeAfterSpawningProcess: false),
+                output: .fileDescriptor(streams[1], closeAfterSpawningProcess: false),
+                error: .fileDescriptor(streams[2], closeAfterSpawningProcess: false)
+            ) { execution in
+                state.withLock { $0.pid = execution.processIdentifier.value }
+                started.signal()
+            }
+            let ending: Child.Ending =
+                switch result.terminationStatus {
+                case .exited(let code): .exit(code)
+                case .signaled(let signal): .signal(signal)
+                }
+            state.withLock { $0.ending = ending }
+        } catch {
+            state.withLock { ($0.problem, $0.ending) = ("\(error)", .exit(-1)) }
+            started.signal()
         }
+    }
+}
+
+/// Runs the tasks that supervise processes on a queue of their own.
+private final class ProcessExecutor: TaskExecutor {
+    static let shared = ProcessExecutor()
+    let queue = DispatchQueue(label: "byline.tests.processes")
+
+    func enqueue(_ job: consuming ExecutorJob) {
+        let job = UnownedJob(job)
+        queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
 }

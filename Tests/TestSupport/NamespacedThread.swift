@@ -23,6 +23,8 @@ public final class NamespacedThread: @unchecked Sendable {
 
     /// Starts it, with an empty `/run` and a network without any interface that is up.
     public init() throws {
+        // swift-subprocess creates its thread at the first use, which must not be in a namespace.
+        try Command.run("true")
         Thread { [self] in loop() }.start()
         do {
             try run {
@@ -66,6 +68,20 @@ public final class NamespacedThread: @unchecked Sendable {
         isEnding = true
         condition.broadcast()
         condition.unlock()
+    }
+
+    /// The command that moves a program into the calling thread's namespaces; empty if the thread
+    /// has those of the process. swift-subprocess starts all programs from a thread of its own.
+    static func prefixForCurrentThread(in directory: URL?) throws -> [String] {
+        let namespaces = try ["self", "thread-self"].map {
+            try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\($0)/ns/net")
+        }
+        guard namespaces[0] != namespaces[1] else { return [] }
+        let path = directory?.path ?? FileManager.default.currentDirectoryPath
+        return [
+            "nsenter", "--target", "\(try currentID())", "--net", "--mount", "--uts",
+            "--", "env", "--chdir=\(path)",
+        ]
     }
 
     // GNU extensions, which Swift's Glibc module leaves out: looked up by name.

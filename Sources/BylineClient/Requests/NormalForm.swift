@@ -1,8 +1,7 @@
-// Foundation also offers normalization, but loading its 60 MB would slow the CLI's startup.
-@_spi(_Unicode) internal import Swift
+internal import Foundation
 
 extension String {
-    /// The text in Unicode Normalization Form C (UAX #15), in which both encodings of "é" are
-    /// equal.
-    package var normalFormC: String { isPlain ? self : String(UnicodeScalarView(_nfc)) }
+    /// The text in Unicode Normalization Form C (UAX #15), so that "é" is the same text on every
+    /// keyboard.
+    package var normalFormC: String { isPlain ? self : precomposedStringWithCanonicalMapping }
 }

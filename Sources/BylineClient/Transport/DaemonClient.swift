@@ -55,6 +55,9 @@ public final class DaemonClient: Sendable {
         listener?(String(product[1]))
     }
 
+    /// Returns whether the daemon accepts connections, without sending a request.
+    package func isListening() async -> Bool { await HTTPAnswer.canConnect(to: socketPath) }
+
     /// Returns the daemon's status (`GET /v1/status`).
     public func status() async throws(ClientError) -> Status {
         try await ask("/v1/status")

@@ -57,6 +57,14 @@ struct HTTPAnswer: Sendable {
         }
     }
 
+    /// Returns whether a process accepts connections on the socket.
+    static func canConnect(to socket: String) async -> Bool {
+        let channel = try? await ClientBootstrap(group: loops)
+            .connect(unixDomainSocketPath: socket).get()
+        channel?.close(promise: nil)
+        return channel != nil
+    }
+
     /// Reads and returns the whole body.
     ///
     /// - Throws: ``ClientError/badAnswer(_:)`` if it exceeds ``Limits/responseBytes``.

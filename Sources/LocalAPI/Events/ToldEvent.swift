@@ -31,7 +31,7 @@ extension ByteBuffer {
     init(event name: String?, data: (some Encodable)?, id: String? = nil) {
         self.init()
         // The daemon's events and responses always encode successfully.
-        let json = data.flatMap { try? JSONWriter.bytes(of: $0) }
+        let json = data.flatMap { try? APICoding.encode($0) }
         reserveCapacity((json?.count ?? 0) + 64)
         if let id { writeString("id: " + id + "\n") }
         if let name, let json {

@@ -25,13 +25,6 @@ struct Response: Sendable {
             body: .bytes(ByteBuffer(bytes: try APICoding.encode(value))))
     }
 
-    /// Returns the JSON response for a ``LockAnswer``, by a faster path.
-    static func json(_ answer: LockAnswer) throws -> Response {
-        Response(
-            status: .init(statusCode: answer.status), headers: ["Content-Type": "application/json"],
-            body: .bytes(ByteBuffer(bytes: try JSONWriter.bytes(of: answer))))
-    }
-
     /// Returns an error as a problem document (RFC 9457).
     static func refusal(_ error: APIError) -> Response {
         // Encoding strings cannot fail. If it does, the status still reports the error.

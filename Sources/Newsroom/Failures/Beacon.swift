@@ -75,9 +75,6 @@ public struct BeaconMark: Hashable, Sendable, Codable {
     /// Creates a mark from its value.
     public init(_ value: UInt64) { self.value = value }
 
-    /// A fast hash for dictionaries and sets.
-    public func _rawHashValue(seed: Int) -> Int { value.quickHash(seed: seed) }
-
     /// Creates the mark of a signed statement.
     public init(of statement: SignedStatement) {
         value = statement.signature.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }

@@ -8,9 +8,6 @@ public struct LinkID: Hashable, Comparable, Sendable, Codable {
     /// Creates an id.
     public init(_ number: UInt64) { self.number = number }
 
-    /// A fast hash for dictionaries and sets.
-    public func _rawHashValue(seed: Int) -> Int { number.quickHash(seed: seed) }
-
     /// Orders older links first.
     public static func < (left: LinkID, right: LinkID) -> Bool { left.number < right.number }
 }

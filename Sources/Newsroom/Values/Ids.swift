@@ -47,9 +47,6 @@ public struct FactID: Hashable, Comparable, Sendable, Codable {
     /// Creates an id from a digest.
     public init(_ digest: Bytes32) { self.digest = digest }
 
-    /// Returns the digest's hash.
-    public func _rawHashValue(seed: Int) -> Int { digest._rawHashValue(seed: seed) }
-
     /// Byte-wise order.
     public static func < (left: FactID, right: FactID) -> Bool { left.digest < right.digest }
 
@@ -144,9 +141,6 @@ public struct SignedStatement: Hashable, Sendable, Codable {
     /// Hashes only the mark, which differs for every content. The mark of an unverified statement
     /// can be forged, so a hash table of such statements could be made slow.
     public func hash(into hasher: inout Hasher) { hasher.combine(mark) }
-
-    /// Returns the mark's hash.
-    public func _rawHashValue(seed: Int) -> Int { mark.quickHash(seed: seed) }
 
     /// Compares many bytes at a time, because arrays compare byte by byte and every statement is
     /// looked up.

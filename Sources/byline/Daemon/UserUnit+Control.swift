@@ -11,7 +11,8 @@ extension UserUnit {
 
     /// Starts the daemon of `home` before a command uses it, unless it is already running.
     static func startIfNeeded(at home: HomeLocation) async {
-        guard home.hasUnit, home.holdsNewsroom, !BriefQuestion.isAnswered(at: home)
+        guard home.hasUnit, home.holdsNewsroom,
+            await !DaemonClient(socketPath: home.socket).isListening()
         else { return }
         // If the start fails, the command's request fails too and prints the next step.
         _ = await Progress.during("starting the daemon") { await control("start") }

@@ -1,55 +1,47 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import Foundation
+internal import Discovery
+internal import Logging
 
 /// A daemon option that can also be set by an environment variable or in the settings file.
-struct DaemonOption: Decodable {
-    private struct Tool: Decodable {
-        let command: Command
+struct DaemonOption {
+    enum Kind { case single, repeatable, flag }
+
+    let name: String
+    let kind: Kind
+    /// The default value, or a description of it.
+    let defaultValue: String
+
+    init(_ name: String, _ kind: Kind = .single, default defaultValue: String) {
+        (self.name, self.kind, self.defaultValue) = (name, kind, defaultValue)
     }
 
-    private struct Command: Decodable {
-        let arguments: [DaemonOption]
-    }
-
-    private struct Name: Decodable {
-        let name: String
-    }
-
-    private enum Kind: String, Decodable { case positional, option, flag }
-
-    private let kind: Kind
-    private let preferredName: Name?
-    private let defaultValue: String?
-    private let abstract: String?
-    /// Whether the option can be repeated.
-    let isRepeating: Bool
-
-    /// The options that are not settings, because they select the home or apply to a single run.
-    private static let excluded = ["home", "record", "help", "version"]
-
-    /// Returns all options, read from the argument parser.
+    /// All options of ``Bylined`` but `--home` and `--record`. A test compares the list with the help.
     static func all() throws -> [DaemonOption] {
-        try APICoding.decode(Tool.self, from: Data(Bylined._dumpHelp().utf8))
-            .command.arguments.filter { !excluded.contains($0.name) }
+        let defaults = try Bylined.parse([])
+        return [
+            Self("interface", .repeatable, default: "all that are up"),
+            Self("port", default: "7947, or any free port if that is in use"),
+            Self("peer", .repeatable, default: "none"),
+            Self("discovery", default: defaults.network.discovery.rawValue),
+            Self("log-level", default: defaults.logLevel.rawValue),
+            Self("history-days", default: "\(defaults.historyDays)"),
+            Self("alone", default: "\(defaults.alone)"),
+            Self("no-notify", .flag, default: "false"),
+            Self("board-port", default: "7948, or any free port if that is in use"),
+            Self("no-board", .flag, default: "false"),
+            Self("allow-origin", .repeatable, default: "none"),
+        ]
     }
 
-    var name: String { preferredName?.name ?? "" }
+    var isRepeating: Bool { kind == .repeatable }
 
     /// The environment variable, such as `BYLINE_LOG_LEVEL`.
     var variable: String { "BYLINE_" + name.uppercased().replacing("-", with: "_") }
 
-    /// The default value, or its description from the option's help.
-    var usualValue: String {
-        if let defaultValue { return defaultValue }
-        guard kind == .option else { return "false" }
-        let words = abstract?.split(separator: "Default: ").dropFirst().last ?? "none"
-        return String(words.prefix { $0 != "." })
-    }
-
     /// Returns the command-line arguments that set these values.
     func arguments(_ values: [String]) throws(Obstacle) -> [String] {
-        if kind == .option {
+        if kind != .flag {
             guard isRepeating || values.count == 1 else {
                 throw Obstacle("\(name) takes one value, not \(values.count)")
             }
@@ -64,7 +56,7 @@ struct DaemonOption: Decodable {
     /// Returns the option's values in a valid command line, or nil if it is absent.
     func values(in words: [String]) -> [String]? {
         let flag = "--\(name)"
-        guard kind == .option else { return words.contains(flag) ? ["true"] : nil }
+        guard kind != .flag else { return words.contains(flag) ? ["true"] : nil }
         let values = words.indices.compactMap { index -> String? in
             if words[index] == flag { return words.dropFirst(index + 1).first }
             guard words[index].hasPrefix(flag + "=") else { return nil }

@@ -39,7 +39,7 @@ struct Settings {
             } else if let entry {
                 try add(entry.values, of: option, from: entry.place)
             } else {
-                all.append(Setting(option.name, option.usualValue, from: "default"))
+                all.append(Setting(option.name, option.defaultValue, from: "default"))
             }
         }
     }

@@ -20,7 +20,7 @@ enum Arrows {
         "Storage": ["Newsroom", "PrivateFiles", "Replication", "Wire"],
         "BylineClient": ["PrivateFiles"],
         "LocalAPI": ["BylineClient", "PrivateFiles"],
-        "Hooks": ["BylineClient", "CSpawn", "PrivateFiles"],
+        "Hooks": ["BylineClient", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
         "Folders": ["BylineClient", "PrivateFiles"],
         "Logind": ["CDBus"],

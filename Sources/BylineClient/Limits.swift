@@ -14,12 +14,12 @@ public enum Limits {
     /// decode.
     static let jsonDepth = 32
     /// Maximum bytes in a response that a client accepts: several times a snapshot of 10,000 locks.
-    static let answerBytes = 64 * 1024 * 1024
+    static let responseBytes = 64 * 1024 * 1024
     /// Maximum bytes in one server-sent event. A snapshot is the largest, so the response limit
     /// applies.
-    static let eventBytes = answerBytes
+    static let eventBytes = responseBytes
     /// The timeout for a request, in seconds. It is short because the daemon responds from memory.
-    static let answerSeconds: Int64 = 10
+    static let responseSeconds: Int64 = 10
     /// Seconds of silence after which an event stream counts as broken: three heartbeats.
     static let silenceSeconds: Int64 = 45
 }

@@ -70,31 +70,33 @@ final class Coordinator {
     }
 
     /// Records that a backend is browsing and announcing.
-    func runs(_ kind: DiscoveryState.Backend) {
+    func backendStarted(_ kind: DiscoveryState.Backend) {
         if kind == .avahi {
             hasReachedDaemon = true
             fallback = nil
             embedded?.stop()
             embedded = nil
-            if let session = sessions.removeValue(forKey: .embedded) { linger(session) }
+            if let session = sessions.removeValue(forKey: .embedded) {
+                expireSightingsLater(session)
+            }
         }
         enter(.running(kind))
     }
 
     /// Records that a backend is unavailable for `reason` and is retrying.
-    func waits(_ kind: DiscoveryState.Backend, _ reason: String) {
-        if kind == .avahi { daemonWaits() }
+    func backendUnavailable(_ kind: DiscoveryState.Backend, _ reason: String) {
+        if kind == .avahi { scheduleFallback() }
         if kind == .embedded || embedded == nil { enter(.waiting(reason)) }
     }
 
     /// Records a new or changed sighting.
-    func saw(_ resolved: ResolvedService, at key: SightingKey) {
-        emit(table.saw(resolved, at: key))
+    func recordSighting(_ resolved: ResolvedService, at key: SightingKey) {
+        emit(table.record(resolved, at: key))
     }
 
-    func lost(_ key: SightingKey) { emit(table.lost(key)) }
+    func removeSighting(_ key: SightingKey) { emit(table.remove(key)) }
 
-    private func daemonWaits() {
+    private func scheduleFallback() {
         guard settings.mode == .auto, embedded == nil, fallback == nil else { return }
         // Skip the grace period if avahi-daemon was never reached, because it is not restarting.
         let grace = hasReachedDaemon ? DiscoveryLimits.fallbackGrace : .zero
@@ -106,11 +108,11 @@ final class Coordinator {
 
     /// Expires the sightings of an ended session after `DiscoveryLimits.sightingLinger`. They are
     /// no longer updated.
-    func linger(_ session: Int) {
+    func expireSightingsLater(_ session: Int) {
         lingering[session] = PollTimer(loop, after: DiscoveryLimits.sightingLinger) {
             [unowned self] in
             lingering[session] = nil
-            for event in table.ended(session: session) { emit(event) }
+            for event in table.removeAll(session: session) { emit(event) }
         }
     }
 

@@ -2,7 +2,7 @@
 public struct HookLimits: Sendable {
     /// The maximum number of concurrent hooks, kept low so that scripts do not slow the editor's
     /// machine.
-    public static let atOnce = 4
+    public static let maxConcurrent = 4
     /// The maximum number of queued events. Further events are dropped and counted. A starting
     /// daemon learns of all locks at once, and a newsroom has hundreds.
     public static let waiting = 1_024
@@ -13,7 +13,7 @@ public struct HookLimits: Sendable {
     static let outputBytes = 4_096
 
     /// How long a hook may run before it is sent SIGTERM.
-    public var patience = Duration.seconds(10)
+    public var timeout = Duration.seconds(10)
     /// The time from SIGTERM to SIGKILL. It is also the time that a running hook gets to finish
     /// when the daemon stops.
     public var grace = Duration.seconds(2)

@@ -42,7 +42,7 @@ final class HookProcess: Sendable {
         let status = try await withThrowingTaskGroup(of: TerminationStatus?.self) { group in
             group.addTask { try await self.execute(input: pipe) }
             group.addTask {
-                try? await Task.sleep(for: self.limits.patience)
+                try? await Task.sleep(for: self.limits.timeout)
                 return nil
             }
             defer { group.cancelAll() }
@@ -53,7 +53,7 @@ final class HookProcess: Sendable {
         case .exited(let code): return "exited with status \(code)"
         case .signaled(let signal): return "was terminated by signal \(signal)"
         case nil:
-            return "did not finish within \(limits.patience) and was terminated: move "
+            return "did not finish within \(limits.timeout) and was terminated: move "
                 + "long-running work to a separate program"
         }
     }

@@ -21,7 +21,7 @@ public final class HookRunner: Sendable {
         var isClosed = false
         /// Each lane's queued events, and the task that processes them while there are any.
         var lanes = [(events: [Event], task: Task<Void, Never>?)](
-            repeating: ([], nil), count: HookLimits.atOnce)
+            repeating: ([], nil), count: HookLimits.maxConcurrent)
         var counts = Counts()
         /// The last error of each hook that has not succeeded since.
         var problems: [String: String] = [:]
@@ -93,7 +93,7 @@ public final class HookRunner: Sendable {
     }
 
     private static func lane(of article: String) -> Int {
-        Int(article.utf8.reduce(0 as UInt32) { $0 &* 31 &+ UInt32($1) }) % HookLimits.atOnce
+        Int(article.utf8.reduce(0 as UInt32) { $0 &* 31 &+ UInt32($1) }) % HookLimits.maxConcurrent
     }
 
     // MARK: Running on a lane
@@ -127,7 +127,8 @@ public final class HookRunner: Sendable {
         let article = event.article ?? ""
         let variables = ["BYLINE_EVENT": event.name.rawValue, "BYLINE_ARTICLE": article]
         let process = HookProcess(
-            path: path, in: home, environment: environment.merging(variables) { $1 }, limits: limits)
+            path: path, in: home, environment: environment.merging(variables) { $1 }, limits: limits
+        )
         let failure = try await process.run(input: APICoding.encode(event) + Data("\n".utf8))
         guard let failure else {
             logger.info(
@@ -136,7 +137,8 @@ public final class HookRunner: Sendable {
             clear(name)
             return state.withLock { $0.counts.done += 1 }
         }
-        fail(name, "hook \(name) \(failure); its output is in bylined's log", output: process.output)
+        fail(
+            name, "hook \(name) \(failure); its output is in bylined's log", output: process.output)
     }
 
     private func clear(_ name: String) {

@@ -51,7 +51,7 @@ enum Limits {
     /// link.
     static let boardTokenLifetime: TimeInterval = 7 * 86_400
     /// Minimum seconds between two recorded uses of a token, because each is a disk write.
-    static let boardTokenNoting: TimeInterval = 3_600
+    static let boardTokenWriteInterval: TimeInterval = 3_600
     /// Maximum number of valid tokens: one per tab, plus some abandoned ones.
     static let boardTokens = 64
     /// Maximum characters of the caller's input that an error message quotes.

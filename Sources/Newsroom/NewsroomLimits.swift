@@ -87,7 +87,7 @@ public enum NewsroomLimits {
     public static let promisedArticles = 4_096
     /// A member's waits, plus its obsolete wait requests and answers within the horizon: many times
     /// an editor's needs, and a small part of its namespace.
-    public static let wishes = 512
+    public static let waitEntries = 512
     /// An encrypted datagram. With IPv6 and UDP headers it is below the minimum IPv6 MTU (1,280,
     /// RFC 8200 section 5), so it is never fragmented.
     public static let datagramBytes = 1_200
@@ -106,7 +106,7 @@ public enum NewsroomLimits {
     public static let actionWindowBytes = 1_024 * 1_024
     /// Bytes of past actions sent to a new subscriber: several members' full windows, but no more
     /// than a browser can handle even in the largest newsroom.
-    public static let actionBytesTold = 16 * actionWindowBytes
+    public static let actionBacklogBytes = 16 * actionWindowBytes
     /// Expired application actions dropped at once, so that expiry causes no burst of work.
     public static let actionsExpiredAtOnce = 32
     /// Terms for which an article's promises are kept, besides each claimant's newest promise. Only
@@ -154,15 +154,15 @@ public enum NewsroomLimits {
     public static let historyChanges = 64
     /// Requests in one history sync over a link: enough for 50,000 changes that both sides have, or
     /// 25,000 that one lacks (two weeks of twenty editors). The next sync resumes from there.
-    public static let historyQuestions = 400
+    public static let historyRequests = 400
     /// The pause between history requests: at most 320 changes a second, a tenth of a 100 Mbit/s
     /// LAN.
     public static let historyPause = Span.milliseconds(200)
     /// The timeout for a peer's response to a history request.
-    public static let historyAnswer = Span.seconds(10)
+    public static let historyResponseTimeout = Span.seconds(10)
     /// The interval between history syncs on one link, which fetch the changes that the peer has
     /// learned from others since. In a large newsroom, few members have a link to a returning one.
-    public static let historyAgain = Span.seconds(600)
+    public static let historySyncInterval = Span.seconds(600)
     /// The minimum age of a link before a history sync, so that the current state syncs first.
     public static let historySettle = Span.seconds(3)
     /// If the wall clock has gone back by more than this, the journal is compared again, because
@@ -193,7 +193,7 @@ public enum NewsroomLimits {
     static let deferralPause = Span.seconds(2)
     /// Promises kept per claimant: twice the size of its namespace. Promises of ended claims are
     /// eventually collected. A claim over the limit is not acknowledged, but still counts.
-    static let promisesToOne = 2 * ReplicationLimits.entriesPerMember
+    static let promisesPerClaimant = 2 * ReplicationLimits.entriesPerMember
     /// Unrequested articles from one giver that the recipient still has: an evening's work. More
     /// would fill the recipient's claim quota.
     public static let openGifts = 16
@@ -206,7 +206,7 @@ public enum NewsroomLimits {
     public static let clockTolerance = Span.seconds(120)
     /// How long a member batches its acks. No request waits for them, and under load many acks
     /// share one transaction and one packet.
-    public static let gathering = Span.milliseconds(100)
+    public static let ackBatchDelay = Span.milliseconds(100)
     /// The tick interval: short enough to notice missing beacons within a fifth of their period.
     public static let tick = Span.milliseconds(200)
     /// The beacon interval, before jitter and scaling.
@@ -237,9 +237,9 @@ public enum NewsroomLimits {
     /// a tab or restart the daemon, and short enough for colleagues who wait on a closed tab.
     public static let sessionGrace = Span.seconds(10)
     /// The minimum time for a holder to answer an ask: enough to notice and read it.
-    public static let askAtLeast = Span.seconds(30)
+    public static let minimumAskTimeout = Span.seconds(30)
     /// The maximum time for a holder to answer an ask. After a day, nobody remembers it.
-    public static let askWithin = Span.days(1)
+    public static let maximumAskTimeout = Span.days(1)
     /// How long an asker stays in line beyond the time that the holder named, because people run
     /// late.
     public static let laterGrace = Span.seconds(3_600)
@@ -285,7 +285,7 @@ public enum NewsroomLimits {
     public static let attemptPauseMax = Span.seconds(8)
     /// How long one side of a link may lag without progress before a warning: many times the
     /// duration of a sync with every peer.
-    public static let standstill = Span.seconds(30)
+    public static let syncStallTimeout = Span.seconds(30)
     /// The interval between digests to a peer that is known to have more entries but sends none.
     public static let syncPause = Span.milliseconds(400)
     /// The minimum interval between full comparisons of a namespace whose entries differ on a
@@ -322,9 +322,9 @@ public enum NewsroomLimits {
     public static let keyOverlap = Span.seconds(10)
     /// How long a permanently rejected newcomer waits for another member to admit it. The rejecting
     /// peer may be wrong, or may have been removed.
-    static let secondOpinion = Span.seconds(2)
+    static let joinRejectionGrace = Span.seconds(2)
     /// The timeout for a new link's greeting.
-    public static let greetWithin = Span.seconds(5)
+    public static let greetingTimeout = Span.seconds(5)
 
     /// Networks that are remembered as offices: a few sites, each with wire and Wi-Fi.
     public static let knownNetworks = 8

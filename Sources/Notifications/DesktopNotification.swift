@@ -10,8 +10,8 @@ struct DesktopNotification: Hashable, Sendable {
     var buttons: [NotificationButton] = []
 
     init(_ text: String, about article: String?) {
-        summary = Self.cut(article ?? "Byline")
-        body = Self.cut(text.asSentence)
+        summary = Self.truncated(article ?? "Byline")
+        body = Self.truncated(text.asSentence)
     }
 
     /// Creates the notification for an event, or returns nil if the event needs no attention.
@@ -23,7 +23,7 @@ struct DesktopNotification: Hashable, Sendable {
     }
 
     /// Truncates a text to `NotificationLimits.textBytes`, adding an ellipsis.
-    static func cut(_ text: String) -> String {
+    static func truncated(_ text: String) -> String {
         guard text.utf8.count > NotificationLimits.textBytes else { return text }
         var bytes = 0
         let kept = text.prefix { character in

@@ -106,14 +106,14 @@ public final class Notifier: Sendable {
                 finish(next.notification) { $0.shown += 1 }
             case .unknown: finish(next.notification) { $0.dropped += 1 }
             case .absent(let problem):
-                giveUpLate(because: problem)
-                guard goesOn() else { return }
+                recordFailedAttempt(because: problem)
+                guard updateIsBusy() else { return }
                 queue.asyncAfter(deadline: .now() + limits.pause / .seconds(1)) { self.work() }
                 return
             }
         }
         // A notification may have been queued since the last check.
-        if goesOn() { queue.async { self.work() } }
+        if updateIsBusy() { queue.async { self.work() } }
     }
 
     private func listen(with listener: ButtonListener) {
@@ -124,7 +124,7 @@ public final class Notifier: Sendable {
         }
     }
 
-    private func goesOn() -> Bool {
+    private func updateIsBusy() -> Bool {
         state.withLock { state in
             state.isBusy = !state.waiting.isEmpty
             return state.isBusy
@@ -143,7 +143,7 @@ public final class Notifier: Sendable {
 
     /// Counts a failed attempt for every queued notification, and drops those with no attempts
     /// left.
-    private func giveUpLate(because problem: String) {
+    private func recordFailedAttempt(because problem: String) {
         let dropped = state.withLock { state in
             for index in state.waiting.indices { state.waiting[index].tries += 1 }
             let count = state.waiting.count

@@ -67,7 +67,7 @@ public final class Store<R: Reducer> {
             // Step 3: perform every effect. Resulting actions are queued.
             carryOut(action, effects)
             // Step 4: notify subscribers of changes, before the next action starts.
-            tellSubscribers()
+            notifySubscribers()
         }
     }
 
@@ -102,7 +102,7 @@ public final class Store<R: Reducer> {
         return subscription
     }
 
-    private func tellSubscribers() {
+    private func notifySubscribers() {
         guard subscribers.count > 0 else { return }
         for subscriber in subscribers where !subscriber.subscription.isOver {
             subscriber.hear(state)

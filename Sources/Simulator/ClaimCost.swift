@@ -57,12 +57,12 @@ final class CostCounter: Checker {
         guard isOn else { return }
         switch observation {
         case .reduced(let host, .written, _): transactions[host.index, default: 0] += 1
-        case .carriesOut(let host, .multicast(let message)) where !message.isSignOfLife:
+        case .performs(let host, .multicast(let message)) where !message.isSignOfLife:
             noteSignatures(in: message, of: host)
             let datagrams = MessageCodec.datagrams(for: message)
             cost.datagrams += datagrams.count
             cost.bytes += datagrams.reduce(0) { $0 + $1.count }
-        case .carriesOut(let host, .send(let message, let links)) where !message.isSignOfLife:
+        case .performs(let host, .send(let message, let links)) where !message.isSignOfLife:
             noteSignatures(in: message, of: host)
             let frames = MessageCodec.frames(for: message)
             cost.frames += frames.count * links.count

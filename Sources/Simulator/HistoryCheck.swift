@@ -44,7 +44,7 @@ struct HistoryCheck {
         let liars = Set(simulation.hosts.filter(\.hasMisbehaved).map(\.member))
         let oldest =
             HostClock.epoch + simulation.now.microseconds / 1_000
-            - HostJournal.keeping.milliseconds
+            - HostJournal.retention.milliseconds
         for host in hosts {
             for entry in host.journal?.entries ?? []
             where entry.learned.millisecondsSinceEpoch >= oldest

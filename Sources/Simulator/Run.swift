@@ -35,18 +35,18 @@ public enum Run {
         if options.isWorkingWeek {
             WorkingWeek(simulation).play()
         } else {
-            playBadDay(simulation, using: &random)
+            runWithFaults(simulation, using: &random)
         }
         return Outcome(
             seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
             milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions)
     }
 
-    private static func playBadDay(_ simulation: Simulation, using random: inout SplitMix64) {
+    private static func runWithFaults(_ simulation: Simulation, using random: inout SplitMix64) {
         let options = simulation.options
         simulation.hasRouters = options.seed % 5 < 3
         // No run is long enough to reach the default limit on tombstones.
-        if options.seed % 3 == 0 { simulation.keeping = .little }
+        if options.seed % 3 == 0 { simulation.retention = .minimal }
         let count = options.nodes ?? Int.random(in: 3...8, using: &random)
         simulation.rates = .drawn(options.faults, using: &random)
         simulation.sample.isOn = options.faults.contains(.network)
@@ -55,10 +55,10 @@ public enum Run {
         let known = max(2, count - Int.random(in: late, using: &random))
         simulation.found(members: known, inviting: count)
         let editors = Editors(simulation, seed: options.seed, late: Array(known..<count))
-        for host in simulation.hosts { editors.employ(host) }
+        for host in simulation.hosts { editors.startEditor(host) }
         let tabs = Programs(simulation, seed: options.seed, articles: editors.articles)
         if options.hasSessions { for host in simulation.hosts { tabs.begin(on: host) } }
-        let queue = Queue(simulation, seed: options.seed, articles: editors.articles)
+        let queue = WaitLineWorkload(simulation, seed: options.seed, articles: editors.articles)
         if options.hasLines {
             simulation.watch(with: [queue])
             for host in simulation.hosts { queue.begin(on: host) }
@@ -69,25 +69,25 @@ public enum Run {
             for host in simulation.hosts { writers.begin(on: host) }
         }
         if options.faults.contains(.identity) && Bool.random(using: &random) {
-            simulation.addStrangers()
+            simulation.addForeignNewsroom()
         }
         let nemesis = Nemesis(simulation, seed: options.seed)
         nemesis.begin()
         let seconds =
             options.minutes.map { Int64($0 * 60) } ?? Run.lengths.randomElement(using: &random)
             ?? 30
-        if options.policy == .quorum { editors.welcomeAll(within: max(1, seconds)) }
+        if options.policy == .quorum { editors.scheduleJoins(within: max(1, seconds)) }
         simulation.run(.seconds(seconds))
-        editors.goHome()
-        tabs.goHome()
-        queue.goHome()
-        writers.goHome()
+        editors.stop()
+        tabs.stop()
+        queue.stop()
+        writers.stop()
         nemesis.end()
-        comeToRest(simulation, after: nemesis)
+        runRecovery(simulation, after: nemesis)
     }
 
     /// Runs the recovery phase after the faults stop, with its deadline checks.
-    private static func comeToRest(_ simulation: Simulation, after nemesis: Nemesis) {
+    private static func runRecovery(_ simulation: Simulation, after nemesis: Nemesis) {
         let options = simulation.options
         if nemesis.hasClones {
             // With three copies, the second takes over the identity 20 s after the first has gone.
@@ -100,7 +100,7 @@ public enum Run {
         }
         // A take-over that waits for a yield still changes a lock.
         if options.hasWriters { simulation.run(.seconds(6)) }
-        simulation.letClocksFollow()
+        simulation.waitForClocks()
         // Claims of closed sessions are released after ten seconds, and must then propagate.
         simulation.run(.seconds(options.hasSessions ? 8 : 5))
         simulation.recoverVoters()
@@ -153,7 +153,7 @@ extension Simulation {
 
     /// Waits until the nodes' Lamport clocks are close. If a member inflated a clock, entries that
     /// are far ahead take minutes to be accepted. Otherwise one beacon aligns the clocks.
-    func letClocksFollow() {
+    func waitForClocks() {
         for _ in 0..<10 {
             let clocks = newsroomHosts.compactMap { $0.process?.state.clock.now.value }
             let distance = (clocks.max() ?? 0) - (clocks.min() ?? 0)
@@ -163,7 +163,7 @@ extension Simulation {
     }
 
     /// Adds a second newsroom on the same network.
-    func addStrangers() {
+    func addForeignNewsroom() {
         let foreign = TestNewsroom.foreign
         for index in 0..<2 {
             let host = addHost(
@@ -191,5 +191,5 @@ extension Simulation {
 
     /// Returns whether any node knows that this machine's key was removed. The machine itself may
     /// not know yet.
-    func isRemoved(_ host: Host) -> Bool { knownFacts.hasLost(host.member) }
+    func isRemoved(_ host: Host) -> Bool { knownFacts.isExcluded(host.member) }
 }

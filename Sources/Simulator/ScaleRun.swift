@@ -42,7 +42,7 @@ public final class ScaleRun {
     private let running: Int
     private var figures: ScaleFigures
     /// The index of the node that last failed the condition. It is checked first.
-    private var doubtful = 0
+    private var lastFailedNode = 0
 
     /// Creates a newsroom of `nodes` stopped members. This takes a moment, because its facts have
     /// real signatures.
@@ -72,12 +72,12 @@ public final class ScaleRun {
         costs.begin()
         let claimant = simulation.hosts[0]
         simulation.ask(.claim(article, ClaimDetails(), offline: false), claimant)
-        simulation.run(.milliseconds(NewsroomLimits.gathering.milliseconds))
+        simulation.run(.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds))
         let claim = claimant.process?.state.lock(of: article)?.claim
         for host in simulation.hosts.dropFirst(running) {
             let acks = Message.plainAcks(
                 claim.map { [PlainAck(article: article, claim: $0.id)] } ?? [], by: host.member)
-            costs.observe(.carriesOut(host, .multicast(acks)), in: simulation)
+            costs.observe(.performs(host, .multicast(acks)), in: simulation)
             simulation.dispatch(.datagram(acks, from: host.endpoint), to: claimant)
         }
         simulation.run(.seconds(1))
@@ -141,12 +141,12 @@ public final class ScaleRun {
                 simulation.connectivity.cut(from: other, to: one)
             }
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
         claim("north", by: 0)
         claim("south", by: middle)
         simulation.run(.seconds(30))
         simulation.connectivity.heal()
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
         return wait(.seconds(120)) { self.hasConverged }
     }
 
@@ -193,9 +193,9 @@ public final class ScaleRun {
 
     private func all(_ holds: (Process) -> Bool) -> Bool {
         for offset in 0..<running {
-            let index = (doubtful + offset) % running
+            let index = (lastFailedNode + offset) % running
             guard let process = simulation.hosts[index].process, holds(process) else {
-                doubtful = index
+                lastFailedNode = index
                 return false
             }
         }

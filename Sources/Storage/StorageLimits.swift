@@ -14,14 +14,14 @@ enum StorageLimits {
     static let busySeconds = 5.0
     /// The retention period for seen notices. It is well beyond the horizon, after which the lost
     /// claim itself expires.
-    static let seenNotices = Span.days(30)
+    static let seenNoticeRetention = Span.days(30)
     /// The maximum number of changes in the journal. The member with the most loses its oldest
     /// first. Twenty editors who each claim 30 times a day produce about 160,000 in 90 days, at
     /// about 600 bytes each.
     static let journalChanges = 250_000
     /// The maximum number of changes per member: three times an editor's total for 90 days, and
     /// about 35 MB for a member that floods.
-    static let journalChangesOfOne = 25_000
+    static let journalChangesPerMember = 25_000
     /// The maximum size of the journal in 4 KiB pages, 512 MiB in total. In a large newsroom, a
     /// change may include a certificate of about 60 KiB.
     static let journalPages = 131_072
@@ -30,7 +30,7 @@ enum StorageLimits {
     static let journalQueued = 65_536
     /// How long the journal batches changes, so that a claim, its establishment and its release
     /// usually share one transaction. A query writes the batch first.
-    static let journalGatheringSeconds = 2.0
+    static let journalBatchSeconds = 2.0
     /// The maximum number of changes read per query, so that a query takes at most about a second.
     static let journalRead = 50_000
     /// The maximum number of changes written between two pruning runs. The journal may exceed its
@@ -41,5 +41,5 @@ enum StorageLimits {
     /// The maximum advance of the journal's date per `journalPruneInterval`.
     static let journalStep = Span.days(1)
     /// The maximum time between two pruning runs while changes are being written.
-    static let journalPrunePause = Span.seconds(3_600)
+    static let journalPruneInterval = Span.seconds(3_600)
 }

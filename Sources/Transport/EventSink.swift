@@ -32,17 +32,17 @@ final class EventSink: Sendable {
     /// Delivers `event` immediately if possible, otherwise on the loop's next iteration.
     func emit(_ event: TransportEvent) {
         if eventLoop.inEventLoop, owner.value.callDepth == 0 {
-            hand(event)
+            deliver(event)
         } else {
-            eventLoop.execute { self.hand(event) }
+            eventLoop.execute { self.deliver(event) }
         }
     }
 
     /// Queues `event` behind the events queued earlier, and calls `taken` on the owner's loop after
     /// the owner has handled it.
-    func pass(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
+    func enqueue(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
         eventLoop.execute {
-            self.hand(event)
+            self.deliver(event)
             taken()
         }
     }
@@ -57,11 +57,11 @@ final class EventSink: Sendable {
     }
 
     /// Stops delivering events permanently.
-    func silence() {
+    func stopDelivering() {
         owner.value.handler = nil
     }
 
-    private func hand(_ event: TransportEvent) {
+    private func deliver(_ event: TransportEvent) {
         let handler = owner.value.handler
         handler?(event)
     }

@@ -62,8 +62,8 @@ public final class NetworkTransport: Sendable {
 
     /// Updates the set of members. Every other peer is a stranger, whose links and frames are
     /// strictly limited. Call it on the event loop.
-    public func follow(members: Set<MemberID>) {
-        onLinks { $0.links.follow(members) }
+    public func update(members: Set<MemberID>) {
+        onLinks { $0.links.updateMembers(members) }
     }
 
     /// Pauses a link's events while its last frame is being processed. Call it on the event loop,
@@ -91,7 +91,7 @@ public final class NetworkTransport: Sendable {
     /// Otherwise a new gateway behind the same address is noticed within 10 s. Call it on the event
     /// loop, after `start`.
     public func checkNetwork() {
-        sink.duringCall { core.value.multicast.follow() }
+        sink.duringCall { core.value.multicast.rescan() }
     }
 
     /// Sends a frame of 1 to `NewsroomLimits.frameBytes` bytes. A frame of another size, or for a

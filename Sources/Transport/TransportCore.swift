@@ -22,7 +22,7 @@ final class TransportCore {
         multicast = Multicast(
             configuration: configuration, eventLoop: eventLoop, sink: sink, logger: logger
         ) { interfaces in
-            links.eventLoop.execute { links.value.listener.follow(interfaces) }
+            links.eventLoop.execute { links.value.listener.updateInterfaces(interfaces) }
         }
     }
 
@@ -43,7 +43,7 @@ final class TransportCore {
     /// Closes all sockets. The future completes when they have closed.
     func stop() -> EventLoopFuture<Void> {
         if let stopped { return stopped }
-        sink.silence()
+        sink.stopDelivering()
         let unlinked = links.eventLoop.flatSubmit { [links] in links.value.stop() }
         let closing = [unlinked.hop(to: eventLoop)] + multicast.stop()
         let done = EventLoopFuture.andAllComplete(closing, on: eventLoop)

@@ -35,7 +35,7 @@ public enum TransportLimits {
 
     /// The undelivered bytes per link above which reading from its socket pauses. One frame of the
     /// maximum size keeps the owner supplied with work.
-    static let untoldBytesPerLink = NewsroomLimits.frameBytes
+    static let pendingBytesPerLink = NewsroomLimits.frameBytes
 
     /// The maximum number of connections that the kernel queues before they are accepted.
     static let acceptBacklog: Int32 = 128
@@ -57,7 +57,7 @@ public enum TransportLimits {
     static let closeGrace: TimeAmount = .milliseconds(200)
 
     /// The delay between a kernel notification and the interface scan.
-    static let interfaceScanPause: TimeAmount = .milliseconds(100)
+    static let interfaceScanDelay: TimeAmount = .milliseconds(100)
     /// The interval of periodic interface scans, which retry failed joins and cover kernels that
     /// send no notifications.
     static let interfaceScanPeriod: TimeAmount = .seconds(10)

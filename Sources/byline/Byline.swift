@@ -75,7 +75,7 @@ struct Byline: AsyncParsableCommand {
     }
 
     /// Parses the arguments and runs the selected command.
-    static func runAsAsked() async {
+    static func parseAndRun() async {
         do {
             try RawArguments.check()
             try CommandName.check(Array(CommandLine.arguments.dropFirst()))
@@ -123,7 +123,7 @@ enum Program {
     static func main() {
         StandardStream.prepare()
         Task {
-            await Byline.runAsAsked()
+            await Byline.parseAndRun()
             Glibc.exit(EXIT_SUCCESS)
         }
         dispatchMain()

@@ -11,14 +11,14 @@ enum CommandLimits {
     /// The minimum interval between redraws of `byline watch`.
     static let viewPause = Duration.milliseconds(100)
     /// How often `byline watch` redraws to update relative times.
-    static let viewAge = Duration.seconds(10)
+    static let viewRefresh = Duration.seconds(10)
     /// How many events `byline watch` keeps; more than a terminal has lines.
     static let viewedEvents = 500
     /// How long to wait for a newly started daemon to discover its peers. Within five seconds it
     /// either hears them or is cut off.
-    static let acquaintance = Duration.seconds(6)
+    static let peerDiscovery = Duration.seconds(6)
     /// How long an operation runs before a progress message appears.
-    static let patience = Duration.seconds(1)
+    static let progressDelay = Duration.seconds(1)
     /// How often to poll the terminal for activity. The kernel updates its access time every eight
     /// seconds, and an editor is idle after two minutes.
     static let activity = Duration.seconds(20)

@@ -7,7 +7,7 @@ struct Overview {
 
     func show() async throws {
         let location = try home.location()
-        guard location.holdsNewsroom else {
+        guard location.hasNewsroom else {
             return try Output.lines([
                 "This machine is not in a newsroom yet.",
                 "Join one with an invite code from a colleague, or create one:",
@@ -20,7 +20,7 @@ struct Overview {
             let first = try await client.status()
             if !first.cutOff || [.listening, .syncing].contains(first.cutOffReason) {
                 try await Progress.during("finding out who is here") {
-                    try await Self.awaitKnowledge(of: client)
+                    try await Self.waitUntilCaughtUp(of: client)
                 }
             }
             async let notices = client.notices()
@@ -36,7 +36,7 @@ struct Overview {
     }
 
     /// Waits until a newly started daemon has synced with its peers, or times out if it finds none.
-    private static func awaitKnowledge(of client: DaemonClient) async throws {
+    private static func waitUntilCaughtUp(of client: DaemonClient) async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             defer { group.cancelAll() }
             group.addTask {
@@ -44,7 +44,7 @@ struct Overview {
                     return
                 }
             }
-            group.addTask { try await Task.sleep(for: CommandLimits.acquaintance) }
+            group.addTask { try await Task.sleep(for: CommandLimits.peerDiscovery) }
             try await group.next()
         }
     }

@@ -71,7 +71,7 @@ struct Daemon {
         let sinks = EventSinks(
             hooks: HookRunner(of: location, logger: logger),
             notifier: notifier, logger: logger)
-        let budget = NewsBudget()
+        let budget = EventRateLimiter()
         let recent = RecentEvents()
         await node.start(boot, over: transport) { announcement, state in
             guard budget.admits(announcement, in: state),
@@ -80,14 +80,14 @@ struct Daemon {
             hub.publish(event)
             guard event.name != .refreshed else { return }
             recent.note(event, in: state)
-            sinks.tell(event, on: node.eventLoop)
+            sinks.enqueue(event, on: node.eventLoop)
         }
-        await node.giveUpRefusedIDs(in: boot)
-        let finder = Finder(
+        await node.releaseInvalidIDs(in: boot)
+        let finder = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
             options: options.network, logger: logger)
         let board = Board(
-            ports: options.noBoard ? [] : options.boardPort.map { [$0] } ?? Board.usualPorts,
+            ports: options.noBoard ? [] : options.boardPort.map { [$0] } ?? Board.defaultPorts,
             allowing: options.allowedOrigins, home: location.state)
         let (listening, settle) = AsyncStream<Void>.makeStream()
         let newsroom = LocalNewsroom(
@@ -120,7 +120,7 @@ struct Daemon {
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
             ] + ([buttons, reporter] as [(any Service)?]).compactMap(\.self),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
-        services.maximumGracefulShutdownDuration = DaemonLimits.stopping
+        services.maximumGracefulShutdownDuration = DaemonLimits.shutdownTimeout
         do {
             try await ServiceGroup(configuration: services).run()
         } catch {

@@ -4,13 +4,13 @@ internal import Newsroom
 enum DaemonLimits {
     /// The shutdown deadline, shorter than a service manager's kill timeout. A goodbye takes at
     /// most a second.
-    static let stopping = Duration.seconds(15)
+    static let shutdownTimeout = Duration.seconds(15)
     /// How long a sleep is delayed: time for the announcement to pass a disk write and Wi-Fi.
     static let sleepDelay = Duration.milliseconds(500)
     /// The interval between status reports to a service manager that sets no watchdog timeout.
     static let report = Duration.seconds(10)
     /// How long an operation may take before it prints a progress message.
-    static let unexplained = Duration.seconds(3)
+    static let progressDelay = Duration.seconds(3)
     /// The maximum number of tenures in one response: several screens, or about 0.5 MB of JSON.
     static let tenures = 1_000
     /// The maximum number of discovered services passed to the node per tick. A large newsroom is
@@ -18,7 +18,7 @@ enum DaemonLimits {
     static let servicesAtOnce = 64
     /// The delay before retrying services that did not fit in the node's address book. Dials free
     /// up space.
-    static let crowdedPause = Span.seconds(1)
+    static let discoveryRetryDelay = Span.seconds(1)
     /// The polling interval for state that changes without an event, short enough for people.
     static let refresh = Duration.seconds(3)
     /// The number of file alerts that `byline folder list` and the board show.
@@ -27,13 +27,13 @@ enum DaemonLimits {
     static let fileAlertBytes = 2_048
     /// The maximum number of one member's claim and release events that subscribers receive in each
     /// `eventPeriod`. It is enough for a program that claims a whole edition at once.
-    static let newsOfMember = 256
+    static let eventsPerMember = 256
     /// The window of the `eventsPerMember` rate limit.
-    static let newsPeriod = Span.seconds(10)
+    static let eventPeriod = Span.seconds(10)
     /// Subscribers get a new snapshot once no event has been dropped for this long.
-    static let newsPause = Span.seconds(2)
+    static let resyncQuietPeriod = Span.seconds(2)
     /// If events keep being dropped, subscribers get a new snapshot after this long.
-    static let newsGap = Span.seconds(30)
+    static let resyncDeadline = Span.seconds(30)
     /// The maximum number of queued log lines. Further lines are dropped.
     static let logLines = 10_000
     /// How long events are batched for the log, hooks and the desktop. The delay is not noticeable.

@@ -26,7 +26,7 @@ final class EventSinks: Sendable {
     }
 
     /// Queues an event for the sinks. Never blocks.
-    func tell(_ event: Event, on eventLoop: any EventLoop) {
+    func enqueue(_ event: Event, on eventLoop: any EventLoop) {
         let before = waiting.withLock { waiting in
             defer { if waiting.count < DaemonLimits.sinkEvents { waiting.append(event) } }
             return waiting.count

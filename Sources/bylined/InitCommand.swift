@@ -19,7 +19,7 @@ struct InitCommand: AsyncParsableCommand {
     func run() async throws {
         try await Membership.answer {
             let home = try HomeLocation(home: daemon.home).state
-            let identity = try Home.begin(at: home)
+            let identity = try Home.prepareIdentity(at: home)
             let founded = Founding.found(
                 name: try Text(newsroom, limit: VocabularyLimits.nameBytes), policy: policy,
                 names: Names(

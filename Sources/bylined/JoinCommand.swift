@@ -32,7 +32,7 @@ struct JoinCommand: AsyncParsableCommand {
             let home = location.state
             let settings = try Settings.effective(at: location)
             let configured = try Bylined.parseAsRoot(settings.arguments + settings.typed) as? Self
-            let newcomer = Newcomer(
+            let newcomer = JoinAttempt(
                 code: try JoinCode(parsing: readLine() ?? ""), names: names, home: home,
                 options: (configured ?? self).daemon.network, logger: logger)
             try await newcomer.join(within: .seconds(seconds))

@@ -12,7 +12,7 @@ struct LoopService: Service {
 }
 
 /// Runs slow work on the global executor instead of the store's thread.
-func aside<Value: Sendable, Failure: Error>(
+func runOffLoop<Value: Sendable, Failure: Error>(
     _ body: @Sendable () async throws(Failure) -> Value
 ) async throws(Failure) -> Value {
     // `withTaskExecutorPreference` does not propagate typed throws.

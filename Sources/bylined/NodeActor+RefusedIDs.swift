@@ -5,7 +5,7 @@ internal import Newsroom
 extension NodeActor {
     /// Releases the claims and waits of articles whose ids an earlier version accepted but the API
     /// now rejects, such as ids with a no-break space. Otherwise nobody could release these locks.
-    func giveUpRefusedIDs(in boot: Boot) {
+    func releaseInvalidIDs(in boot: Boot) {
         let articles =
             boot.ownClaims.filter(\.isHeld).map(\.article) + boot.waits.map(\.wish.article)
         for article in Set(articles).sorted() {

@@ -16,7 +16,7 @@ internal import Wire
 /// threads.
 actor NodeActor {
     /// Receives a command's result and the state at that moment.
-    typealias Asker = (Result<Reply, Obstacle>, NewsroomState) -> Void
+    typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
     nonisolated let eventLoop: any EventLoop
     nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -24,7 +24,7 @@ actor NodeActor {
     }
 
     private let store: Store<NewsroomReducer>
-    private let records: any RecordKeeper
+    private let records: any RecordStore
     private let journal: Journal?
     let logger: Logger
     private let keyMaker: KeyMaker
@@ -35,7 +35,7 @@ actor NodeActor {
     private var rosterDigest: Bytes32?
     private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
     private var writes = WriteQueue()
-    private var waiting: [RequestID: Asker] = [:]
+    private var waiting: [RequestID: ReplyHandler] = [:]
     private var requests: UInt64 = 0
     /// Transport events received before the node starts; nil after the start.
     private var early: [TransportEvent]? = []
@@ -50,7 +50,7 @@ actor NodeActor {
     private(set) var interfacesMissing: [String] = []
 
     init(
-        boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordKeeper,
+        boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordStore,
         journal: Journal?, eventLoop: any EventLoop, logger: Logger,
         recorder: Recorder<Action, KeyUse>?, surveyor: NetworkSurveyor?
     ) {
@@ -112,7 +112,7 @@ actor NodeActor {
     func stop() async {
         ticker?.stop()
         dispatch(.stopping)
-        await written()
+        await awaitPendingWrites()
         await transport?.stop()
         // Discard late results from other threads, because the transport's loops now stop.
         transport = nil
@@ -124,7 +124,7 @@ actor NodeActor {
 
     /// Waits for pending writes and their effects. The goodbye may be held back until the clock's
     /// ceiling is durable.
-    private func written() async {
+    private func awaitPendingWrites() async {
         while writes.isBusy {
             await withCheckedContinuation { continuation in
                 records.write([]) { [eventLoop] _ in
@@ -147,7 +147,7 @@ actor NodeActor {
     }
 
     /// Dispatches a command without a task. `asker` is called in order with the other effects.
-    func begin(_ command: Command, for asker: @escaping Asker) {
+    func begin(_ command: Command, for asker: @escaping ReplyHandler) {
         guard !isClosed else { return asker(.failure(.stopped), store.state) }
         requests += 1
         waiting[RequestID(requests)] = asker
@@ -200,7 +200,7 @@ actor NodeActor {
         switch event {
         case .datagram(let bytes, let endpoint):
             receive(bytes, from: endpoint)
-            ticker?.comeAlong()
+            ticker?.tickEarlyIfDue()
         case .frame(let link, let bytes): receive(bytes, on: link)
         case .linkUp(let link, let peer, let endpoint, let isDialled):
             logger.debug(
@@ -262,11 +262,11 @@ actor NodeActor {
         // These copies are free unless new facts arrive in the meantime.
         let (newsroom, known) = (store.state.newsroom, store.state.facts.facts)
         NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
-            ExaminedFrame(frame, of: newsroom) { known[$0] != nil }
+            UntrustedFrame(frame, of: newsroom) { known[$0] != nil }
         }.whenSuccess { examined in self.assumeIsolated { $0.take(examined, on: link) } }
     }
 
-    private func take(_ examined: ExaminedFrame, on link: LinkID) {
+    private func take(_ examined: UntrustedFrame, on link: LinkID) {
         switch examined.message {
         case .success(let message):
             dispatch(.message(link, message))
@@ -296,12 +296,12 @@ actor NodeActor {
     func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
         guard !isClosed else { return }
         store.dispatch(Action(at: time, event)) { _, effects in
-            packets.follow(
+            packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
                 instance: store.state.instance, key: store.state.keyring.newsroomKey,
                 at: store.state.now.monotonic)
             followRoster()
-            carryOut(effects)
+            performEffects(effects)
         }
     }
 
@@ -310,12 +310,12 @@ actor NodeActor {
         let digest = store.state.facts.rosterDigest
         guard digest != rosterDigest, let transport else { return }
         rosterDigest = digest
-        transport.follow(members: Set(store.state.roster.orderedIDs))
+        transport.update(members: Set(store.state.roster.orderedIDs))
     }
 
     // MARK: Output
 
-    private func carryOut(_ effects: [Effect]) {
+    private func performEffects(_ effects: [Effect]) {
         for effect in effects {
             switch effect {
             case .answer(let request, .diskRefused(let isDone)):
@@ -332,7 +332,7 @@ actor NodeActor {
                 writes.add(write, records)
                 beginWrite()
             case .gather:
-                let time = TimeAmount.milliseconds(NewsroomLimits.gathering.milliseconds)
+                let time = TimeAmount.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds)
                 eventLoop.scheduleTask(in: time) {
                     self.assumeIsolated { $0.dispatch(.gathered) }
                 }
@@ -350,7 +350,7 @@ actor NodeActor {
                 listener?(announcement, store.state)
             case .journal(let task):
                 if case .conclude(let outcome) = task { logger.note(outcome) }
-                journal?.carryOut(task, at: SystemTime.now) { [eventLoop] answer in
+                journal?.perform(task, at: SystemTime.now) { [eventLoop] answer in
                     eventLoop.execute {
                         self.assumeIsolated { $0.dispatch(.journalAnswered(answer)) }
                     }

@@ -63,7 +63,7 @@ struct ReplayCommand: ParsableCommand {
                         + "the recording; replay it with the version of bylined that recorded it")
             }
             do {
-                try key.giving(step.given) { _ = reducer.reduce(&state, step.action) }
+                try key.replay(step.given) { _ = reducer.reduce(&state, step.action) }
             } catch {
                 throw Obstacle("\(file), action \(index + 1): \(error)")
             }

@@ -7,7 +7,7 @@ struct ServiceManager: Sendable {
     private let address: UnixAddress
     /// How long the manager waits for a report before it considers the daemon hung; nil if it has
     /// no watchdog.
-    let patience: Duration?
+    let watchdogTimeout: Duration?
 
     /// Returns nil unless the environment names a service manager.
     init?(environment: [String: String] = ProcessInfo.processInfo.environment) {
@@ -18,11 +18,11 @@ struct ServiceManager: Sendable {
         // The watchdog may be intended for another process (sd_watchdog_enabled(3)).
         let isMeant = environment["WATCHDOG_PID"].map { $0 == "\(getpid())" } ?? true
         let limit = environment["WATCHDOG_USEC"].flatMap { Int64($0) }
-        patience = isMeant ? limit.map { .microseconds($0) } : nil
+        watchdogTimeout = isMeant ? limit.map { .microseconds($0) } : nil
     }
 
     /// Sends assignments such as `READY=1`. Errors are ignored, since the manager may have exited.
-    func tell(_ assignments: String...) {
+    func notify(_ assignments: String...) {
         let type = Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue)
         let descriptor = socket(AF_UNIX, type, 0)
         guard descriptor >= 0 else { return }

@@ -15,15 +15,16 @@ struct StateReporter: Service {
             for await _ in listening {}
             // A removed member sends no beacons, but still serves its editor.
             _ = await node.first { $0.detector.hasSentBeacon || $0.isOutsider ? true : nil }
-            manager.tell("READY=1", await status)
+            manager.notify("READY=1", await status)
             while true {
-                try await Task.sleep(for: manager.patience.map { $0 / 3 } ?? DaemonLimits.report)
+                try await Task.sleep(
+                    for: manager.watchdogTimeout.map { $0 / 3 } ?? DaemonLimits.report)
                 // The status is read on the node's event loop, so this proves that the loop is
                 // alive.
-                manager.tell("WATCHDOG=1", await status)
+                manager.notify("WATCHDOG=1", await status)
             }
         }
-        manager.tell("STOPPING=1", "STATUS=Notifying colleagues and stopping")
+        manager.notify("STOPPING=1", "STATUS=Notifying colleagues and stopping")
     }
 
     /// The status line, such as "STATUS=The Daily Example: 3 of 5 members are here; you hold 2".

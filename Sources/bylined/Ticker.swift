@@ -7,7 +7,7 @@ internal import Newsroom
 /// much as a tick. A tick that is due soon therefore runs early, with the beacon.
 final class Ticker {
     private static let period = TimeAmount.milliseconds(NewsroomLimits.tick.milliseconds)
-    private static let leastPeriod = TimeAmount.milliseconds(NewsroomLimits.tick.milliseconds / 4)
+    private static let minimumPeriod = TimeAmount.milliseconds(NewsroomLimits.tick.milliseconds / 4)
     private let eventLoop: any EventLoop
     private let tick: () -> Void
     private var next: Scheduled<Void>?
@@ -21,8 +21,8 @@ final class Ticker {
     }
 
     /// Ticks early if a tick is due soon. Call it after handling an event that woke the machine.
-    func comeAlong() {
-        if next != nil, .now() - last > Ticker.leastPeriod { fire() }
+    func tickEarlyIfDue() {
+        if next != nil, .now() - last > Ticker.minimumPeriod { fire() }
     }
 
     func stop() {

@@ -59,7 +59,7 @@ struct Pool {
     private mutating func listen(to index: Int, _ tell: (SeedResult) -> Void) throws {
         guard let lines = workers[index].child.read() else {
             let worker = workers.remove(at: index)
-            return bury(worker, tell)
+            return reap(worker, tell)
         }
         for line in lines {
             let result = try JSONDecoder().decode(SeedResult.self, from: Data(line.utf8))
@@ -69,14 +69,15 @@ struct Pool {
     }
 
     /// Reaps a worker. If it ended early, reports its current seed as failed and requeues the rest.
-    private mutating func bury(_ worker: Worker, _ tell: (SeedResult) -> Void) {
+    private mutating func reap(_ worker: Worker, _ tell: (SeedResult) -> Void) {
         let end = worker.child.wait()
         guard let block = worker.block else { return }
         let failure: SeedResult.Failure
         switch end {
         case .killed(SIGPROF):
             failure = .init(
-                invariant: "hang", what: "used more than \(WorkerCommand.patience) CPU seconds")
+                invariant: "hang",
+                what: "used more than \(WorkerCommand.cpuLimitSeconds) CPU seconds")
         case .killed(let signal):
             failure = .init(invariant: "I11", what: "crashed with signal \(signal)")
         case .exited(let status):

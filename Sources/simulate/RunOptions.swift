@@ -77,7 +77,7 @@ struct RunOptions: ParsableArguments {
     }
 
     /// The equivalent command-line arguments, for a worker process or for display.
-    var words: [String] {
+    var commandLineArguments: [String] {
         var words = ["--policy", policy.rawValue, "--faults", FaultList(kinds: faultKinds).text]
         if let nodes { words += ["--nodes", "\(nodes)"] }
         if let minutes { words += ["--minutes", "\(minutes)"] }
@@ -92,7 +92,8 @@ struct RunOptions: ParsableArguments {
 
     /// Returns the command that replays one seed with a trace.
     func replay(seed: UInt64) -> String {
-        (["simulate", "--seed", "\(seed)"] + words + ["--trace"]).joined(separator: " ")
+        (["simulate", "--seed", "\(seed)"] + commandLineArguments + ["--trace"]).joined(
+            separator: " ")
     }
 }
 

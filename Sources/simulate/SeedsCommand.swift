@@ -70,7 +70,8 @@ struct SeedsCommand: ParsableCommand {
             summary.add(SeedResult(outcome))
         } else {
             let workers = jobs ?? ProcessInfo.processInfo.activeProcessorCount
-            var pool = Pool(runs.words, seeds: first...(first + (seeds - 1)), jobs: workers)
+            var pool = Pool(
+                runs.commandLineArguments, seeds: first...(first + (seeds - 1)), jobs: workers)
             try pool.run { summary.add($0) }
         }
         try summary.close()

@@ -27,7 +27,7 @@ struct Summary {
     /// The total number of seeds, or nil to disable progress reports.
     var total: UInt64?
     private let began = ContinuousClock.now
-    private(set) var lastTold = ContinuousClock.now
+    private(set) var lastProgressReport = ContinuousClock.now
     private(set) var count = 0
     private(set) var failures: [SeedResult] = []
     private(set) var all: [SeedResult] = []
@@ -45,8 +45,8 @@ struct Summary {
             if !json && !listsAll { Output.lines([result.line(runs)]) }
         }
         if listsAll { all.append(result) }
-        if let total, ContinuousClock.now - lastTold >= .seconds(10) {
-            lastTold = .now
+        if let total, ContinuousClock.now - lastProgressReport >= .seconds(10) {
+            lastProgressReport = .now
             Output.error("\(count) of \(total) seeds, \(failures.count) failed")
         }
     }
@@ -61,8 +61,8 @@ struct Summary {
             return try Output.json(
                 Report(
                     seeds: count,
-                    failures: failures.sorted { $0.seed < $1.seed }.map(told),
-                    runs: listsAll ? ordered.map(told) : nil, simulatedSeconds: seconds,
+                    failures: failures.sorted { $0.seed < $1.seed }.map(reportRun),
+                    runs: listsAll ? ordered.map(reportRun) : nil, simulatedSeconds: seconds,
                     wallSeconds: wall, simulatedSecondsPerSecond: speed,
                     cpuSeconds: Figures.cpuSeconds, actions: actions))
         }
@@ -74,7 +74,7 @@ struct Summary {
             ])
     }
 
-    private func told(_ result: SeedResult) -> Report.Run {
+    private func reportRun(_ result: SeedResult) -> Report.Run {
         Report.Run(
             seed: result.seed, traceHash: result.traceHash, invariant: result.failure?.invariant,
             what: result.failure?.what, replay: runs.replay(seed: result.seed))

@@ -13,7 +13,7 @@ struct WorkerCommand: ParsableCommand {
 
     /// The CPU seconds after which a run counts as hung. The longest runs take a few seconds. Time
     /// spent waiting for a CPU does not count.
-    static let patience = 120
+    static let cpuLimitSeconds = 120
 
     func validate() throws {
         if from > through { throw ValidationError("--from must not exceed --through") }
@@ -23,7 +23,7 @@ struct WorkerCommand: ParsableCommand {
         let encoder = JSONEncoder()
         for seed in from...through {
             var timer = itimerval()
-            timer.it_value.tv_sec = WorkerCommand.patience
+            timer.it_value.tv_sec = WorkerCommand.cpuLimitSeconds
             setitimer(__itimer_which_t(ITIMER_PROF.rawValue), &timer, nil)
             let result = SeedResult(Run.play(runs.options(seed: seed)))
             Output.lines([String(decoding: try encoder.encode(result), as: UTF8.self)])

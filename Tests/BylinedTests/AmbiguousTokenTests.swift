@@ -18,7 +18,7 @@ import Testing
             simulation.connectivity.cut(from: 1, to: other)
             simulation.connectivity.cut(from: other, to: 1)
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
         // Neither hears of the other's claim, so their clocks give the same token.
         let tokens = try simulation.hosts[1...2].map { host in
             simulation.ask(.claim(article, ClaimDetails(), offline: false), host)
@@ -27,7 +27,7 @@ import Testing
         try #require(tokens[0] == tokens[1])
         simulation.run(.seconds(1))
         simulation.connectivity.heal()
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
         simulation.run(.seconds(10))
         let views = Views(state: try #require(simulation.hosts[0].process?.state))
         let error = try #require(throws: APIError.self) {

@@ -6,10 +6,10 @@ import Testing
 /// What a newcomer is told that nobody lets in.
 @Suite struct JoinWordingTests {
     private func sentence(for refusal: Refusal, clockLead: Span? = nil) -> String {
-        let rebuff = Rebuff(
+        let rebuff = JoinRejection(
             refusal: refusal, endpoint: Endpoint(host: "10.0.0.2", port: 7_947),
             clockLead: clockLead, since: Moment(milliseconds: 0))
-        return JoinWording.failure(.refused(refusal, rebuff), after: .seconds(30))
+        return JoinMessages.failure(.refused(refusal, rebuff), after: .seconds(30))
     }
 
     @Test func eachRefusalTellsWhoseItIsAndWhatToDoNext() {

@@ -67,7 +67,7 @@ import Testing
         case .given(_, by: .some)?:
             return (.given(claim, by: nil), "you waited for budget, and it is your turn")
         case .given?:
-            let wish = Wish(
+            let wish = WaitEntry(
                 article: article, lamport: claim.id.lamport, member: claim.member, ask: ask)
             return (
                 .asked(wish),
@@ -193,8 +193,8 @@ import Testing
         }
     }
 
-    private func heard(_ word: Answer.Word) -> HeardAnswer {
-        HeardAnswer(
+    private func heard(_ word: Answer.AnswerKind) -> ReceivedAnswer {
+        ReceivedAnswer(
             answer: Answer(
                 article: article, asker: me, ask: claim.id.lamport, word: word, message: self.word),
             by: claim.member, at: .unknown)
@@ -260,7 +260,7 @@ import Testing
         let daemon = DaemonSummary(
             name: "Gazette", policy: "advisory", cutOff: false, version: "1", instance: "2",
             warnings: [])
-        let first = views.beginning(EventFilter(), of: daemon, isGap: false)
+        let first = views.initialEvents(EventFilter(), of: daemon, isGap: false)
         #expect(first.map(\.name) == [.snapshot, .caughtUp])
         #expect(first[0].text.contains("Editor 0 (you)"))
         #expect(first[0].text.hasSuffix("; held: budget (Editor 1 on host-1)"))
@@ -348,7 +348,7 @@ import Testing
             .claim(article, details, offline: false), .take(article, details, offline: false),
             .release(article), .wait(article, details, isLasting: false), .unwait(article),
             .give(article, claim.member), .answer(article, to: nil, nil, nil),
-            .ask(article, Question(message: nil, within: .seconds(60), session: nil)),
+            .ask(article, AskParameters(message: nil, within: .seconds(60), session: nil)),
             .saved(article, SaveReport(revision: word)),
             .reportChanges(article, ChangeReport(.unsaved)),
         ]

@@ -17,8 +17,8 @@ import Testing
         try #require(address.with { bind(listener, $0, $1) } == 0)
         let manager = try #require(
             ServiceManager(environment: ["NOTIFY_SOCKET": name, "WATCHDOG_USEC": "30000000"]))
-        #expect(manager.patience == .seconds(30))
-        manager.tell("READY=1", "STATUS=well")
+        #expect(manager.watchdogTimeout == .seconds(30))
+        manager.notify("READY=1", "STATUS=well")
         var heard = [UInt8](repeating: 0, count: 100)
         let count = recv(listener, &heard, heard.count, Int32(MSG_DONTWAIT))
         let text = String(decoding: heard.prefix(max(0, count)), as: UTF8.self)
@@ -29,6 +29,6 @@ import Testing
         #expect(ServiceManager(environment: [:]) == nil)
         let other = ServiceManager(
             environment: ["NOTIFY_SOCKET": "/s", "WATCHDOG_USEC": "1", "WATCHDOG_PID": "1"])
-        #expect(other != nil && other?.patience == nil)
+        #expect(other != nil && other?.watchdogTimeout == nil)
     }
 }

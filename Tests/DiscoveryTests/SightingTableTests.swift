@@ -25,50 +25,50 @@ import Testing
 
     @Test func addressesOfOneNameAreGathered() {
         var table = SightingTable()
-        #expect(table.saw(resolved("10.0.0.1"), at: key("a")) == found("a", ["10.0.0.1"]))
+        #expect(table.record(resolved("10.0.0.1"), at: key("a")) == found("a", ["10.0.0.1"]))
         #expect(
-            table.saw(resolved("fe80::1%eth0"), at: key("a", family: 1))
+            table.record(resolved("fe80::1%eth0"), at: key("a", family: 1))
                 == found("a", ["10.0.0.1", "fe80::1%eth0"]))
-        #expect(table.saw(resolved("10.0.0.1"), at: key("a", interface: 3)) == nil)
-        #expect(table.saw(resolved("10.0.0.2"), at: key("b")) == found("b", ["10.0.0.2"]))
+        #expect(table.record(resolved("10.0.0.1"), at: key("a", interface: 3)) == nil)
+        #expect(table.record(resolved("10.0.0.2"), at: key("b")) == found("b", ["10.0.0.2"]))
     }
 
     @Test func aServiceIsLostWithItsLastSighting() {
         var table = SightingTable()
-        _ = table.saw(resolved("10.0.0.1"), at: key("a"))
-        _ = table.saw(resolved("::1"), at: key("a", family: 1))
-        #expect(table.lost(key("a")) == found("a", ["::1"]))
-        #expect(table.lost(key("a")) == nil)
-        #expect(table.lost(key("a", family: 1)) == .lost(name: "a"))
-        #expect(table.lost(key("a", family: 1)) == nil)
+        _ = table.record(resolved("10.0.0.1"), at: key("a"))
+        _ = table.record(resolved("::1"), at: key("a", family: 1))
+        #expect(table.remove(key("a")) == found("a", ["::1"]))
+        #expect(table.remove(key("a")) == nil)
+        #expect(table.remove(key("a", family: 1)) == .lost(name: "a"))
+        #expect(table.remove(key("a", family: 1)) == nil)
         #expect(table.count == 0)
     }
 
     @Test func aNewPortReplacesTheAddressesSeenWithTheOldOne() {
         var table = SightingTable()
-        _ = table.saw(resolved("10.0.0.1"), at: key("a"))
-        _ = table.saw(resolved("::1"), at: key("a", family: 1))
+        _ = table.record(resolved("10.0.0.1"), at: key("a"))
+        _ = table.record(resolved("::1"), at: key("a", family: 1))
         #expect(
-            table.saw(resolved("10.0.0.1", port: 2), at: key("a"))
+            table.record(resolved("10.0.0.1", port: 2), at: key("a"))
                 == found("a", ["10.0.0.1"], port: 2))
         #expect(
-            table.saw(resolved("::1", port: 2), at: key("a", family: 1))
+            table.record(resolved("::1", port: 2), at: key("a", family: 1))
                 == found("a", ["10.0.0.1", "::1"], port: 2))
     }
 
     @Test func theEndOfASessionLosesOnlyWhatNoOtherSees() {
         var table = SightingTable()
-        for name in ["c", "b", "a"] { _ = table.saw(resolved("10.0.0.1"), at: key(name)) }
-        #expect(table.saw(resolved("10.0.0.1"), at: key("b", session: 2)) == nil)
-        #expect(table.ended(session: 1) == [.lost(name: "a"), .lost(name: "c")])
-        #expect(table.ended(session: 2) == [.lost(name: "b")])
+        for name in ["c", "b", "a"] { _ = table.record(resolved("10.0.0.1"), at: key(name)) }
+        #expect(table.record(resolved("10.0.0.1"), at: key("b", session: 2)) == nil)
+        #expect(table.removeAll(session: 1) == [.lost(name: "a"), .lost(name: "c")])
+        #expect(table.removeAll(session: 2) == [.lost(name: "b")])
     }
 
     @Test func aFullTableTakesNoMoreServicesButStillUpdatesThem() {
         var table = SightingTable(capacity: 1)
-        _ = table.saw(resolved("10.0.0.1"), at: key("a"))
-        #expect(table.saw(resolved("10.0.0.2"), at: key("b")) == nil)
-        #expect(table.saw(resolved("10.0.0.3"), at: key("a")) == found("a", ["10.0.0.3"]))
+        _ = table.record(resolved("10.0.0.1"), at: key("a"))
+        #expect(table.record(resolved("10.0.0.2"), at: key("b")) == nil)
+        #expect(table.record(resolved("10.0.0.3"), at: key("a")) == found("a", ["10.0.0.3"]))
         #expect(table.count == 1)
     }
 }

@@ -37,7 +37,7 @@ final class HookHome: Sendable {
         -> HookRunner
     {
         var limits = HookLimits()
-        limits.patience = patience
+        limits.timeout = patience
         limits.grace = grace
         return HookRunner(
             of: try HomeLocation(home: path), limits: limits,

@@ -26,7 +26,7 @@ import Testing
         var running = 0
         for run in runs {
             running += run == "+" ? 1 : -1
-            #expect(running <= HookLimits.atOnce)
+            #expect(running <= HookLimits.maxConcurrent)
         }
         await runner.close()
     }

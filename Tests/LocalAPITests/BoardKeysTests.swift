@@ -29,7 +29,7 @@ import Testing
             let keys = BoardKeys(file: file)
             let token = try #require(keys.redeem(keys.code()))
             let code = keys.code()
-            keys.note(port: 4_711)
+            keys.record(port: 4_711)
 
             let next = BoardKeys(file: file)
             #expect(next.admits(token) && next.port == 4_711)

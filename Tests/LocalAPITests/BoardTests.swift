@@ -165,7 +165,7 @@ import Testing
     }
 
     @Test func `pages and programs share the streams there may be`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.runBoard(pace: pace) { server, browser in
             let token = try await browser.token(server.client)
@@ -198,7 +198,7 @@ import Testing
             try await TestServer.run(board: second) { server async throws in
                 let url = try #require(second.status.url)
                 #expect(first.status.url != nil && url != first.status.url)
-                #expect(url != "http://127.0.0.1:\(Board.usualPorts[0])/")
+                #expect(url != "http://127.0.0.1:\(Board.defaultPorts[0])/")
                 let port = try #require(URL(string: url)?.port)
                 #expect(try await server.client.boardLink().url.contains(":\(port)/#"))
                 #expect(second.warnings.isEmpty)

@@ -94,7 +94,7 @@ struct Browser {
 extension TestServer {
     /// Runs `body` beside a server with a board at any port.
     static func runBoard(
-        allowing origins: [String] = [], pace: StreamPace = StreamPace(),
+        allowing origins: [String] = [], pace: StreamLimits = StreamLimits(),
         keys: BoardKeys = BoardKeys(),
         _ body: @Sendable (TestServer, Browser) async throws -> Void
     ) async throws {

@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test func `HEAD of a stream ends after the headers, and frees its place`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in
             for _ in 1...2 {
@@ -110,7 +110,7 @@ import Testing
     {
         let request = RawConnection.request(line, headers: ["Upgrade: h2c"], body: body)
             .replacing("Connection: close", with: "Connection: Upgrade, HTTP2-Settings")
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.idle = .hours(1)
         try await TestServer.run(pace: pace) { server async throws in
             let answer = try await RawConnection.exchange(server.socket, request)
@@ -143,7 +143,7 @@ import Testing
 
     @Test(arguments: ["", "GET /v1/sta", "POST /v1/invites HTTP/1.1\r\nContent-Length: 9\r\n\r\n{"])
     func `a client that falls silent is hung up on`(request: String) async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.idle = .milliseconds(20)
         try await TestServer.run(pace: pace) { server async throws in
             #expect(try await RawConnection.exchange(server.socket, request) == "")
@@ -151,7 +151,7 @@ import Testing
     }
 
     @Test func `a daemon that stops does not wait for an idle connection`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.idle = .hours(1)
         try await TestServer.run(pace: pace) { server async throws in
             try await RawConnection.open(server.socket) { inbound, outbound in

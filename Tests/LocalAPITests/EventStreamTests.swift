@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test func `a stream without news is kept alive`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.heartbeat = .milliseconds(10)
         try await TestServer.run(pace: pace) { server async throws in
             try await RawConnection.open(server.socket) { inbound, outbound in
@@ -76,7 +76,7 @@ import Testing
     @Test func `a reader that never reads is cut off, and its place given to another`()
         async throws
     {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.streams = 1
         pace.heartbeat = .milliseconds(50)
         try await TestServer.run(pace: pace, hub: EventHub(capacity: 8)) { server async throws in
@@ -99,7 +99,7 @@ import Testing
     }
 
     @Test func `signs of life do not pile up for a reader that never reads`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.heartbeat = .milliseconds(1)
         try await TestServer.run(pace: pace) { server async throws in
             try await RawConnection.open(server.socket) { _, outbound in
@@ -170,7 +170,7 @@ import Testing
     }
 
     @Test func `no more streams are opened than allowed`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in
             var first = try await server.client.events().makeAsyncIterator()

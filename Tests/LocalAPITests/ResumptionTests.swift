@@ -56,7 +56,7 @@ import Testing
         let hub = EventHub()
         let reader = hub.subscribe(startingWith: [])
         let id = try #require(reader.told()?.id)
-        hub.beginAnew()
+        hub.resetStreams()
         #expect(reader.told()?.event == .overflow)
         #expect(reader.hasEnded && hub.count == 0)
         #expect(hub.subscribe(after: id) == nil)
@@ -77,7 +77,7 @@ import Testing
 
 extension EventHub.Cursor {
     /// Takes what comes next, if anything does.
-    func told() -> ToldEvent? { if case .tell(let told) = next() { told } else { nil } }
+    func told() -> OutgoingEvent? { if case .send(let told) = next() { told } else { nil } }
 
     var hasEnded: Bool { if case .end = next() { true } else { false } }
 }

@@ -45,7 +45,7 @@ import Testing
     }
 
     @Test func `a session that cannot be opened is an error, and takes no place`() async throws {
-        var pace = StreamPace()
+        var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in
             for _ in 0..<3 {

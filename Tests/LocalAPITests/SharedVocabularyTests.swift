@@ -42,7 +42,7 @@ import Testing
                 [EndWord.released, .given, .takenOver, .lost, .succeeded, .unknown]))
         #expect(
             says(
-                Newsroom.Whereabouts.self,
+                Newsroom.SessionPlacement.self,
                 [BylineClient.Whereabouts.elsewhere, .here, .nowhere]))
     }
 

@@ -31,7 +31,7 @@ struct TestServer {
 
     /// Runs `body` beside a server, and stops that afterwards.
     static func run(
-        pace: StreamPace = StreamPace(), hub: EventHub = EventHub(),
+        pace: StreamLimits = StreamLimits(), hub: EventHub = EventHub(),
         board: Board = Board(ports: []), socket: String? = nil, version: String = Version.current,
         _ body: @Sendable (TestServer) async throws -> Void
     ) async throws {

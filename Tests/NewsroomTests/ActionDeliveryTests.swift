@@ -119,7 +119,7 @@ import Wire
                 .answer(RequestID(1), .emitted(action.id)), .multicast(.entries([entry])),
                 .notify(.action(action)),
             ])
-        #expect(store.state.toldActions == [action])
+        #expect(store.state.deliveredActions == [action])
     }
 
     @Test func theOldestActionsMakeRoomForTheBytesOfTheNewest() throws {
@@ -137,7 +137,8 @@ import Wire
         }
         #expect(kept.prefix(3) == [.expiredAction, .expiredAction, .expiredAction])
         #expect(kept.dropFirst(3).allSatisfy { if case .action = $0 { true } else { false } })
-        #expect(store.state.toldActions.map { $0.payload[0] } == (3..<UInt8(room + 3)).map(\.self))
+        #expect(
+            store.state.deliveredActions.map { $0.payload[0] } == (3..<UInt8(room + 3)).map(\.self))
     }
 
     @Test func anActionThatTheDiskRefusesIsSaidOnceItHasIt() throws {
@@ -175,7 +176,7 @@ import Wire
         let slot = try #require(ActionSlot(2))
         let kept = store.state.replica.entry(store.state.member, .action(slot))
         #expect(kept?.payload.body == .action(boot.ownActions[2]))
-        #expect(store.state.toldActions == boot.ownActions, "for subscribers that come now")
+        #expect(store.state.deliveredActions == boot.ownActions, "for subscribers that come now")
     }
 
     @Test func whatIsTooLongIsRefused() throws {

@@ -103,7 +103,7 @@ import Wire
         link(&pair, LinkID(1), at: 10)
         pair.ask(.claim(article, details, offline: false), of: 0, at: 100)
         pair.pass(from: 200, until: 2_800)
-        let question = Question(message: message, within: within, session: nil)
+        let question = AskParameters(message: message, within: within, session: nil)
         pair.ask(.ask(article, question), of: 1, at: 3_000)
         return pair
     }
@@ -138,13 +138,13 @@ import Wire
         }
     }
 
-    private func words(_ pair: Pair) -> [Answer.Word] {
+    private func words(_ pair: Pair) -> [Answer.AnswerKind] {
         pair.told[1].compactMap {
             if case .answered(let heard) = $0 { heard.answer.word } else { nil }
         }
     }
 
-    private func questions(_ pair: Pair) -> [Wish] {
+    private func questions(_ pair: Pair) -> [WaitEntry] {
         pair.told[0].compactMap { if case .asked(let wish) = $0 { wish } else { nil } }
     }
 
@@ -177,14 +177,14 @@ import Wire
     @Test func aQuestionIsOpenUntilItIsAnsweredAndItsTimeRunsOut() throws {
         let message = try Text("please", limit: NewsroomLimits.messageBytes)
         var pair = asked(message)
-        #expect(pair.asker.state.openQuestions.isEmpty, "it is not the asker's to answer")
-        let wish = try #require(pair.holder.state.openQuestions.first)
-        #expect(wish.ask?.message == message && pair.holder.state.openQuestions.count == 1)
+        #expect(pair.asker.state.allOpenAsks.isEmpty, "it is not the asker's to answer")
+        let wish = try #require(pair.holder.state.allOpenAsks.first)
+        #expect(wish.ask?.message == message && pair.holder.state.allOpenAsks.count == 1)
         #expect(pair.holder.state.timeLeft(for: wish) == .seconds(130))
         pair.pass(from: 3_200, until: 4_400)
         #expect(pair.holder.state.timeLeft(for: wish) == .milliseconds(128_600))
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 4_500)
-        #expect(pair.holder.state.openQuestions.isEmpty)
+        #expect(pair.holder.state.allOpenAsks.isEmpty)
     }
 
     @Test func whoIsAtWorkKeepsItAndTheAskerIsTold() {
@@ -201,8 +201,8 @@ import Wire
 
     @Test func theShortestQuestionTakesNothingFromWhoWorkedAMomentBefore() throws {
         var pair = asked(within: .seconds(1))
-        let wish = try #require(pair.holder.state.openQuestions.first)
-        #expect(pair.holder.state.timeLeft(for: wish) == NewsroomLimits.askAtLeast)
+        let wish = try #require(pair.holder.state.allOpenAsks.first)
+        #expect(pair.holder.state.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)
         pair.pass(from: 3_200, until: 32_800)
         #expect(isHolder(0, pair) && words(pair).isEmpty)
         pair.pass(from: 33_000, until: 34_000)
@@ -229,8 +229,8 @@ import Wire
         #expect(isHolder(1, pair))
     }
 
-    @Test(arguments: [Answer.Word.declined, .later(.seconds(600))])
-    func anAnswerStandsAndNothingIsGivenByDefault(word: Answer.Word) {
+    @Test(arguments: [Answer.AnswerKind.declined, .later(.seconds(600))])
+    func anAnswerStandsAndNothingIsGivenByDefault(word: Answer.AnswerKind) {
         var pair = asked()
         pair.ask(.answer(article, to: nil, word, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 134_000)
@@ -266,7 +266,7 @@ import Wire
         #expect(questions(pair).count == 1, "it is not asked again")
         #expect(words(pair) == [.declined])
         #expect(pair.written[0].contains(.forgetOwnAnswer(article, pair.asker.state.member)))
-        #expect(pair.holder.state.openQuestions.isEmpty && pair.asker.state.waitQueue.waits.isEmpty)
+        #expect(pair.holder.state.allOpenAsks.isEmpty && pair.asker.state.waitQueue.waits.isEmpty)
     }
 
     @Test func anAnswerIsToldOnceAndKeptUntilItIsSeen() throws {
@@ -294,7 +294,7 @@ import Wire
         var pair = asked()
         pair.ask(.unwait(article), of: 1, at: 3_010)
         pair.ask(.wait(article, ClaimDetails(), isLasting: false), of: 1, at: 3_020)
-        let question = Question(message: nil, within: .seconds(2), session: nil)
+        let question = AskParameters(message: nil, within: .seconds(2), session: nil)
         pair.ask(.ask(article, question), of: 1, at: 3_030)
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 5_000)
@@ -309,7 +309,7 @@ import Wire
         pair.pass(from: 3_200, until: 3_600)
         #expect(isHolder(1, pair))
         let other = try ArticleID("other")
-        let question = Question(message: nil, within: .seconds(2), session: nil)
+        let question = AskParameters(message: nil, within: .seconds(2), session: nil)
         for (command, place) in [
             (.ask(other, question), 0), (.ask(article, question), 1),
             (.answer(other, to: nil, .declined, nil), 0),

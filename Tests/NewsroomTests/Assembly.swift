@@ -63,7 +63,7 @@ struct Assembly {
 
     mutating func hear(_ facts: [Fact], at member: Int) {
         clocks[member - 1] = max(clocks[member - 1], facts.map(\.lamport.value).max() ?? 0)
-        _ = sets[member - 1].take(
+        _ = sets[member - 1].mergeWithinQuotas(
             facts, for: FactBook.key(UInt8(member)), hash: FactBook.mixed)
     }
 
@@ -86,8 +86,8 @@ struct Assembly {
         hear([fact(.seal(seal), by: member, at: stamp)], at: member)
     }
 
-    func word(of member: Int) -> VoterWord? {
-        chain(member).word(
+    func word(of member: Int) -> ReconfigurationMessage? {
+        chain(member).nextMessage(
             of: FactBook.key(UInt8(member)), clock: LamportStamp(clamping: clocks[member - 1]),
             isWilling: true)
     }

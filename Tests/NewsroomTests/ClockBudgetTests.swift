@@ -102,7 +102,7 @@ import Wire
 
     @Test func aBudgetComesBackExactlyHoweverOftenItIsLookedAt() {
         let start = Moment(milliseconds: 0)
-        var budget = Budget(10, each: .seconds(1), at: start)
+        var budget = TokenBucket(10, each: .seconds(1), at: start)
         budget.spend(10, at: start)
         for millisecond in 1..<1_000 as Range<Int64> {
             let now = start + .milliseconds(millisecond)

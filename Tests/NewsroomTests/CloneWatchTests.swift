@@ -16,7 +16,7 @@ import Testing
         Beacon(
             member: MemberID(.zero), instance: run, counter: 1, lamport: run.start, version: .zero,
             digestHint: 0, port: 0, isGoodbye: false, echoes: [],
-            twin: TwinReport(run: own, rank: self.run(rank), isAlive: true, host: nil),
+            twin: DuplicateIdentityReport(run: own, rank: self.run(rank), isAlive: true, host: nil),
             wall: .unknown, activity: nil, statement: SignedStatement(content: [], signature: []))
     }
 
@@ -66,14 +66,14 @@ import Testing
     func anotherMachineIsGoneLate() {
         var watch = met()
         func isOver(after silence: Span) -> Bool {
-            watch.isTwinOver(
+            watch.hasDuplicateEnded(
                 listeningSince: start, goneAfter: NewsroomLimits.goneAfter, at: start + silence)
         }
         #expect(isOver(after: .seconds(6)))
         #expect(hear(1, in: &watch) == true)
         #expect(!isOver(after: .seconds(20)))
         #expect(isOver(after: .seconds(21)))
-        watch.outliveTwin(answerTime: .seconds(2), at: start + .seconds(21))
+        watch.markDuplicateGone(answerTime: .seconds(2), at: start + .seconds(21))
         #expect(!watch.isYielding)
         #expect(
             watch.startRenewal(of: own, answerTime: .seconds(2), at: start + .seconds(21)) == true)

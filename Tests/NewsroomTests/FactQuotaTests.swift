@@ -27,7 +27,7 @@ import Testing
     }
 
     private func take(_ facts: [Fact], into set: inout FactSet) -> [Fact] {
-        set.take(facts, for: FactBook.key(1), hash: FactBook.hash).added
+        set.mergeWithinQuotas(facts, for: FactBook.key(1), hash: FactBook.hash).added
     }
 
     @Test func factsOfThrowAwayKeysTakeNobodysRoom() throws {

@@ -26,14 +26,14 @@ import Wire
                 other, at: now.monotonic, roster, isAtStake: true, now: now)
             changes.members.formUnion(more.members)
             changes.lapsed.formUnion(more.lapsed)
-            changes.areOfAll = changes.areOfAll || more.areOfAll
+            changes.affectsAllLocks = changes.affectsAllLocks || more.affectsAllLocks
         }
     }
 
     private func judge(
         at milliseconds: Int64, in detector: inout FailureDetector
     ) -> Changes {
-        detector.judge(roster, at: time(milliseconds).monotonic)
+        detector.updateStatuses(roster, at: time(milliseconds).monotonic)
     }
 
     @Test("A silent member is quiet, then gone, then absent for the grace time, until it is heard")
@@ -60,11 +60,11 @@ import Wire
         var detector = FailureDetector(of: members[0], at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
         detector.noteSync()
-        #expect(judge(at: 6_000, in: &detector) == Changes(areOfAll: true))
+        #expect(judge(at: 6_000, in: &detector) == Changes(affectsAllLocks: true))
         #expect(judge(at: 60_000, in: &detector) == Changes())
         #expect(detector.hearsNobody && detector.lapsed.isEmpty)
         let back = hear(members[1], at: 61_000, in: &detector)
-        #expect(back == Changes(members: [members[1]], areOfAll: true))
+        #expect(back == Changes(members: [members[1]], affectsAllLocks: true))
         #expect(!detector.hearsNobody)
         #expect(!detector.isVerified, "somebody may have claimed what is at stake")
     }
@@ -74,13 +74,13 @@ import Wire
         var detector = FailureDetector(of: members[0], at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
         for other in members.dropFirst() {
-            let changes = detector.takeLeave(of: other, roster, saysGoodbye: true, at: start)
+            let changes = detector.markDown(of: other, roster, saysGoodbye: true, at: start)
             #expect(changes == Changes(members: [other]))
         }
         #expect(judge(at: 10_000, in: &detector) == Changes())
         #expect(detector.isVerified && !detector.hearsNobody)
         let moved = detector.changeNetwork(roster, at: time(11_000).monotonic)
-        #expect(moved == Changes(areOfAll: true))
+        #expect(moved == Changes(affectsAllLocks: true))
         #expect(detector.hearsNobody)
     }
 
@@ -120,7 +120,8 @@ import Wire
                 member: members[1], instance: Instance(start: .zero, nonce: run), counter: 1,
                 lamport: .zero, version: .zero, digestHint: 0, port: 0, isGoodbye: false,
                 echoes: [],
-                twin: TwinReport(run: .lowest, rank: .lowest, isAlive: true, host: nil),
+                twin: DuplicateIdentityReport(
+                    run: .lowest, rank: .lowest, isAlive: true, host: nil),
                 wall: .unknown, activity: nil,
                 statement: SignedStatement(content: [], signature: []))
         }

@@ -43,7 +43,7 @@ import Testing
         try book.redeem(90, of: 6, by: 9, at: 1)
         book.markFormat1(last: 1)
         #expect(book.members == keys(1, 2, 9))
-        #expect(book.roster(book.facts).loss(of: FactBook.key(3)) == .inviteUsed)
+        #expect(book.roster(book.facts).exclusionReason(of: FactBook.key(3)) == .inviteUsed)
         book.admit(7, by: 1)
         #expect(book.members == keys(1, 2, 3))
         #expect(book.isOrderFree())
@@ -54,8 +54,8 @@ import Testing
         var known = book.roster(book.facts)
         try book.redeem(90, of: 6, by: 9, at: 1)
         book.markFormat1(last: 1)
-        let brought = known.credible(Array(book.facts.suffix(1)), from: FactBook.key(9))
-        _ = known.take(brought, for: FactBook.key(1), hash: FactBook.hash)
+        let brought = known.acceptableFacts(Array(book.facts.suffix(1)), from: FactBook.key(9))
+        _ = known.mergeWithinQuotas(brought, for: FactBook.key(1), hash: FactBook.hash)
         #expect(known.roster.orderedIDs == keys(1, 2, 3))
     }
 
@@ -85,7 +85,7 @@ import Testing
         let before = voters(book).decided
         try book.joinInFormat1(4)
         #expect(voters(book).decided == before)
-        #expect(voters(book).called == keys(1, 2, 3, 4))
+        #expect(voters(book).targetVoters == keys(1, 2, 3, 4))
     }
 
     @Test func oneMemberCannotReplaceTheRatification() throws {
@@ -98,9 +98,9 @@ import Testing
     @Test func aNewcomerVotesOnlyAfterTheRatification() throws {
         var book = try book()
         try book.join(40, 7, by: 1)
-        #expect(voters(book).called == keys(1, 2, 3))
+        #expect(voters(book).targetVoters == keys(1, 2, 3))
         decide(keys(1, 2, 3), by: [2, 3], in: &book)
-        #expect(voters(book).called == keys(1, 2, 3, 7))
+        #expect(voters(book).targetVoters == keys(1, 2, 3, 7))
     }
 
     @Test func oldCertificatesCountUpToTheRatificationsFloor() throws {
@@ -132,7 +132,9 @@ import Testing
         var known = book.roster(book.facts)
         book.invite(80, by: 2)
         book.markFormat1(last: 1)
-        #expect(known.take(book.facts, for: FactBook.key(1), hash: FactBook.hash).added.isEmpty)
+        #expect(
+            known.mergeWithinQuotas(book.facts, for: FactBook.key(1), hash: FactBook.hash).added
+                .isEmpty)
         #expect(known.format1ID == nil)
     }
 }

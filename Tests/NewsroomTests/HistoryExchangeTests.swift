@@ -95,7 +95,7 @@ import Wire
                 ])
         let outcome = try #require(conclusion(take(.adopted(new: 1, refused: 0))))
         #expect(outcome.cursor == JournalCursor(journal: 9, after: 6, since: days(ago: 90)))
-        #expect(outcome.taken == 1 && outcome.questions == 2 && outcome.isWhole)
+        #expect(outcome.taken == 1 && outcome.requestCount == 2 && outcome.isWhole)
         #expect(tick(after: .seconds(599)).isEmpty)
         #expect(tick(after: .seconds(1)) == [.journal(.recall(members[1]))])
     }
@@ -117,7 +117,7 @@ import Wire
         #expect(tick() == [.journal(.recall(members[1]))])
         #expect(take(.recalled(asked, date: nil, keeping: .days(90))).isEmpty)
         links = [:]
-        #expect(conclusion(tick())?.questions == 0)
+        #expect(conclusion(tick())?.requestCount == 0)
     }
 
     @Test func whatWasRefusedIsAskedForTheNextTime() throws {

@@ -26,7 +26,7 @@ private final class CountingSigner: Signing {
     func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: TwinReport?, wall: WallTime, activity: Activity
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity
     ) -> Beacon {
         count.withLock { $0 += 1 }
         return signer.signBeacon(

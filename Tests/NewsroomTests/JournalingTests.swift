@@ -95,16 +95,17 @@ import Wire
 
     @Test func whoeverIsForgottenMayNotStand() throws {
         let claim = try #require(heard(.held, version: 1, at: 5).first).claim
-        #expect(store.state.mayStand(claim))
+        #expect(store.state.mayStillBeHeld(claim))
         _ = heard(.released, version: 3, at: 6)
         let stranger = Claim(
             article: article,
             id: StampID(lamport: claim.id.lamport, member: founding.identities[7].member),
             term: claim.term)
-        #expect(!store.state.mayStand(stranger), "it is no member")
+        #expect(!store.state.mayStillBeHeld(stranger), "it is no member")
         let unheard = Claim(
             article: try ArticleID("other"), id: claim.id, term: claim.term)
-        #expect(!store.state.mayStand(unheard), "its member's claims are held, and not this one")
+        #expect(
+            !store.state.mayStillBeHeld(unheard), "its member's claims are held, and not this one")
     }
 
     private let link = LinkID(1)

@@ -15,12 +15,12 @@ import Testing
     @Test("The first key that comes is used, and then only the newest rotation's")
     func onlyTheKeyThatIsCalledForIsUsed() {
         var keyring = Keyring()
-        #expect(keyring.takeUp(key(1), after: nil) == true)
+        #expect(keyring.install(key(1), after: nil) == true)
         let founded = keyring
-        #expect(keyring.takeUp(key(2), after: nil) == false)
-        #expect(keyring.takeUp(key(2), after: rotation(3)) == false)
+        #expect(keyring.install(key(2), after: nil) == false)
+        #expect(keyring.install(key(2), after: rotation(3)) == false)
         #expect(keyring == founded)
-        #expect(keyring.takeUp(key(3), after: rotation(3)) == true)
+        #expect(keyring.install(key(3), after: rotation(3)) == true)
         #expect(keyring == Keyring(newsroomKey: key(3)))
     }
 
@@ -30,7 +30,7 @@ import Testing
         var keyring = Keyring(newsroomKey: key(4))
         let start = Moment(milliseconds: 0)
         func order(at moment: Moment) -> UInt32? {
-            keyring.orderRotation(after: rotation(2), turn: 1, at: moment)
+            keyring.requestRotation(after: rotation(2), turn: 1, at: moment)
         }
         #expect(order(at: start) == nil)
         #expect(order(at: start + NewsroomLimits.rotationDelay) == nil, "another admin's turn")
@@ -45,10 +45,10 @@ import Testing
     func generationsEnd() {
         for (counting, next) in [(UInt32(7), UInt32(8)), (.max, nil)] {
             var keyring = Keyring(newsroomKey: key(.max))
-            _ = keyring.orderRotation(
+            _ = keyring.requestRotation(
                 after: rotation(counting), turn: 0, at: Moment(milliseconds: 0))
             let due = Moment(milliseconds: 0) + NewsroomLimits.rotationDelay
-            #expect(keyring.orderRotation(after: rotation(counting), turn: 0, at: due) == next)
+            #expect(keyring.requestRotation(after: rotation(counting), turn: 0, at: due) == next)
         }
     }
 }

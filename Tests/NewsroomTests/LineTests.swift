@@ -85,7 +85,7 @@ import Wire
     }
 
     private func wish(_ place: Int, stamp: UInt64, version: UInt64 = 2) -> NewsroomEntry {
-        let wish = Wish(
+        let wish = WaitEntry(
             article: article, lamport: LamportStamp(clamping: stamp), member: member(place))
         return entry(place, .wish(wish), .wish(article), version: version, stamp: stamp)
     }
@@ -288,7 +288,7 @@ import Wire
     }
 
     @Test func theCapIsAnsweredAndNothingIsSaid() throws {
-        for number in 0..<NewsroomLimits.wishes {
+        for number in 0..<NewsroomLimits.waitEntries {
             let other = try ArticleID("story-\(number)")
             hear(
                 entry(
@@ -305,13 +305,13 @@ import Wire
         }
         heldByAnother(at: 30)
         let refused = ask(.wait(article, ClaimDetails(), isLasting: false), at: 40)
-        #expect(reply(refused) == .full(limit: NewsroomLimits.wishes))
+        #expect(reply(refused) == .full(limit: NewsroomLimits.waitEntries))
         #expect(refused.count == 1)
         let first = try ArticleID("story-0")
         #expect(reply(ask(.unwait(first), at: 50)) == .leftLine)
         #expect(
             reply(ask(.wait(article, ClaimDetails(), isLasting: false), at: 60))
-                == .full(limit: NewsroomLimits.wishes), "a withdrawn wish is remembered, too")
+                == .full(limit: NewsroomLimits.waitEntries), "a withdrawn wish is remembered, too")
         #expect(
             reply(ask(.wait(first, ClaimDetails(), isLasting: false), at: 70))
                 == .waiting(first, place: 1), "in the same place of its namespace")

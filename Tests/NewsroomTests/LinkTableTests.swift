@@ -108,7 +108,7 @@ import Wire
         table.end(
             LinkID(1), because: .inviteExpired, roster, at: Time(monotonic: start, wall: .unknown))
         open(2, to: member(1), at: endpoint(1), isDialled: true, in: &table)
-        #expect(table.lastRebuff?.refusal == .inviteExpired)
+        #expect(table.lastJoinRejection?.refusal == .inviteExpired)
     }
 
     @Test("However many strangers come, a member finds room")

@@ -50,7 +50,7 @@ import Testing
             let lock = table.lock(of: article)
             let contender = claim.map { Contender(claim: $0, isEstablished: false) }
             table.set(members[member], to: contender, for: article, under: rules)
-            table.follow(lock, of: article, at: start)
+            table.track(lock, of: article, at: start)
         }
         func released(_ member: Int, _ number: UInt64) -> Claim {
             var claim = claim(member, number)

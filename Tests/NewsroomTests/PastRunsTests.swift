@@ -35,7 +35,7 @@ import Testing
         let next = log(try claim("kept", at: 4), try claim("released", at: 5))
         var runs = PastRuns()
         runs.compare(last, with: next, of: member)
-        #expect(runs.forgetful == [member])
+        #expect(runs.membersToRemind == [member])
         let undone = try ["lost", "released"].compactMap { last[.claim(try ArticleID($0))] }
         #expect(runs.takeReminder(for: member) == undone)
         #expect(runs == PastRuns())

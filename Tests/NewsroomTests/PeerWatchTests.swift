@@ -12,14 +12,14 @@ import Testing
     private func resting() -> PeerWatch {
         var watch = PeerWatch()
         watch.update(member) { $0.status = .here }
-        for walk in PeerWatch.Walk.allCases { watch.rest(walk, until: at(1_000)) }
+        for walk in PeerWatch.Scan.allCases { watch.postponeScan(walk, until: at(1_000)) }
         return watch
     }
 
     @Test("A walk that found nothing rests until its moment")
     func walksRest() {
         let watch = resting()
-        for walk in PeerWatch.Walk.allCases {
+        for walk in PeerWatch.Scan.allCases {
             #expect(!watch.isDue(walk, at: at(999)))
             #expect(watch.isDue(walk, at: at(1_000)))
         }
@@ -38,7 +38,7 @@ import Testing
         for (index, change) in changes.enumerated() {
             var watch = resting()
             watch.update(member, change)
-            for walk in PeerWatch.Walk.allCases {
+            for walk in PeerWatch.Scan.allCases {
                 #expect(watch.isDue(walk, at: at(0)), "change \(index)")
             }
         }
@@ -48,6 +48,6 @@ import Testing
             peer.counter += 1
             peer.feed.isHeardByMulticast = true
         }
-        for walk in PeerWatch.Walk.allCases { #expect(!watch.isDue(walk, at: at(0))) }
+        for walk in PeerWatch.Scan.allCases { #expect(!watch.isDue(walk, at: at(0))) }
     }
 }

@@ -139,7 +139,7 @@ private func contender(
         _ claim: Contender, promises: [Term: StampID] = [:], _ known: Contender...,
         under configuration: Configuration = Configuration(previous: nil, voters: []),
         heard: UInt64 = 0
-    ) -> Judgement {
+    ) -> AckDecision {
         var contenders = [claim.claim.member: claim]
         for contender in known { contenders[contender.claim.member] = contender }
         return QuorumPolicy.judge(
@@ -147,7 +147,7 @@ private func contender(
         ) { _ in LamportStamp(clamping: heard) }
     }
 
-    private func refused(_ claims: [StampID], outranked: Bool) -> Judgement {
+    private func refused(_ claims: [StampID], outranked: Bool) -> AckDecision {
         .refuse(Obstacles(claims: claims, isOutranked: outranked))
     }
 

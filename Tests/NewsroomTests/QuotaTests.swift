@@ -80,7 +80,7 @@ import Wire
                 id: StampID(lamport: LamportStamp(clamping: 1), member: other.member),
                 term: Term(clamping: 1))
         }
-        for number in 0..<NewsroomLimits.promisesToOne {
+        for number in 0..<NewsroomLimits.promisesPerClaimant {
             #expect(table.hasRoom(forPromiseTo: grace.member))
             table.promise(try claim(number, of: grace))
         }

@@ -55,7 +55,7 @@ import Wire
 
     @Test func whoeverWaitedForManyArticlesMayWaitForMore() throws {
         start(members: 2)
-        for number in 0..<NewsroomLimits.wishes * 2 {
+        for number in 0..<NewsroomLimits.waitEntries * 2 {
             let article = try ArticleID("article-\(number)")
             try hold(article, stamp: UInt64(100_000 + number), at: Int64(number * 10))
             let waiting = perform(

@@ -145,7 +145,7 @@ struct FactBook {
         let settled = book.roster(book.facts).roster
         #expect(settled.orderedIDs == [1, 5].map(FactBook.key) && settled.provisional.isEmpty)
         #expect(settled.overused == contested.overused)
-        #expect(book.roster(book.facts).loss(of: FactBook.key(4)) == .inviteUsed)
+        #expect(book.roster(book.facts).exclusionReason(of: FactBook.key(4)) == .inviteUsed)
         #expect(book.roster(book.facts).needsRotation, "it may know the newsroom's key")
     }
 
@@ -193,9 +193,9 @@ struct FactBook {
         try book.redeem(22, of: 20, by: 6, at: 4)
         book.admit(22, by: 1)
         #expect(book.members == [1, 2, 6].map(FactBook.key) && !held.needsRotation)
-        _ = held.merge(held.credible(book.facts, from: FactBook.key(6)), hash: FactBook.hash)
+        _ = held.merge(held.acceptableFacts(book.facts, from: FactBook.key(6)), hash: FactBook.hash)
         #expect(held.roster.orderedIDs == [1, 2, 5].map(FactBook.key))
-        #expect(held.loss(of: FactBook.key(6)) == .inviteUsed && held.needsRotation)
+        #expect(held.exclusionReason(of: FactBook.key(6)) == .inviteUsed && held.needsRotation)
     }
 
     @Test func aProvisionalAdminDecidesNothingAboutOthers() throws {
@@ -231,7 +231,7 @@ struct FactBook {
         book.add(12, by: 1, at: 50, .withdrawal(FactID(FactBook.bytes(10))))
         try book.redeem(13, of: 10, by: 6, at: 0)
         #expect(book.members == [1, 5].map(FactBook.key))
-        #expect(book.roster(book.facts).loss(of: FactBook.key(6)) == .inviteWithdrawn)
+        #expect(book.roster(book.facts).exclusionReason(of: FactBook.key(6)) == .inviteWithdrawn)
         #expect(book.isOrderFree())
     }
 

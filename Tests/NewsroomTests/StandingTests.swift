@@ -27,24 +27,24 @@ import Wire
 
     @Test func aNodeJoinsUntilItHasTheNewsroomsKey() {
         start(key: nil)
-        #expect(store.state.standing == .joining)
+        #expect(store.state.membershipState == .joining)
     }
 
     @Test func aMemberThatHearsNobodyIsCutOff() {
         start(key: founding.newsroomKey)
-        #expect(store.state.standing == .cutOff, "it has not heard anybody yet")
+        #expect(store.state.membershipState == .cutOff, "it has not heard anybody yet")
         store.connect(to: founding.identities[0].member, at: StandingTests.time(0))
-        #expect(store.state.standing == .member)
+        #expect(store.state.membershipState == .member)
         for second in 1...7 as ClosedRange<Int64> {
             store.settle(.tick, at: StandingTests.time(second * 1_000))
         }
-        #expect(store.state.standing == .cutOff)
+        #expect(store.state.membershipState == .cutOff)
     }
 
     @Test func aStoppingNodeStartsNothingAndStillAnswers() throws {
         start(key: founding.newsroomKey)
         store.settle(.stopping, at: StandingTests.time(10))
-        #expect(store.state.standing == .stopping)
+        #expect(store.state.membershipState == .stopping)
         for event in [Event.tick, .networkChanged, .stopping] {
             #expect(store.settle(event, at: StandingTests.time(60_000)).isEmpty)
         }
@@ -61,7 +61,7 @@ import Wire
         start(
             knowing: [admin.sign(.removal(removal), lamport: LamportStamp(clamping: 100))],
             key: founding.newsroomKey)
-        #expect(store.state.standing == .outsider)
+        #expect(store.state.membershipState == .outsider)
         let claim = Command.claim(try ArticleID("a"), ClaimDetails(), offline: false)
         #expect(
             store.settle(.command(RequestID(1), claim), at: StandingTests.time(10)) == [

@@ -174,7 +174,9 @@ import Testing
         var orders = 0
         forEachOrder(of: assembly.log) { facts in
             var set = before
-            for fact in facts { _ = set.take([fact], for: FactBook.key(2), hash: FactBook.mixed) }
+            for fact in facts {
+                _ = set.mergeWithinQuotas([fact], for: FactBook.key(2), hash: FactBook.mixed)
+            }
             #expect(set == kept)
             orders += 1
         }

@@ -13,10 +13,10 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    private func wish(_ member: Int, at stamp: UInt64, asks: Bool = false) -> Wish {
+    private func wish(_ member: Int, at stamp: UInt64, asks: Bool = false) -> WaitEntry {
         let lamport = LamportStamp(clamping: stamp)
-        let ask = Ask(lamport: lamport, message: nil, within: NewsroomLimits.askAtLeast)
-        return Wish(
+        let ask = Ask(lamport: lamport, message: nil, within: NewsroomLimits.minimumAskTimeout)
+        return WaitEntry(
             article: article, lamport: lamport, member: members[member], ask: asks ? ask : nil)
     }
 
@@ -47,9 +47,9 @@ import Testing
     func questions() {
         var queue = WaitQueue()
         let asking = wish(0, at: 1, asks: true)
-        let late = start + NewsroomLimits.askAtLeast
+        let late = start + NewsroomLimits.minimumAskTimeout
         queue.note(asking, of: asking.member, for: article)
-        let told = [start, late].map { queue.hear([asking], about: article, at: $0) }
+        let told = [start, late].map { queue.recordAsks([asking], about: article, at: $0) }
         #expect(told == [[asking], []])
         #expect(queue.timeLeft(for: asking, at: late) == .zero)
         #expect(queue.overdue(at: start).isEmpty)
@@ -57,7 +57,7 @@ import Testing
         let answer = Answer(
             article: article, asker: asking.member, ask: asking.lamport, word: .busy, message: nil)
         queue.note(answer)
-        #expect(queue.overdue(at: late).isEmpty && queue.standingAnswers == [answer])
+        #expect(queue.overdue(at: late).isEmpty && queue.undeliveredAnswers == [answer])
         let records = queue.forgetOwn()
         #expect(records == [.forgetOwnAnswer(article, asking.member)])
     }

@@ -14,7 +14,7 @@ import Testing
 
     @Test("An article goes on in the newest session, goes back, and is over with the last")
     func sharedArticle() {
-        var workplace = Workplace(at: start)
+        var workplace = SessionTable(at: start)
         workplace.own(article, in: outer)
         let shared = workplace.share(article, with: inner)
         #expect(shared?.owners == ClaimOwners(isLasting: false, sessions: [outer, inner]))
@@ -25,12 +25,12 @@ import Testing
         #expect(left == ClaimOwners(isLasting: false, sessions: [outer]))
         let over = workplace.leave(article, by: outer) { owners, _ in owners.isEmpty }
         #expect(over == nil)
-        #expect(workplace == Workplace(at: start))
+        #expect(workplace == SessionTable(at: start))
     }
 
     @Test("A session without a claim or a wish leaves nothing behind, any other for a moment")
     func closing() {
-        var workplace = Workplace(at: start)
+        var workplace = SessionTable(at: start)
         let later = start + NewsroomLimits.sessionGrace
         for id in [outer, inner] { _ = workplace.open(id, agent: nil) }
         workplace.close(outer, isWaiting: false, at: start)
@@ -41,18 +41,18 @@ import Testing
 
     @Test("A person who was at work lately outweighs a session that says nobody is")
     func activity() {
-        var workplace = Workplace(at: start)
+        var workplace = SessionTable(at: start)
         for id in [outer, inner] { _ = workplace.open(id, agent: nil) }
         let (active, idle) = (
             ActivityReport(isActive: true, viewing: [article]),
             ActivityReport(isActive: false, viewing: [])
         )
-        _ = workplace.heed(active, of: outer, at: start)
-        _ = workplace.heed(idle, of: inner, at: start)
+        _ = workplace.applyReport(active, of: outer, at: start)
+        _ = workplace.applyReport(idle, of: inner, at: start)
         #expect(
             workplace.activity(at: start)
                 == Activity(isIdle: false, ago: .zero, viewing: [article]))
-        _ = workplace.heed(idle, of: outer, at: start)
+        _ = workplace.applyReport(idle, of: outer, at: start)
         #expect(
             workplace.activity(at: start) == Activity(isIdle: true, ago: .zero, viewing: []))
     }

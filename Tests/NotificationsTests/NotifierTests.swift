@@ -176,8 +176,8 @@ import Testing
     @Test("long names are cut")
     func cut() {
         let long = String(repeating: "é", count: 300)
-        let cut = DesktopNotification.cut(long)
+        let cut = DesktopNotification.truncated(long)
         #expect(cut.hasSuffix("é…") && cut.utf8.count <= NotificationLimits.textBytes + 3)
-        #expect(DesktopNotification.cut("short") == "short")
+        #expect(DesktopNotification.truncated("short") == "short")
     }
 }

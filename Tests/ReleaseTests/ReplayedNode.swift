@@ -100,7 +100,7 @@ final class ReplayedNode {
         store.dispatch(Action(at: time, event)) { _, effects in
             let key = store.state.keyring.newsroomKey
             if let key { keys[key.generation] = key }
-            packets.follow(
+            packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
                 instance: store.state.instance, key: key, at: time.monotonic)
             for effect in effects {

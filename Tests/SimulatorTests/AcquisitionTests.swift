@@ -19,7 +19,7 @@ import Testing
         while let step = request.next(after: reply, in: node.state) {
             switch step {
             case .ask(let command): reply = node.ask(command)
-            case .tell(let news):
+            case .progress(let news):
                 told.append(news)
                 reply = nil
             case .end(let last): return (told, last)
@@ -164,7 +164,7 @@ import Testing
     }
 
     @Test func theHoldersNoEndsItAndItsLaterDoesNot() throws {
-        for (word, isOver) in [(Answer.Word.declined, true), (.later(.seconds(60)), false)] {
+        for (word, isOver) in [(Answer.AnswerKind.declined, true), (.later(.seconds(60)), false)] {
             let cluster = newsroom(.advisory)
             cluster.leaveNoticesUnseen()
             cluster[0].claim(article)

@@ -66,7 +66,7 @@ import Testing
             #expect(node.lock(article)?.claim.member == cluster[3].member)
         }
         #expect(cluster[4].state.isOutsider)
-        #expect(cluster[4].state.facts.loss(of: cluster[4].member) == .inviteUsed)
+        #expect(cluster[4].state.facts.exclusionReason(of: cluster[4].member) == .inviteUsed)
         for index in [0, 3, 4] {
             #expect(cluster[index].announcements.contains(.inviteOverused(by: both)))
         }
@@ -83,7 +83,7 @@ import Testing
         cluster.run(.seconds(10))
         let both = [cluster[3].member, cluster[4].member].sorted()
         #expect(cluster.nodes.prefix(4).allSatisfy { $0.state.roster.members.count == 4 })
-        #expect(cluster[4].state.facts.loss(of: cluster[4].member) == .inviteUsed)
+        #expect(cluster[4].state.facts.exclusionReason(of: cluster[4].member) == .inviteUsed)
         for index in [0, 3, 4] {
             #expect(cluster[index].announcements.contains(.inviteOverused(by: both)))
         }

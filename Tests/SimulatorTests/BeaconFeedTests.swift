@@ -17,7 +17,7 @@ import Testing
                 cluster.simulation.connectivity.cut(from: other, to: 2)
             }
         }
-        cluster.simulation.roadsChanged()
+        cluster.simulation.connectivityChanged()
         for second in 0..<60 {
             cluster.run(.seconds(1))
             for node in cluster.nodes {
@@ -61,7 +61,7 @@ import Testing
         // Connections between nodes 0 and 3 are blocked by a firewall.
         cluster.simulation.connectivity.heal()
         cluster.simulation.connectivity.cut(from: 0, to: 3, datagrams: false)
-        cluster.simulation.roadsChanged()
+        cluster.simulation.connectivityChanged()
         cluster.crash(3)
         cluster.run(.seconds(8))
         #expect(cluster[0].state.membersHere.count == 3)

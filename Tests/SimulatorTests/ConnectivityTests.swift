@@ -35,7 +35,7 @@ import Testing
     @Test mutating func whatIsMendedOrHealedCarriesAgain() {
         connectivity.cut(from: 0, to: 1)
         connectivity.cut(from: 2, to: 1)
-        connectivity.mend(from: 0, to: 1)
+        connectivity.restore(from: 0, to: 1)
         #expect(connectivity.carriesDatagrams(from: hosts[0], to: hosts[1]))
         #expect(!connectivity.carriesDatagrams(from: hosts[2], to: hosts[1]))
         connectivity.heal()
@@ -53,7 +53,7 @@ import Testing
 
     @Test mutating func roadsHaveRestedFourSecondsAfterTheLastChange() {
         connectivity.lastChange = Instant(microseconds: 1_000_000)
-        #expect(!connectivity.hasRested(Instant(microseconds: 5_000_000)))
-        #expect(connectivity.hasRested(Instant(microseconds: 5_000_001)))
+        #expect(!connectivity.isStable(Instant(microseconds: 5_000_000)))
+        #expect(connectivity.isStable(Instant(microseconds: 5_000_001)))
     }
 }

@@ -99,7 +99,7 @@ import Testing
         #expect(
             cluster[0].ask(.vouch(last, isOwn: true)) == .full(limit: NewsroomLimits.devices))
         cluster.settle()
-        #expect(cluster[1].state.vouched(by: own).count == NewsroomLimits.devices)
+        #expect(cluster[1].state.linkedDevices(by: own).count == NewsroomLimits.devices)
     }
 
     @Test func underQuorumItGoesOnOnceAMajorityHasSeenIt() {

@@ -113,6 +113,6 @@ import Wire
     }
 
     @Test func seenNoticesAreRememberedForTheSameTime() {
-        #expect(Disk.seenNotices == StorageLimits.seenNotices)
+        #expect(Disk.seenNotices == StorageLimits.seenNoticeRetention)
     }
 }

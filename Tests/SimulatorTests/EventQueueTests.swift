@@ -18,7 +18,7 @@ import Testing
         var happened: [String] = []
         let plans: [(Int64, String)] = [(5, "c"), (1, "a"), (5, "d"), (3, "b"), (5, "e")]
         for (at, name) in plans {
-            queue.plan(.task { happened.append(name) }, at: Instant(microseconds: at))
+            queue.schedule(.task { happened.append(name) }, at: Instant(microseconds: at))
         }
         #expect(drain(&queue, until: 5) == 5)
         #expect(happened == ["a", "b", "c", "d", "e"])
@@ -26,7 +26,7 @@ import Testing
 
     @Test func whatIsAfterTheEndStays() {
         var queue = EventQueue()
-        for at in [1, 2, 3] as [Int64] { queue.plan(.task {}, at: Instant(microseconds: at)) }
+        for at in [1, 2, 3] as [Int64] { queue.schedule(.task {}, at: Instant(microseconds: at)) }
         #expect(drain(&queue, until: 2) == 2)
         #expect(drain(&queue, until: 2) == 0)
         #expect(drain(&queue, until: 3) == 1)
@@ -40,7 +40,7 @@ import Testing
         for number in 0..<500 {
             let at = Int64.random(in: 0..<40, using: &random)
             expected.append((at, number))
-            queue.plan(.task { happened.append(number) }, at: Instant(microseconds: at))
+            queue.schedule(.task { happened.append(number) }, at: Instant(microseconds: at))
         }
         #expect(drain(&queue, until: 40) == 500)
         #expect(happened == expected.sorted(by: <).map(\.1))

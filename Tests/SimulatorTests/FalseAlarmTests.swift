@@ -15,8 +15,8 @@ import Testing
         cluster.run(.seconds(3))
         cluster[0].claim(article)
         cluster.run(.seconds(1))
-        cluster[1].ask(for: article, within: NewsroomLimits.askAtLeast)
-        cluster.run(.milliseconds(NewsroomLimits.askAtLeast.milliseconds - 100))
+        cluster[1].ask(for: article, within: NewsroomLimits.minimumAskTimeout)
+        cluster.run(.milliseconds(NewsroomLimits.minimumAskTimeout.milliseconds - 100))
         let version = cluster[0].state.version
         for _ in 0..<20_000 where cluster[0].state.version == version {
             cluster.simulation.run(.microseconds(50))

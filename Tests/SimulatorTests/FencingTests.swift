@@ -166,7 +166,7 @@ import Testing
         let newer = later(than: try claim(cluster[0]))
         let known = cluster[1].lock(article)
         #expect(cluster[1].state.check(article, newer) == .unverified(known, .unheardClaim))
-        func doubt() -> Doubt? {
+        func doubt() -> UnverifiedReason? {
             guard case .unverified(_, let doubt) = cluster[0].state.check(article, nil) else {
                 return nil
             }

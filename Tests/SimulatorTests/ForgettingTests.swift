@@ -13,7 +13,7 @@ import Testing
     }
 
     private func cluster(_ founded: TestNewsroom, _ members: Int = 3) -> Cluster {
-        let cluster = Cluster(members, founded: founded, keeping: .little)
+        let cluster = Cluster(members, founded: founded, keeping: .minimal)
         // Whoever has just started forgets nothing yet.
         cluster.run(.seconds(17))
         return cluster

@@ -55,7 +55,7 @@ import Wire
         cluster.run(.seconds(2))
         if isApart {
             #expect(cluster[0].lock(other) == nil && cluster[2].lock(article) == nil)
-            #expect(cluster[0].state.forkedMembers.isEmpty)
+            #expect(cluster[0].state.equivocatingMembers.isEmpty)
             cluster.heal()
             cluster.run(.seconds(15))
         }
@@ -64,9 +64,9 @@ import Wire
         for node in honest {
             #expect(node.lock(article)?.claim.member == liar.member, "node \(node.index)")
             #expect(node.lock(other)?.claim.member == liar.member, "node \(node.index)")
-            #expect(node.state.membersAtOdds.isEmpty)
+            #expect(node.state.membersWithStalledSync.isEmpty)
         }
-        let named = honest.filter { $0.state.forkedMembers == [liar.member] }
+        let named = honest.filter { $0.state.equivocatingMembers == [liar.member] }
         #expect(!named.isEmpty)
         #expect(named.allSatisfy { $0.announcements.count { $0 == .forked(liar.member) } == 1 })
     }

@@ -149,7 +149,7 @@ import Wire
         var random = SplitMix64(seed: seed)
         let all = try changes(&random)
         let known = Array(all.prefix(20))
-        real.note(known, at: Time(monotonic: Moment(milliseconds: 0), wall: .unknown))
+        real.append(known, at: Time(monotonic: Moment(milliseconds: 0), wall: .unknown))
         #expect(simulated.carryOut(.note(known)) == nil)
         for task in tasks(all, in: page.journal) {
             #expect(simulated.carryOut(task) == real.answer(to: task), "seed \(seed), \(task)")

@@ -153,7 +153,7 @@ final class RecordDraw {
     }
 
     private func wait() -> Wait {
-        let wish = Wish(
+        let wish = WaitEntry(
             article: article(), lamport: stamp(), member: founded.identities[0].member,
             note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes))
         return Wait(
@@ -161,12 +161,12 @@ final class RecordDraw {
             deadline: number(2) == 0 ? nil : time(), askDeadline: number(2) == 0 ? nil : time())
     }
 
-    private func heard() -> HeardAnswer {
+    private func heard() -> ReceivedAnswer {
         let answer = answer()
         let own = Answer(
             article: answer.article, asker: founded.identities[0].member, ask: answer.ask,
             word: answer.word, message: answer.message)
-        return HeardAnswer(answer: own, by: member(), at: time())
+        return ReceivedAnswer(answer: own, by: member(), at: time())
     }
 
     private func answer() -> Answer {

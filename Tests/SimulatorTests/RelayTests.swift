@@ -73,14 +73,14 @@ import Testing
         stale.members[cluster[0].member] = Progress(instance: run, version: Version(1))
         let facts = cluster[1].state.facts.digest
         for second in 0..<33 {
-            #expect(cluster[1].state.membersAtOdds.isEmpty || second > 30)
+            #expect(cluster[1].state.membersWithStalledSync.isEmpty || second > 30)
             cluster.dispatch(.message(link, .digest(stale, factsDigest: facts)), to: 1)
             cluster.run(.seconds(1))
         }
-        #expect(cluster[1].state.membersAtOdds == [cluster[2].member])
+        #expect(cluster[1].state.membersWithStalledSync == [cluster[2].member])
         cluster.run(.seconds(10))
-        #expect(cluster[1].state.membersAtOdds.isEmpty)
+        #expect(cluster[1].state.membersWithStalledSync.isEmpty)
         cluster.settle()
-        #expect(cluster.nodes.allSatisfy { $0.state.membersAtOdds.isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.membersWithStalledSync.isEmpty })
     }
 }

@@ -25,7 +25,7 @@ extension Node {
         let reducer = NewsroomReducer(signing: signer)
         var replayed = NewsroomState(member: boot.member, newsroom: boot.newsroom, at: first.time)
         for step in run.steps {
-            try key.giving(step.given) { _ = reducer.reduce(&replayed, step.action) }
+            try key.replay(step.given) { _ = reducer.reduce(&replayed, step.action) }
         }
         #expect(replayed.digest(hash: signer.hash) == digest, sourceLocation: sourceLocation)
         // The secret of the newsroom's key is in no record.

@@ -21,7 +21,7 @@ import Testing
     }
 
     private func take(
-        _ index: Int, _ details: ClaimDetails = ClaimDetails(), _ insistence: Insistence = .asking
+        _ index: Int, _ details: ClaimDetails = ClaimDetails(), _ insistence: TakeoverMode = .asking
     ) -> Reply? {
         cluster[index].ask(.take(article, details, offline: false, insistence))
     }
@@ -84,7 +84,7 @@ import Testing
     @Test func aProgramTakesNothingFromAPersonUnlessItIsForced() throws {
         cluster[0].claim(article)
         cluster.run(.seconds(200))
-        for insistence in [Insistence.asking, .confirmed] {
+        for insistence in [TakeoverMode.asking, .confirmed] {
             #expect(refusal(take(1, try details(agent: "linter"), insistence)) == .agentMustForce)
         }
         #expect(refusal(take(1, try details(agent: "linter"), .forced)) == nil)

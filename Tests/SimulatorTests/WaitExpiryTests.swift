@@ -59,7 +59,7 @@ import Testing
         cluster.run(.seconds(160))
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[0].member })
         #expect(timesAsked(cluster[0]) == 1)
-        #expect(cluster[0].state.openQuestions.isEmpty)
+        #expect(cluster[0].state.allOpenAsks.isEmpty)
         #expect(expiries(cluster[1]) == [article])
     }
 

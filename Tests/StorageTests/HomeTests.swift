@@ -103,8 +103,10 @@ import Wire
 
     @Test func aKeyThatIsThereIsOfferedAndNeverReplaced() throws {
         let home = try TestHome(created: false)
-        let first = try Home.begin(at: home.path)
-        #expect(try Home.begin(at: home.path).member == first.member, "a try that was cut short")
+        let first = try Home.prepareIdentity(at: home.path)
+        #expect(
+            try Home.prepareIdentity(at: home.path).member == first.member,
+            "a try that was cut short")
         #expect(throws: StorageError.noNewsroom(home: home.path)) { try Home.open(at: home.path) }
         #expect(throws: StorageError.otherKey(path: home.key, holds: first.member)) {
             try home.create()

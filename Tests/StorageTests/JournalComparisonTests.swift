@@ -101,19 +101,19 @@ import Wire
             try change("a", stamp: 7, by: (grace, graceIdentity.member), agoMilliseconds: 7_000),
             try change("b", stamp: 8, agoMilliseconds: 6_000),
         ]
-        away.note([both], at: now)
-        peer.note([both] + missed, at: now)
+        away.append([both], at: now)
+        peer.append([both] + missed, at: now)
         let outcome = try fetch()
         #expect(outcome.taken == 3 && outcome.refused == 0 && outcome.isWhole)
-        #expect(outcome.questions == 2, "one for the marks, one for what lacks")
+        #expect(outcome.requestCount == 2, "one for the marks, one for what lacks")
         #expect(try await told(away) == [both] + missed)
 
         let more = try change("b", stamp: 8, version: 9, status: .released)
-        peer.note([more], at: now)
+        peer.append([more], at: now)
         _ = try await told(peer)
         #expect(try fetch().taken == 1)
         let again = try fetch()
-        #expect(again.taken == 0 && again.questions == 1 && again.isWhole)
+        #expect(again.taken == 0 && again.requestCount == 1 && again.isWhole)
         // And the other way there is nothing to tell but what came from there.
         #expect(try fetch(into: peer, from: away).taken == 0)
     }
@@ -122,7 +122,7 @@ import Wire
         let stranger = Identity()
         let foreign = Signer(identity: stranger, newsroom: home.founded.newsroom)
         let elsewhere = Signer(identity: home.identity, newsroom: NewsroomID(of: FactID(.zero)))
-        peer.note(
+        peer.append(
             [
                 try change("a", stamp: 5), try change("b", stamp: 6),
                 try change("c", stamp: 7, by: (foreign, stranger.member)),
@@ -151,19 +151,19 @@ import Wire
 
     @Test func aLongHistoryComesInPagesAndGoesOnWhereALinkBroke() async throws {
         let changes = try (1...UInt64(1_300)).map { try change("article \($0)", stamp: $0) }
-        peer.note(changes, at: now)
+        peer.append(changes, at: now)
         _ = try await told(peer)
         // A page of 512 marks, and eight of 64 changes.
         let broken = try fetch(answers: 12)
         #expect(broken.taken == 512 + 2 * 64 && !broken.isWhole)
         let rest = try fetch()
         #expect(rest.taken == 1_300 - 640 && rest.isWhole)
-        #expect(rest.questions == 2 + 6 + 5, "of the second page only what lacked")
+        #expect(rest.requestCount == 2 + 6 + 5, "of the second page only what lacked")
         #expect(try await told(away) == changes)
     }
 
     @Test func aPeerThatLiesEndsTheFetchOrIsAskedABoundedNumberOfTimes() async throws {
-        peer.note(try (1...5).map { try change("article \($0)", stamp: $0) }, at: now)
+        peer.append(try (1...5).map { try change("article \($0)", stamp: $0) }, at: now)
         _ = try await told(peer)
         let wrongPlaces = try fetch { answer in
             guard case .changes(let journal, let changes) = answer else { return answer }
@@ -174,27 +174,27 @@ import Wire
             guard case .marks(let page) = answer else { return answer }
             return .marks(HistoryMarks(journal: page.journal, marks: [], next: 0, isLast: false))
         }
-        #expect(backwards.questions == 1)
+        #expect(backwards.requestCount == 1)
         var next: UInt64 = 0
         let endless = try fetch { answer in
             guard case .marks(let page) = answer else { return answer }
             next += 1
             return .marks(HistoryMarks(journal: page.journal, marks: [], next: next, isLast: false))
         }
-        #expect(endless.questions == NewsroomLimits.historyQuestions && endless.taken == 0)
+        #expect(endless.requestCount == NewsroomLimits.historyRequests && endless.taken == 0)
         let empty = try fetch(into: try Self.journal("fresh", home)) { answer in
             guard case .changes(let journal, _) = answer else { return answer }
             return .changes(journal: journal, [])
         }
-        #expect(empty.questions < 3 && empty.taken == 0, "it tells nothing, and is asked once")
+        #expect(empty.requestCount < 3 && empty.taken == 0, "it tells nothing, and is asked once")
     }
 
     @Test func aJournalThatWasBegunAnewIsToldFromItsBeginning() async throws {
-        peer.note([try change("a", stamp: 5), try change("b", stamp: 6)], at: now)
+        peer.append([try change("a", stamp: 5), try change("b", stamp: 6)], at: now)
         _ = try await told(peer)
         #expect(try fetch().taken == 2)
         let anew = try Self.journal("anew", home)
-        anew.note([try change("c", stamp: 7)], at: now)
+        anew.append([try change("c", stamp: 7)], at: now)
         _ = try await told(anew)
         #expect(try fetch(from: anew).taken == 1)
         #expect(try await told(away).map(\.claim.article.description) == ["a", "b", "c"])
@@ -203,8 +203,8 @@ import Wire
     @Test func theOlderEntryOfOneChangeIsTheEvidenceAndNothingIsLearnedInTheFuture() async throws {
         let first = try change("a", stamp: 5, agoMilliseconds: 5_000)
         let again = try change("a", stamp: 5, run: 50, version: 2, agoMilliseconds: 1_000)
-        away.note([again], at: now)
-        peer.note([first, try change("b", stamp: 60, agoMilliseconds: -99_000)], at: now)
+        away.append([again], at: now)
+        peer.append([first, try change("b", stamp: 60, agoMilliseconds: -99_000)], at: now)
         _ = try await told(peer)
         #expect(try fetch().taken == 2)
         let kept = try await told(away)
@@ -229,14 +229,14 @@ import Wire
         let changes = try (1...3).map {
             try change("article \($0)", stamp: $0, agoMilliseconds: 9_000 - Int64($0))
         }
-        away.note([changes[0]], at: now)
-        peer.note(changes, at: now)
+        away.append([changes[0]], at: now)
+        peer.append(changes, at: now)
         for journal in [away, peer] { _ = try await told(journal) }
         let ahead = WallTime(millisecondsSinceEpoch: noon.millisecondsSinceEpoch * 3)
         #expect(try fetch(at: ahead).taken == 2)
         #expect(try await told(away) == changes)
         let behind = try Self.journal("behind", home)
-        behind.note([changes[0]], at: now)
+        behind.append([changes[0]], at: now)
         _ = try await told(behind)
         #expect(try fetch(into: behind, at: .unknown).taken == 2)
         #expect(try await told(behind) == changes)
@@ -254,7 +254,7 @@ import Wire
         }
         for (stamp, size, isCertified) in [(UInt64(5), 3, true), (5, 4, false)] {
             let source = try Self.journal("source \(size)", home)
-            source.note([try change("a", stamp: stamp, certificate: certificate(size))], at: now)
+            source.append([try change("a", stamp: stamp, certificate: certificate(size))], at: now)
             _ = try await told(source)
             let fresh = try Self.journal("fresh \(size)", home)
             #expect(try fetch(into: fresh, from: source).taken == 1)
@@ -266,7 +266,7 @@ import Wire
     }
 
     @Test func aNewJournalUnderAClockFarAheadIsFilledOnceTheClockIsRight() async throws {
-        peer.note(try (1...3).map { try change("article \($0)", stamp: $0) }, at: now)
+        peer.append(try (1...3).map { try change("article \($0)", stamp: $0) }, at: now)
         let ahead = WallTime(millisecondsSinceEpoch: noon.millisecondsSinceEpoch * 3)
         #expect(try fetch(at: ahead).taken == 0)
         #expect(try fetch().taken == 3)
@@ -280,7 +280,7 @@ import Wire
             (.recall(home.member), .failed),
         ] as [(JournalTask, JournalAnswer)] {
             let told = await withCheckedContinuation { continuation in
-                peer.carryOut(task, at: now) { continuation.resume(returning: $0) }
+                peer.perform(task, at: now) { continuation.resume(returning: $0) }
             }
             #expect(told == answer)
         }

@@ -54,12 +54,12 @@ import Wire
         ]
         for _ in 1...2 {
             let journal = try journal()
-            journal.note(changes, at: time(day: 0))
+            journal.append(changes, at: time(day: 0))
             // The same claim as a restarted daemon writes it: another entry, no other change.
-            journal.note([try change("a", stamp: 5, version: 9, learned: 900)], at: time(day: 0))
+            journal.append([try change("a", stamp: 5, version: 9, learned: 900)], at: time(day: 0))
             let page = try await journal.changes(of: nil)
             #expect(page.entries == changes)
-            #expect(!page.isCut && page.begins == WallTime(millisecondsSinceEpoch: 100))
+            #expect(!page.isTruncated && page.begins == WallTime(millisecondsSinceEpoch: 100))
             let article = try ArticleID("a")
             #expect(
                 try await journal.changes(of: article).entries
@@ -71,7 +71,7 @@ import Wire
 
     @Test func theEvidenceVerifiesAndATamperedOneDoesNot() async throws {
         let journal = try journal()
-        journal.note([try change("a", stamp: 5, learned: 1)], at: time(day: 0))
+        journal.append([try change("a", stamp: 5, learned: 1)], at: time(day: 0))
         let statement = try #require(
             try await journal.changes(of: nil).entries.first?.entry.payload.statement)
         func verified(_ statement: SignedStatement) -> JournalEntry? {
@@ -89,11 +89,11 @@ import Wire
 
     @Test func aFloodOfOneMemberPushesOutItsOwnChangesAlone() throws {
         let first = try journal()
-        first.note([try change("oldest", stamp: 5, learned: 0)], at: time(day: 0))
+        first.append([try change("oldest", stamp: 5, learned: 0)], at: time(day: 0))
         first.close()
         let queue = try DatabaseQueue(path: home.path + "/journal.sqlite")
         defer { try? queue.close() }
-        let most = StorageLimits.journalChangesOfOne
+        let most = StorageLimits.journalChangesPerMember
         try queue.write { db in
             try db.execute(
                 sql: """
@@ -105,7 +105,7 @@ import Wire
                     """, arguments: [most + 500])
         }
         let second = try journal()
-        second.note([try change("newest", stamp: 6, learned: 2)], at: time(day: 0))
+        second.append([try change("newest", stamp: 6, learned: 2)], at: time(day: 0))
         second.close()
         func number(_ sql: String) throws -> Int? {
             try queue.read { try Int.fetchOne($0, sql: sql) }
@@ -116,7 +116,7 @@ import Wire
     }
 
     @Test func whoeverHasFewerChangesThanItsShareLosesNoneOfThem() {
-        let (cap, most) = (StorageLimits.journalChanges, StorageLimits.journalChangesOfOne)
+        let (cap, most) = (StorageLimits.journalChanges, StorageLimits.journalChangesPerMember)
         #expect(JournalPruning.share(of: []) == most)
         #expect(JournalPruning.share(of: [3, cap]) == most, "one that floods has its quota alone")
         for counts in [
@@ -133,7 +133,7 @@ import Wire
         _ article: String, _ stamp: UInt64, at now: Time, in journal: Journal
     ) async throws {
         let learned = now.wall.millisecondsSinceEpoch
-        journal.note([try change(article, stamp: stamp, learned: learned)], at: now)
+        journal.append([try change(article, stamp: stamp, learned: learned)], at: now)
         // What waits is written together, as at one time.
         _ = try await journal.changes(of: nil)
     }
@@ -203,15 +203,15 @@ import Wire
         }
         let changes = try (1...500).map { try change("article \($0)", stamp: $0, learned: 5) }
         for part in [changes.prefix(300), changes.dropFirst(300)] {
-            journal.note(Array(part), at: time(day: 0))
-            #expect(await eventually { journal.refused ?? 0 >= part.count })
+            journal.append(Array(part), at: time(day: 0))
+            #expect(await eventually { journal.blockedChanges ?? 0 >= part.count })
         }
-        #expect(journal.refused == 500 && journal.dropped == 0)
+        #expect(journal.blockedChanges == 500 && journal.dropped == 0)
         #expect(failures.withLock { $0.count } == 1, "said once")
         try await journal.queue.writeWithoutTransaction { db in
             try db.execute(sql: "PRAGMA max_page_count = 100000")
         }
-        #expect(await eventually { journal.refused == nil })
+        #expect(await eventually { journal.blockedChanges == nil })
         #expect(try await journal.changes(of: nil).entries == changes)
         journal.close()
     }
@@ -228,10 +228,10 @@ import Wire
             isDiskFull: { _ in true }
         ) { error in failures.withLock { $0.append(error) } }
         let changes = [try change("early", stamp: 1, learned: 5)]
-        journal.note(changes, at: time(day: 0))
-        #expect(journal.refused == 1)
+        journal.append(changes, at: time(day: 0))
+        #expect(journal.blockedChanges == 1)
         try FileManager.default.removeItem(atPath: obstacle)
-        #expect(await eventually { journal.refused == nil })
+        #expect(await eventually { journal.blockedChanges == nil })
         #expect(try await journal.changes(of: nil).entries == changes)
         #expect(failures.withLock { $0 } == [.journalFull(path: path)])
         journal.close()

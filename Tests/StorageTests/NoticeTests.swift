@@ -30,7 +30,7 @@ import Wire
 
     @Test func seenNoticesAreForgottenAfterTheirTime() throws {
         let home = try TestHome()
-        let month = StorageLimits.seenNotices.milliseconds
+        let month = StorageLimits.seenNoticeRetention.milliseconds
         let old = try notice("old", stamp: 5, of: home.member, at: 1_000)
         let young = try notice("young", stamp: 6, of: home.member, at: 1_002)
         let waiting = try notice("waiting", stamp: 7, of: home.member, at: 1)

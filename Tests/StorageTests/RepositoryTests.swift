@@ -29,14 +29,14 @@ import Wire
         let promised = StampID(lamport: .max, member: colleague)
         let loss = try notice("lost", stamp: 8, of: home.member, at: 20)
         let wait = Wait(
-            wish: Wish(
+            wish: WaitEntry(
                 article: accented.article, lamport: .max, member: home.member,
                 note: try Text("soon", limit: 9)),
             session: SessionID(high: 1, low: 2), isLasting: true)
         let answer = Answer(
             article: accented.article, asker: colleague, ask: .max, word: .later(.seconds(86_400)),
             message: try Text("soon", limit: 9))
-        let heard = HeardAnswer(
+        let heard = ReceivedAnswer(
             answer: Answer(
                 article: composed.article, asker: home.member, ask: LamportStamp(clamping: 7),
                 word: .busy, message: nil), by: colleague,
@@ -78,7 +78,7 @@ import Wire
             .ownClaim(try claim("b", stamp: 3, by: home.member), written: .unknown),
             .ownWish(
                 Wait(
-                    wish: Wish(
+                    wish: WaitEntry(
                         article: try ArticleID("b"), lamport: .max, member: home.member),
                     session: nil, isLasting: false)), .forgetOwnWish(try ArticleID("b")),
             .forgetOwnClaim(try ArticleID("b")), .forgetOwnClaim(try ArticleID("c")),
@@ -99,8 +99,8 @@ import Wire
                 article: article, asker: asker, ask: LamportStamp(clamping: stamp),
                 word: .declined, message: nil)
         }
-        func heard(_ stamp: UInt64) -> HeardAnswer {
-            HeardAnswer(
+        func heard(_ stamp: UInt64) -> ReceivedAnswer {
+            ReceivedAnswer(
                 answer: answer(stamp, to: home.member), by: asker,
                 at: WallTime(millisecondsSinceEpoch: 1))
         }

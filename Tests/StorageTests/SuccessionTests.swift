@@ -12,10 +12,10 @@ import Wire
         let other = Identity()
         let stamp = LamportStamp(clamping: 9)
         let rotation = KeyMaker(identity: home.identity, newsroom: home.founded.newsroom).rotation(
-            KeyOrder(
+            KeyRotationRequest(
                 generation: 2, lamport: stamp, removed: .zero,
                 recipients: [
-                    KeyOrder.Recipient(
+                    KeyRotationRequest.Recipient(
                         member: home.member, sealingKey: home.identity.sealingKey)
                 ]))
         let facts = [

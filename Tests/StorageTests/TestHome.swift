@@ -11,7 +11,7 @@ final class TestHome {
     let directory: String
     let path: String
     let identity: Identity
-    let founded: Founded
+    let founded: FoundedNewsroom
 
     var database: String { path + "/byline.sqlite" }
     var key: String { path + "/identity.key" }

@@ -79,13 +79,13 @@ struct MulticastTests {
             MulticastPath.paths(on: [lo, lan]) == [
                 MulticastPath(interface: "lo", index: 1, family: .ipv4(source: "127.0.0.1")),
                 MulticastPath(interface: "eth0", index: 2, family: .ipv4(source: "192.0.2.1")),
-                MulticastPath(interface: "eth0", index: 2, family: .ipv6, isSpoken: false),
+                MulticastPath(interface: "eth0", index: 2, family: .ipv6, isSending: false),
             ])
     }
 
     @Test func `where colleagues are likeliest comes first, whatever the kernel's number`() {
         let reaches: [Reach] = [
-            .bridged, .nobody, .pointToPoint, .linkLocal, .shared, .uplink, .shared,
+            .bridged, .noCarrier, .pointToPoint, .linkLocal, .routable, .uplink, .routable,
         ]
         let all = zip(reaches, 1...).map { reach, number in
             NetworkInterface(

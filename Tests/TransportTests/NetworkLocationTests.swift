@@ -14,9 +14,9 @@ import Testing
     @Test func `a carrier, an address and a default gateway tell where a machine is`() {
         let wifi = interface("wlan0", "192.168.1.7", gateway: "0101A8C0")
         let here = NetworkLocation(of: [wifi])
-        #expect(here == NetworkLocation(of: [interface("lo", "127.0.0.1", .shared), wifi]))
+        #expect(here == NetworkLocation(of: [interface("lo", "127.0.0.1", .routable), wifi]))
         for other in [
-            interface("wlan0", "192.168.1.7", .nobody, gateway: "0101A8C0"),
+            interface("wlan0", "192.168.1.7", .noCarrier, gateway: "0101A8C0"),
             interface("wlan0", "192.168.1.8", gateway: "0101A8C0"),
             interface("wlan0", "192.168.1.7", gateway: "FE01A8C0"),
             interface("wlan0", "192.168.1.7"),
@@ -28,7 +28,7 @@ import Testing
 
     @Test func `containers come and go while the machine stays`() {
         let lan = interface("eth0", "192.168.1.7")
-        let bridge = interface("docker0", "172.17.0.1", .shared)
+        let bridge = interface("docker0", "172.17.0.1", .routable)
         #expect(NetworkLocation(of: [lan]) == NetworkLocation(of: [lan, bridge]))
         #expect(
             NetworkLocation(of: [bridge]) != NetworkLocation(of: []),

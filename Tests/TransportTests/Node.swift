@@ -94,7 +94,7 @@ final class Node: Sendable {
 
     /// Tells the transport who is a member.
     func know(_ members: [MemberID]) async throws {
-        try await call { $0.follow(members: Set(members)) }
+        try await call { $0.update(members: Set(members)) }
     }
 
     /// Makes calls on the transport's loop.

@@ -35,9 +35,9 @@ import Testing
     }
 
     @Test mutating func `no proof from before a sleep counts`() {
-        history.note(slept: .seconds(5), at: start)
+        history.recordSleep(slept: .seconds(5), at: start)
         #expect(probe(at: 10, answered: true, confirmed: 9) == 10)
-        history.note(slept: .seconds(3_600), at: start + .seconds(12))
+        history.recordSleep(slept: .seconds(3_600), at: start + .seconds(12))
         #expect(probe(at: 12, confirmed: 9) == nil)
         #expect(probe(at: 14, confirmed: 13) == 13)
     }

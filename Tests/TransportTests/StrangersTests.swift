@@ -117,7 +117,7 @@ struct StrangersTests {
 
     @Test func `strangers wait once a second's verifications are spent`() {
         let start = NIODeadline.uptimeNanoseconds(60_000_000_000)
-        var budget = StrangersBudget()
+        var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications, on: "a", at: start)
         #expect(budget.wait(at: start) == nil)
         budget.spend(TransportLimits.strangersVerifications / 2, on: "a", at: start)
@@ -131,7 +131,7 @@ struct StrangersTests {
 
     @Test func `of strangers that wait the one whose host has cost least comes first`() {
         let now = NIODeadline.uptimeNanoseconds(60_000_000_000)
-        var budget = StrangersBudget()
+        var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications + 1, on: "a", at: now)
         #expect(budget.isOverdrawn(by: "a", at: now) && !budget.isOverdrawn(by: "b", at: now))
         for _ in 0..<3 { budget.spendHandshake(on: "b", at: now) }

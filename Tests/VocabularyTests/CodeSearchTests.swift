@@ -34,7 +34,7 @@ import Vocabulary
 
     @Test func `a mistake is located inside a sentence`() {
         let wrong = (Self.code.first == "Z" ? "Y" : "Z") + Self.code.dropFirst()
-        #expect(throws: CodeError.slip(in: ["\(wrong.prefix(7)) (group 1)"])) {
+        #expect(throws: CodeError.typo(in: ["\(wrong.prefix(7)) (group 1)"])) {
             try CodeText.find(in: "The code is \(wrong).", as: .join)
         }
         let short = Self.code.dropFirst()

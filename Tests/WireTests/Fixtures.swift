@@ -6,7 +6,7 @@ import Testing
 
 /// A newsroom with three members, and one of everything that they say; the same for one seed.
 struct House {
-    let founded: Founded
+    let founded: FoundedNewsroom
     let newsroom: NewsroomID
     let members: [Identity]
     let instance = Instance(start: LamportStamp(clamping: 4_096), nonce: 0xfeed_beef_0000_0001)
@@ -79,9 +79,9 @@ struct House {
     }
 
     func wish(_ article: ArticleID? = nil, by index: Int = 0, at stamp: UInt64 = 8_000) throws
-        -> Wish
+        -> WaitEntry
     {
-        Wish(
+        WaitEntry(
             article: article ?? self.article, lamport: LamportStamp(clamping: stamp),
             member: members[index].member, desk: try Text("politics", limit: 64),
             title: try Text("Le budget", limit: 256), note: try Text("after you", limit: 256),
@@ -96,7 +96,7 @@ struct House {
             version: Version(version), lamport: LamportStamp(clamping: 9_003))
     }
 
-    func answer(_ word: Answer.Word, message: Text? = nil) -> Answer {
+    func answer(_ word: Answer.AnswerKind, message: Text? = nil) -> Answer {
         Answer(
             article: article, asker: members[1].member, ask: LamportStamp(clamping: 8_001),
             word: word, message: message)
@@ -121,7 +121,7 @@ struct House {
             instance: instance, counter: counter, lamport: LamportStamp(clamping: 77),
             version: Version(12), digestHint: 0xdead_beef_dead_beef, port: 7_947,
             isGoodbye: counter == 10, echoes: [BeaconMark(1), BeaconMark(.max)],
-            twin: TwinReport(
+            twin: DuplicateIdentityReport(
                 run: instance, rank: instance, isAlive: counter == 10,
                 host: try? Text("10.77.0.1", limit: NewsroomLimits.hostBytes)),
             wall: WallTime(millisecondsSinceEpoch: 1_763_899_200_250),

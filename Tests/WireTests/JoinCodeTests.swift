@@ -55,7 +55,7 @@ struct JoinCodeTests {
             for slip in slips {
                 let place = index / 8
                 let group = String(slip).split(separator: "-")[place]
-                #expect(throws: CodeError.slip(in: ["\(group) (group \(place + 1))"])) {
+                #expect(throws: CodeError.typo(in: ["\(group) (group \(place + 1))"])) {
                     try JoinCode(parsing: String(slip))
                 }
             }

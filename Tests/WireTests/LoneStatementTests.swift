@@ -5,7 +5,9 @@ import Testing
 
 /// The short way for one statement, held against SwiftProtobuf.
 @Suite struct LoneStatementTests {
-    private func envelope(_ kind: LoneStatement.Kind, _ statement: SignedStatement) -> [UInt8] {
+    private func envelope(_ kind: SingleStatementEnvelope.Kind, _ statement: SignedStatement)
+        -> [UInt8]
+    {
         Byline_V1_Envelope.filled {
             switch kind {
             case .entry: $0.entries.entries = [statement.field]
@@ -21,11 +23,11 @@ import Testing
             content: randomBytes(size, using: &random), signature: randomBytes(64, using: &random))
     }
 
-    @Test(arguments: [LoneStatement.Kind.entry, .beacon, .ack])
-    func `it reads and writes the library's bytes`(kind: LoneStatement.Kind) throws {
+    @Test(arguments: [SingleStatementEnvelope.Kind.entry, .beacon, .ack])
+    func `it reads and writes the library's bytes`(kind: SingleStatementEnvelope.Kind) throws {
         for statement in (Array(1...300) + [16_000]).map(statement) {
             let bytes = envelope(kind, statement)
-            let lone = try #require(LoneStatement(envelope: bytes))
+            let lone = try #require(SingleStatementEnvelope(envelope: bytes))
             #expect(lone.kind == kind && lone.statement == statement && lone.envelope == bytes)
         }
         for message in try House().messages() {
@@ -41,7 +43,7 @@ import Testing
             spoiled += (0...255).map { Array(good[..<place]) + [$0] + good[(place + 1)...] }
         }
         for bytes in spoiled {
-            guard let lone = LoneStatement(envelope: bytes) else { continue }
+            guard let lone = SingleStatementEnvelope(envelope: bytes) else { continue }
             #expect(envelope(lone.kind, lone.statement) == bytes)
         }
     }

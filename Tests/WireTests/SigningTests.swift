@@ -67,11 +67,11 @@ struct SigningTests {
         let read = try JSONDecoder().decode([KeyUse].self, from: text)
         let key = RecordedKey()
         let replaying = Signer(replaying: key, member: member.member, newsroom: house.newsroom)
-        try key.giving(read) { #expect(use(replaying) == signed) }
+        try key.replay(read) { #expect(use(replaying) == signed) }
         #expect(throws: RecordedKey.Divergence.self) {
-            try key.giving(read) { _ = use(replaying, at: 9) }
+            try key.replay(read) { _ = use(replaying, at: 9) }
         }
-        #expect(throws: RecordedKey.Divergence.self) { try key.giving(read) {} }
+        #expect(throws: RecordedKey.Divergence.self) { try key.replay(read) {} }
     }
 
     @Test("A signed invite is one that readers accept")
@@ -140,7 +140,7 @@ struct SigningTests {
             WireError.allCases.map(\.description)
             + [
                 CodeError.length(3, of: 56, oddGroup: nil), .length(55, of: 56, oddGroup: "X"),
-                .slip(in: []), .slip(in: ["X"]), .recovery, .invite, .newer,
+                .typo(in: []), .typo(in: ["X"]), .recovery, .invite, .newer,
             ].map(\.description)
         #expect(Set(errors).count == errors.count)
         #expect(errors.allSatisfy { $0.contains(";") })

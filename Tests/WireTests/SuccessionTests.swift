@@ -13,13 +13,13 @@ struct SuccessionTests {
         house = try House()
     }
 
-    private func order(_ recipients: [Identity]) -> KeyOrder {
+    private func order(_ recipients: [Identity]) -> KeyRotationRequest {
         let all = recipients.sorted { $0.member < $1.member }
-        return KeyOrder(
+        return KeyRotationRequest(
             generation: 2, lamport: LamportStamp(clamping: 70),
             removed: Bytes32(sha256: [4]),
             recipients: all.map {
-                KeyOrder.Recipient(member: $0.member, sealingKey: $0.sealingKey)
+                KeyRotationRequest.Recipient(member: $0.member, sealingKey: $0.sealingKey)
             })
     }
 

@@ -15,7 +15,7 @@ struct WishTests {
 
     @Test("A wish is read as it was signed; so is one that was withdrawn")
     func roundTrip() throws {
-        let plain = Wish(
+        let plain = WaitEntry(
             article: house.article, lamport: LamportStamp(clamping: 1),
             member: house.members[0].member)
         for body in [.wish(try house.wish()), .wish(plain), .withdrawnWish] as [EntryBody] {
@@ -23,12 +23,12 @@ struct WishTests {
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
         }
         let wish = try house.wish()
-        #expect(try WishCodec.decode(WishCodec.encode(wish), member: wish.member) == wish)
+        #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
     }
 
     @Test("A wish for another article than its key's, or from the future, is refused")
     func keys() throws {
-        let wish = WishCodec.field(try house.wish())
+        let wish = WaitEntryCodec.field(try house.wish())
         let letter = UInt8(ascii: "w")
         let good = [letter] + house.article.text.utf8
         #expect(try house.decode(entries: [statement(wish, key: good)]).count == 1)
@@ -86,7 +86,9 @@ struct WishTests {
 
     @Test("An answer is read as it was signed, under its asker's and its article's key")
     func answers() throws {
-        for word in [Answer.Word.declined, .busy, .later(.seconds(0)), .later(.seconds(86_400))] {
+        for word in [
+            Answer.AnswerKind.declined, .busy, .later(.seconds(0)), .later(.seconds(86_400)),
+        ] {
             let entry = house.entry(house.answer(word))
             #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
         }
@@ -122,9 +124,9 @@ struct WishTests {
 
     @Test("A question that is older than its wish, or of no or too long a time, is refused")
     func questions() throws {
-        let good = WishCodec.field(try house.wish())
+        let good = WaitEntryCodec.field(try house.wish())
         let key = [UInt8(ascii: "w")] + house.article.text.utf8
-        let most = UInt32(NewsroomLimits.askWithin.milliseconds)
+        let most = UInt32(NewsroomLimits.maximumAskTimeout.milliseconds)
         for (asked, within) in [(7_999, 1_000), (8_001, 0), (8_001, most + 1), (9_003, 1_000)]
             as [(UInt64, UInt32)]
         {

@@ -13,7 +13,7 @@ public struct APIError: StatusReply, Error {
     }
 
     /// A machine-readable error code.
-    public typealias Code = Word<APIError>
+    public typealias Code = OpenEnum<APIError>
 
     /// Creates an error.
     public init(_ error: Code, _ message: String, field: String? = nil) {

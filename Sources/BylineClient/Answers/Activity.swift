@@ -1,5 +1,5 @@
 /// Whether an editor is active or idle.
-public typealias ActivityState = Word<ActivityRequest>
+public typealias ActivityState = OpenEnum<ActivityRequest>
 
 extension ActivityState {
     /// The editor showed activity within the last two minutes.

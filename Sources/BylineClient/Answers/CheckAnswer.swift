@@ -1,5 +1,5 @@
 /// The result of checking a fencing token. Only ``current`` permits a save.
-public typealias CheckOutcome = Word<CheckAnswer>
+public typealias CheckOutcome = OpenEnum<CheckAnswer>
 
 extension CheckOutcome {
     /// The token is the holder's, and the daemon can confirm that.

@@ -1,5 +1,5 @@
 /// A daemon's contact with its peers, which determines whether it can confirm locks.
-public typealias Connectivity = Word<DaemonSummary>
+public typealias Connectivity = OpenEnum<DaemonSummary>
 
 extension Connectivity {
     /// A peer receives the daemon's messages. Under the `quorum` policy, a majority does.
@@ -11,7 +11,7 @@ extension Connectivity {
 }
 
 /// Why a daemon is cut off.
-public typealias CutOffReason = Word<Status>
+public typealias CutOffReason = OpenEnum<Status>
 
 extension CutOffReason {
     /// The daemon started or woke less than five seconds ago and is still listening for peers.

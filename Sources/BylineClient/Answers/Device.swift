@@ -1,5 +1,5 @@
 /// The state of the link between two devices of one editor.
-public typealias DeviceState = Word<Device>
+public typealias DeviceState = OpenEnum<Device>
 
 extension DeviceState {
     /// Both devices have confirmed the link, so a lock can move from one to the other.

@@ -1,5 +1,5 @@
 /// The kind of an ``Event``.
-public typealias EventName = Word<Event>
+public typealias EventName = OpenEnum<Event>
 
 extension EventName {
     /// The complete current state; the first event of every stream.

@@ -1,5 +1,5 @@
 /// The rule by which a claim holds its article.
-public typealias DecidingRule = Word<Explanation>
+public typealias DecidingRule = OpenEnum<Explanation>
 
 extension DecidingRule {
     /// There was no competing claim.
@@ -73,6 +73,6 @@ public struct Explanation: Codable, Hashable, Sendable {
 extension DaemonClient {
     /// Explains who holds an article and why (`GET /v1/locks/{article}/why`).
     public func explain(_ article: String) async throws(ClientError) -> Explanation {
-        try await ask("/v1/locks/\(PathSegment.encode(article))/why")
+        try await fetch("/v1/locks/\(PathSegment.encode(article))/why")
     }
 }

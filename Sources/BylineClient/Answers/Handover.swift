@@ -1,5 +1,5 @@
 /// Whether a holder's programs have anything to save.
-public typealias ChangeState = Word<ChangeStatus>
+public typealias ChangeState = OpenEnum<ChangeStatus>
 
 extension ChangeState {
     /// Nothing was changed in this tenure.

@@ -56,7 +56,7 @@ public struct History: Codable, Hashable, Sendable {
 }
 
 /// How a tenure ended.
-public typealias EndWord = Word<PastTenure.End>
+public typealias EndWord = OpenEnum<PastTenure.End>
 
 extension EndWord {
     /// The holder released the article.
@@ -76,7 +76,7 @@ extension EndWord {
 }
 
 /// How a claim changed.
-public typealias ChangeWord = Word<PastTenure.Change>
+public typealias ChangeWord = OpenEnum<PastTenure.Change>
 
 extension ChangeWord {
     /// The claim was made.

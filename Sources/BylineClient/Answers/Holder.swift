@@ -1,5 +1,5 @@
 /// Whether an editor is a person or an autonomous program.
-public typealias Kind = Word<Holder>
+public typealias Kind = OpenEnum<Holder>
 
 extension Kind {
     /// A person.

@@ -1,5 +1,5 @@
 /// The state of a lock.
-public typealias LockState = Word<Lock>
+public typealias LockState = OpenEnum<Lock>
 
 extension LockState {
     /// The holder is present, or has been gone for less than the grace period.

@@ -1,5 +1,5 @@
 /// The result of a lock request.
-public typealias Outcome = Word<LockAnswer>
+public typealias Outcome = OpenEnum<LockAnswer>
 
 extension Outcome {
     /// The caller holds the article.
@@ -38,10 +38,10 @@ extension Outcome {
 }
 
 /// The reason why a lock request was refused.
-public typealias RefusalWord = Word<LockAnswer.Refusal>
+public typealias RefusalWord = OpenEnum<LockAnswer.Refusal>
 
 extension LockAnswer {
-    /// The marker type that distinguishes ``RefusalWord`` from other ``Word`` types.
+    /// The marker type that distinguishes ``RefusalWord`` from other ``OpenEnum`` types.
     public enum Refusal {}
 }
 

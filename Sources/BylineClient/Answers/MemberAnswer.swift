@@ -1,5 +1,5 @@
 /// The result of a request to change a membership.
-public typealias MemberOutcome = Word<MemberAnswer>
+public typealias MemberOutcome = OpenEnum<MemberAnswer>
 
 extension MemberOutcome {
     /// The change was made.

@@ -1,5 +1,5 @@
 /// Why a member lost an article.
-public typealias LossReason = Word<SeenNotices>
+public typealias LossReason = OpenEnum<SeenNotices>
 
 extension LossReason {
     /// Two members claimed the article simultaneously, and the other claim won.

@@ -1,5 +1,5 @@
 /// Whether a member is reachable.
-public typealias PresenceState = Word<Presence>
+public typealias PresenceState = OpenEnum<Presence>
 
 extension PresenceState {
     /// The member's beacons are arriving.

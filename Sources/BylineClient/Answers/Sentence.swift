@@ -7,18 +7,18 @@ extension String {
     /// Names and notes are untrusted input, and these characters could control a terminal or
     /// reorder a line.
     public var withoutControls: String {
-        guard !isPlain else { return self }
+        guard !isPrintableASCII else { return self }
         return String(
             UnicodeScalarView(unicodeScalars.map { Self.isHarmless($0) ? $0 : "\u{FFFD}" }))
     }
 
     /// Whether the text is printable ASCII, a fast check for the common case.
-    var isPlain: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
+    var isPrintableASCII: Bool { utf8.allSatisfy { (0x20...0x7E).contains($0) } }
 
     /// The text with the characters that ``withoutControls`` replaces written as JSON escapes (RFC
     /// 8259, section 7), so that nothing is lost. Line feeds are kept.
     package var escapingControls: String {
-        guard !isPlain else { return self }
+        guard !isPrintableASCII else { return self }
         return unicodeScalars.reduce(into: "") { text, scalar in
             if scalar == "\n" || Self.isHarmless(scalar) {
                 text.unicodeScalars.append(scalar)

@@ -20,6 +20,6 @@ extension DaemonClient {
     /// `GET /v1/notices`.
     @_disfavoredOverload
     public func notices() async throws(ClientError) -> [WatchEvent] {
-        try await ask("/v1/notices")
+        try await fetch("/v1/notices")
     }
 }

@@ -69,7 +69,7 @@ extension DaemonClient {
             let error = APIError.actionTooLarge(bytes: bytes, limit: Limits.actionBytes)
             throw .api(status: UInt(error.status), error)
         }
-        let emitted: EmittedID = try await ask("/v1/actions", ActionRequest(type, content))
+        let emitted: EmittedID = try await fetch("/v1/actions", ActionRequest(type, content))
         return emitted.id
     }
 
@@ -89,7 +89,7 @@ extension DaemonClient {
     /// Returns the actions that are still in their authors' windows, ordered by stamp (`GET
     /// /v1/actions`). With `prefix`, returns only the types that begin with it.
     public func actions(_ prefix: String? = nil) async throws(ClientError) -> [EmittedAction] {
-        try await ask("/v1/actions" + queryText([("type", prefix)]))
+        try await fetch("/v1/actions" + queryText([("type", prefix)]))
     }
 
     /// Returns a stream of actions with decoded payloads: first those in the members' windows, then

@@ -16,7 +16,7 @@ public enum ArticleName {
         }) {
             throw controlInID(control)
         }
-        if let unseen = unseen(in: article) {
+        if let unseen = firstInvisible(in: article) {
             let name = unseen.properties.name.map { " (\($0))" } ?? ""
             throw Obstacle(
                 "the article id has the invisible character \(code(unseen))\(name), so "
@@ -44,24 +44,24 @@ public enum ArticleName {
     }
 
     /// Returns the first invisible character: one whose removal would not change how the id looks.
-    private static func unseen(in article: String) -> Unicode.Scalar? {
+    private static func firstInvisible(in article: String) -> Unicode.Scalar? {
         let scalars = article.unicodeScalars
         for end in [scalars.first, scalars.last].compactMap({ $0 })
         where end.properties.isWhitespace || end.properties.isJoinControl {
             return end
         }
-        guard !article.isPlain else { return nil }
+        guard !article.isPrintableASCII else { return nil }
         for character in article {
             let base = character.unicodeScalars.first
             for scalar in character.unicodeScalars
-            where isUnseen(scalar) && !(base.map { shapes(scalar, $0) } ?? false) {
+            where isInvisible(scalar) && !(base.map { changesAppearance(scalar, $0) } ?? false) {
                 return scalar
             }
         }
         return nil
     }
 
-    private static func isUnseen(_ scalar: Unicode.Scalar) -> Bool {
+    private static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
         let properties = scalar.properties
         return properties.isDefaultIgnorableCodePoint || properties.isWhitespace && scalar != " "
             || scalar == "\u{2800}"  // the blank Braille pattern
@@ -69,7 +69,8 @@ public enum ArticleName {
 
     /// Returns whether `scalar` changes the appearance of `base`. Joiners do so outside ASCII, and
     /// variation selectors and tags do so for emoji and ideographs (UTS #51, UTS #37).
-    private static func shapes(_ scalar: Unicode.Scalar, _ base: Unicode.Scalar) -> Bool {
+    private static func changesAppearance(_ scalar: Unicode.Scalar, _ base: Unicode.Scalar) -> Bool
+    {
         guard !base.isASCII else { return false }
         if scalar.properties.isJoinControl { return true }
         let isSelector = scalar.properties.isVariationSelector

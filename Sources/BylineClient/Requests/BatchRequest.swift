@@ -46,12 +46,12 @@ extension DaemonClient {
     /// Claims all of the articles or none (`POST /v1/batch/claim`). A refusal is returned, not
     /// thrown.
     public func claimAll(_ request: BatchRequest) async throws(ClientError) -> BatchAnswer {
-        try await ask("/v1/batch/claim", request)
+        try await fetch("/v1/batch/claim", request)
     }
 
     /// Releases all of the articles or none (`POST /v1/batch/release`). A refusal is returned, not
     /// thrown.
     public func releaseAll(_ request: BatchRequest) async throws(ClientError) -> BatchAnswer {
-        try await ask("/v1/batch/release", request)
+        try await fetch("/v1/batch/release", request)
     }
 }

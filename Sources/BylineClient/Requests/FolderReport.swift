@@ -1,5 +1,5 @@
 /// How the editors of a folder share its files.
-public typealias FolderMode = Word<FolderReport>
+public typealias FolderMode = OpenEnum<FolderReport>
 
 extension FolderMode {
     /// Every editor opens the same files, for example on a file server.
@@ -118,16 +118,16 @@ public struct FileAlert: Codable, Hashable, Sendable {
 
 extension DaemonClient {
     /// Returns the folder watcher's latest report (`GET /v1/folders`).
-    public func folders() async throws(ClientError) -> FolderList { try await ask("/v1/folders") }
+    public func folders() async throws(ClientError) -> FolderList { try await fetch("/v1/folders") }
 
     /// Replaces the watcher's report, and announces the folder names to colleagues (`POST
     /// /v1/folders`).
     public func report(_ request: FoldersRequest) async throws(ClientError) {
-        let _: FolderList = try await ask("/v1/folders", request)
+        let _: FolderList = try await fetch("/v1/folders", request)
     }
 
     /// Shows an alert on the desktop, on the board and in the log (`POST /v1/folders/alerts`).
     public func alert(_ alert: FileAlert) async throws(ClientError) {
-        let _: Event = try await ask("/v1/folders/alerts", alert)
+        let _: Event = try await fetch("/v1/folders/alerts", alert)
     }
 }

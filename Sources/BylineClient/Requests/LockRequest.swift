@@ -104,7 +104,7 @@ public struct LockRequest: Codable, Hashable, Sendable {
 }
 
 /// The answer to a member who asks the holder for an article.
-public typealias AnswerWord = Word<LockRequest>
+public typealias AnswerWord = OpenEnum<LockRequest>
 
 extension AnswerWord {
     /// The holder gives the article to the member who asked.
@@ -125,7 +125,7 @@ extension DaemonClient {
     public func perform(
         _ verb: LockRequest.Verb, _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> LockAnswer {
-        try await ask(path(article, verb), request)
+        try await fetch(path(article, verb), request)
     }
 
     /// Checks whether the article may be saved under the request's token or claim or, if it has
@@ -136,21 +136,21 @@ extension DaemonClient {
     public func check(
         _ article: String, _ request: LockRequest = LockRequest()
     ) async throws(ClientError) -> CheckAnswer {
-        try await ask(path(article, .check), request)
+        try await fetch(path(article, .check), request)
     }
 
     /// Records a save without releasing the article (`POST /v1/locks/{article}/saved`).
     public func saved(
         _ article: String, _ request: LockRequest
     ) async throws(ClientError) -> LockAnswer {
-        try await ask("/v1/locks/\(PathSegment.encode(article))/saved", request)
+        try await fetch("/v1/locks/\(PathSegment.encode(article))/saved", request)
     }
 
     /// Reports whether a program has unsaved changes (`POST /v1/locks/{article}/changes`).
     public func reportChanges(
         _ article: String, _ request: LockRequest
     ) async throws(ClientError) -> LockAnswer {
-        try await ask("/v1/locks/\(PathSegment.encode(article))/changes", request)
+        try await fetch("/v1/locks/\(PathSegment.encode(article))/changes", request)
     }
 
     /// Sends ``LockRequest/Verb/wait`` and streams the state of the request, first immediately and

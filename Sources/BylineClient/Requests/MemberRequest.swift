@@ -42,6 +42,6 @@ extension DaemonClient {
     public func change(
         _ verb: MemberRequest.Verb, _ request: MemberRequest
     ) async throws(ClientError) -> MemberAnswer {
-        try await ask("/v1/members/\(verb.rawValue)", request)
+        try await fetch("/v1/members/\(verb.rawValue)", request)
     }
 }

@@ -14,7 +14,7 @@ public struct SessionRequest: Codable, Hashable, Sendable {
 }
 
 /// Where an article that a session claimed is now being edited.
-public typealias Whereabouts = Word<SessionRequest>
+public typealias Whereabouts = OpenEnum<SessionRequest>
 
 extension Whereabouts {
     /// In a newer session of the same member, until that session ends. The lock is not released.
@@ -55,14 +55,14 @@ extension DaemonClient {
         _ activity: ActivityRequest, in session: String
     ) async throws(ClientError) {
         let path = "/v1/sessions/" + PathSegment.encode(session) + "/activity"
-        let _: ActivityRequest = try await ask(path, activity)
+        let _: ActivityRequest = try await fetch(path, activity)
     }
 
     /// Ends a session, and returns the articles that were released (`DELETE
     /// /v1/sessions/{session}`).
     @discardableResult
     public func endSession(_ id: String) async throws(ClientError) -> [String] {
-        let ended: EndedSession = try await ask(
+        let ended: EndedSession = try await fetch(
             "/v1/sessions/" + PathSegment.encode(id), method: .DELETE)
         return ended.released
     }

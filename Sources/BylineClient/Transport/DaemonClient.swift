@@ -56,28 +56,28 @@ public final class DaemonClient: Sendable {
     }
 
     /// Returns whether the daemon accepts connections, without sending a request.
-    package func isListening() async -> Bool { await HTTPAnswer.canConnect(to: socketPath) }
+    package func isListening() async -> Bool { await DaemonResponse.canConnect(to: socketPath) }
 
     /// Returns the daemon's status (`GET /v1/status`).
     public func status() async throws(ClientError) -> Status {
-        try await ask("/v1/status")
+        try await fetch("/v1/status")
     }
 
     /// Returns the presence of every member, including the local one (`GET /v1/presence`). With
     /// `desk`, returns only the members who edit that desk's articles, and only those articles.
     public func presence(desk: String? = nil) async throws(ClientError) -> [Presence] {
-        try await ask("/v1/presence" + queryText([("desk", desk)]))
+        try await fetch("/v1/presence" + queryText([("desk", desk)]))
     }
 
     /// Returns all locks and pending claims, or those of one desk (`GET /v1/locks`).
     public func locks(desk: String? = nil) async throws(ClientError) -> [Lock] {
-        try await ask("/v1/locks" + queryText([("desk", desk)]))
+        try await fetch("/v1/locks" + queryText([("desk", desk)]))
     }
 
     /// Returns an article's lock, or nil if the article is free (`GET /v1/locks/{article}`).
     public func lock(of article: String) async throws(ClientError) -> Lock? {
         do {
-            return try await ask("/v1/locks/" + PathSegment.encode(article)) as Lock
+            return try await fetch("/v1/locks/" + PathSegment.encode(article)) as Lock
         } catch .api(_, let error) where error.error == .free {
             return nil
         }
@@ -86,7 +86,7 @@ public final class DaemonClient: Sendable {
     /// Returns the tenures in the daemon's journal, newest last (`GET /v1/history`).
     public func history(_ query: HistoryQuery = HistoryQuery()) async throws(ClientError) -> History
     {
-        try await ask(
+        try await fetch(
             "/v1/history"
                 + queryText([
                     ("article", query.article), ("editor", query.editor), ("desk", query.desk),
@@ -97,13 +97,13 @@ public final class DaemonClient: Sendable {
 
     /// Returns the roster (`GET /v1/members`).
     public func members() async throws(ClientError) -> [Member] {
-        try await ask("/v1/members")
+        try await fetch("/v1/members")
     }
 
     /// Returns a single-use link that gives one browser access to the board (`POST
     /// /v1/board/links`).
     public func boardLink() async throws(ClientError) -> BoardLink {
-        try await ask("/v1/board/links", [String: String]())
+        try await fetch("/v1/board/links", [String: String]())
     }
 
     /// Streams a snapshot and then live events (`GET /v1/events`). The stream does not read ahead
@@ -126,12 +126,12 @@ public final class DaemonClient: Sendable {
 extension DaemonClient {
     /// Sends a GET, or a POST if there is a body, and decodes the response. A refusal that decodes
     /// as `Answer` is returned, whatever its HTTP status.
-    func ask<Answer: Decodable>(
+    func fetch<Answer: Decodable>(
         _ path: String, _ body: (any Encodable)? = nil, method: HTTPMethod? = nil
     ) async throws(ClientError) -> Answer {
         let (status, data): (HTTPResponseStatus, Data)
         do {
-            let answer = try await send(path, body, method, silence: Limits.answerSeconds)
+            let answer = try await send(path, body, method, silence: Limits.responseSeconds)
             (status, data) = (
                 answer.head.status, Data(try await answer.collect().readableBytesView)
             )
@@ -166,7 +166,7 @@ extension DaemonClient {
     private func send(
         _ path: String, _ body: (any Encodable)?, _ method: HTTPMethod?, silence: Int64,
         accepting type: String = "application/json"
-    ) async throws -> HTTPAnswer {
+    ) async throws -> DaemonResponse {
         var head = HTTPRequestHead(
             version: .http1_1, method: method ?? (body == nil ? .GET : .POST), uri: path,
             headers: ["Host": "localhost", "Accept": type, "Connection": "close"])
@@ -177,7 +177,7 @@ extension DaemonClient {
             head.headers.add(name: "Content-Length", value: "\(bytes.readableBytes)")
             content = bytes
         }
-        let answer = try await HTTPAnswer.to(
+        let answer = try await DaemonResponse.send(
             head, content, at: socketPath, silence: .seconds(silence)
         ) { [socketPath, connections] channel in
             guard connections.add(channel) else {

@@ -5,7 +5,7 @@ internal import NIOCore
 ///
 /// It ends normally when the daemon shuts down gracefully, and otherwise throws a ``ClientError``.
 public struct EventStream<Element: Decodable & Sendable>: AsyncSequence, Sendable {
-    let body: HTTPAnswer.Body
+    let body: DaemonResponse.Body
     let socket: String
 
     /// Starts reading.
@@ -15,14 +15,14 @@ public struct EventStream<Element: Decodable & Sendable>: AsyncSequence, Sendabl
 
     /// Reads the elements in order.
     public struct Iterator: AsyncIteratorProtocol {
-        private var chunks: HTTPAnswer.Body.AsyncIterator
+        private var chunks: DaemonResponse.Body.AsyncIterator
         private let socket: String
         private var parser = ServerSentEventParser()
         private var ready: ArraySlice<ServerSentEventParser.Message> = []
         /// The id of the last event that had one. A new stream can resume after it.
         public private(set) var lastID: String?
 
-        init(chunks: HTTPAnswer.Body.AsyncIterator, socket: String) {
+        init(chunks: DaemonResponse.Body.AsyncIterator, socket: String) {
             self.chunks = chunks
             self.socket = socket
         }

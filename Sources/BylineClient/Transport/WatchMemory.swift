@@ -1,16 +1,16 @@
 /// Tracks the events that a reader has reported. After a reconnect, for example when the daemon
 /// restarts, it derives the missed changes, so that each change is reported exactly once.
 public struct WatchMemory: Sendable {
-    private var told = Picture()
+    private var reported = Snapshot()
     /// The state that the new stream has shown since the reconnect; nil once all missed changes are
     /// reported.
-    private var current: Picture?
+    private var current: Snapshot?
     private var notices: Set<String> = []
-    private var questions: Set<Question> = []
+    private var openAsks: Set<AskKey> = []
     private var actions = ActionCursor()
     private var hasBegun = false
 
-    private struct Question: Hashable {
+    private struct AskKey: Hashable {
         let article: String?
         let asker: String
         let message: String?
@@ -24,10 +24,10 @@ public struct WatchMemory: Sendable {
     public mutating func news(_ event: Event) -> [Event] {
         switch event.name {
         case .snapshot:
-            let picture = Picture(event)
+            let picture = Snapshot(event)
             let emitted = (event.actions ?? []).filter { actions.insert($0.emission) }
             guard hasBegun else {
-                (told, hasBegun) = (picture, true)
+                (reported, hasBegun) = (picture, true)
                 return [event]
             }
             current = picture
@@ -36,30 +36,30 @@ public struct WatchMemory: Sendable {
         case .seen, .refreshed: return []
         case .caughtUp:
             guard let current else { return [] }
-            let missed = told.changes(to: current)
-            (told, self.current) = (current, nil)
+            let missed = reported.changes(to: current)
+            (reported, self.current) = (current, nil)
             return missed
         default:
-            return isNews(event) ? [event] : []
+            return isNew(event) ? [event] : []
         }
     }
 
     /// Records `event`, and returns false if it only repeats something from the previous stream.
-    private mutating func isNews(_ event: Event) -> Bool {
+    private mutating func isNew(_ event: Event) -> Bool {
         if let action = event.action { return actions.insert(action.emission) }
-        let isChange = told.apply(event)
+        let isChange = reported.apply(event)
         current?.apply(event)
         if let notice = event.notice { return notices.insert(notice).inserted }
         if event.name == .asked, let asker = event.by?.member {
-            let question = Question(article: event.article, asker: asker, message: event.message)
-            return questions.insert(question).inserted || current == nil
+            let question = AskKey(article: event.article, asker: asker, message: event.message)
+            return openAsks.insert(question).inserted || current == nil
         }
         if event.name == .line {
             let asking = event.line?.filter(\.asks).map(\.who.member) ?? []
-            questions = questions.filter {
+            openAsks = openAsks.filter {
                 $0.article != event.article || asking.contains($0.asker)
             }
         }
-        return current == nil || isChange || !Picture.shows(event) || event.isPersonal
+        return current == nil || isChange || !Snapshot.tracks(event) || event.isPersonal
     }
 }

@@ -67,7 +67,7 @@ final class AvahiDaemonBackend {
             open()
             session?.publication.withdraw()
         case AVAHI_CLIENT_CONNECTING:
-            coordinator.waits(.avahi, "avahi-daemon is not running")
+            coordinator.backendUnavailable(.avahi, "avahi-daemon is not running")
         default:
             let reason = client.map { avahiText(avahi_client_errno($0)) } ?? "no client"
             fail("lost the connection to avahi-daemon: \(reason)")
@@ -86,17 +86,17 @@ final class AvahiDaemonBackend {
             publication: Publication(
                 calls, interfaces: coordinator.settings.interfaces, coordinator))
         retryDelay.reset()
-        coordinator.runs(.avahi)
+        coordinator.backendStarted(.avahi)
     }
 
     /// Reports a failure and schedules a restart. It is called from the client's callbacks, so the
     /// client is freed later.
     private func fail(_ reason: String) {
-        coordinator.waits(.avahi, reason)
+        coordinator.backendUnavailable(.avahi, reason)
         retry = PollTimer(coordinator.loop, after: retryDelay.next()) { [unowned self] in
             let ended = session?.number
             stop()
-            if let ended { coordinator.linger(ended) }
+            if let ended { coordinator.expireSightingsLater(ended) }
             start()
         }
     }

@@ -88,7 +88,7 @@ final class EmbeddedBackend {
             number: number, browser: browser, host: host,
             publication: Publication(calls, interfaces: [], coordinator))
         publish()
-        coordinator.runs(.embedded)
+        coordinator.backendStarted(.embedded)
     }
 
     private func publish() {
@@ -111,11 +111,11 @@ final class EmbeddedBackend {
     /// Reports a failure and schedules a restart. It may be called from the server's callbacks, so
     /// the server is freed later.
     private func fail(_ reason: String) {
-        coordinator.waits(.embedded, reason)
+        coordinator.backendUnavailable(.embedded, reason)
         retry = PollTimer(coordinator.loop, after: retryDelay.next()) { [unowned self] in
             let ended = session?.number
             stop()
-            if let ended { coordinator.linger(ended) }
+            if let ended { coordinator.expireSightingsLater(ended) }
             open()
         }
     }

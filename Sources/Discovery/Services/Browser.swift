@@ -53,7 +53,7 @@ final class Browser {
             appeared(key)
         } else if event == AVAHI_BROWSER_REMOVE, let gone = resolutions.removeValue(forKey: key) {
             gone.close()
-            coordinator.lost(key)
+            coordinator.removeSighting(key)
         }
     }
 

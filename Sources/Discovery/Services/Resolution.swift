@@ -73,7 +73,7 @@ final class Resolution {
     /// Reports a service only if its address is on-link. Otherwise any host could announce a remote
     /// address and make this node dial it.
     private func report(_ resolved: ResolvedService, at address: LocalAddress) {
-        if address.isOnLink { return coordinator.saw(resolved, at: key) }
+        if address.isOnLink { return coordinator.recordSighting(resolved, at: key) }
         ignore("its address is not on this network")
         // Check again later, because this machine may be about to get an address in that subnet.
         retry = PollTimer(coordinator.loop, after: DiscoveryLimits.interfaceCheck) {
@@ -85,7 +85,7 @@ final class Resolution {
     private func ignore(_ reason: String) {
         coordinator.settings.logger.debug(
             "ignoring a service", metadata: ["service": "\(key.name)", "reason": "\(reason)"])
-        coordinator.lost(key)
+        coordinator.removeSighting(key)
     }
 
     private func strings(_ list: UnsafeMutablePointer<AvahiStringList>?) -> [[UInt8]] {

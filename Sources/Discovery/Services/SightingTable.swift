@@ -34,7 +34,7 @@ struct SightingTable {
 
     /// Records a new or changed sighting. Returns nil if the service is unchanged or the table is
     /// full.
-    mutating func saw(_ resolved: ResolvedService, at key: SightingKey) -> DiscoveryEvent? {
+    mutating func record(_ resolved: ResolvedService, at key: SightingKey) -> DiscoveryEvent? {
         guard services[key.name] != nil || services.count < capacity else { return nil }
         var service = services[key.name] ?? Service()
         service.sightings.removeAll { $0.key == key }
@@ -42,14 +42,14 @@ struct SightingTable {
         return report(&service, name: key.name)
     }
 
-    mutating func lost(_ key: SightingKey) -> DiscoveryEvent? {
+    mutating func remove(_ key: SightingKey) -> DiscoveryEvent? {
         guard var service = services[key.name] else { return nil }
         service.sightings.removeAll { $0.key == key }
         return report(&service, name: key.name)
     }
 
     /// Removes all sightings of a session. Returns the resulting events, sorted by name.
-    mutating func ended(session: Int) -> [DiscoveryEvent] {
+    mutating func removeAll(session: Int) -> [DiscoveryEvent] {
         services.keys.sorted().compactMap { name in
             guard var service = services[name] else { return nil }
             service.sightings.removeAll { $0.key.session == session }

@@ -11,7 +11,7 @@ final class NewsroomMirror: Sendable {
 
     /// The newsroom at one moment.
     struct View: Sendable {
-        fileprivate(set) var picture = Picture()
+        fileprivate(set) var picture = Snapshot()
         /// The folders that each member watches, or watched when it went.
         fileprivate(set) var folders: [String: [String]] = [:]
         fileprivate var connectivity: Connectivity?
@@ -68,7 +68,7 @@ final class NewsroomMirror: Sendable {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
         for member in event.presence ?? [] { view.folders[member.member] = member.folders }
         switch event.name {
-        case .snapshot: (view.picture, view.awaySince) = (Picture(event), nil)
+        case .snapshot: (view.picture, view.awaySince) = (Snapshot(event), nil)
         case .refreshed: view.picture.refresh(with: event)
         case .line, .asked:
             view.picture.apply(event)

@@ -15,7 +15,7 @@ struct BoardToken: Codable {
 /// The board: the daemon's web page and the API that the page uses, served on loopback TCP.
 public final class Board: Sendable {
     /// The default ports: the one after the newsroom's port 7947, then any free port.
-    public static let usualPorts: [UInt16] = [7948, 0]
+    public static let defaultPorts: [UInt16] = [7948, 0]
 
     /// Any host name with this prefix is accepted, so pages opened during an earlier run keep
     /// working.
@@ -44,7 +44,7 @@ public final class Board: Sendable {
     ///     page.
     ///   - home: the daemon's directory, in which the digests of issued tokens are stored.
     public convenience init(
-        ports: [UInt16] = usualPorts, allowing origins: [WebOrigin] = [], home: String? = nil
+        ports: [UInt16] = defaultPorts, allowing origins: [WebOrigin] = [], home: String? = nil
     ) {
         let file = home.map { BoardFile(home: $0) }
         self.init(ports: ports, allowing: origins, keys: BoardKeys(file: file))
@@ -80,7 +80,7 @@ public final class Board: Sendable {
 
     func allows(_ origin: String) -> Bool { origins.contains(origin) }
 
-    func note(_ new: State) { state.withLock { $0 = new } }
+    func setState(_ new: State) { state.withLock { $0 = new } }
 
     /// Returns a single-use link.
     func link() throws(APIError) -> BoardLink {

@@ -49,7 +49,7 @@ final class BoardKeys: Sendable {
         }
     }
 
-    func note(port: UInt16) { change { $0.port = port } }
+    func record(port: UInt16) { change { $0.port = port } }
 
     /// Returns a single-use code that is valid for ``Limits/boardCodeLifetime``. At the limit on
     /// codes, it evicts the oldest.
@@ -97,7 +97,7 @@ final class BoardKeys: Sendable {
                 return false
             }
             let token = state.kept.tokens.remove(at: place)
-            let isNoted = date.timeIntervalSince(token.used) < Limits.boardTokenNoting
+            let isNoted = date.timeIntervalSince(token.used) < Limits.boardTokenWriteInterval
             state.kept.tokens.append(
                 isNoted ? token : BoardFile.Token(digest: token.digest, used: date))
             if !isNoted { file?.write(state.kept) }

@@ -20,7 +20,7 @@ struct BoardListener: Sendable {
             }
         }
         if let problem {
-            api.board.note(.failed(problem))
+            api.board.setState(.failed(problem))
             api.logger.warning("\(problem)")
         }
         onSettled()
@@ -29,7 +29,7 @@ struct BoardListener: Sendable {
     private var ports: [UInt16] {
         let usual = api.board.ports
         // Try the previous port first, because open pages reconnect to it.
-        guard usual == Board.usualPorts, let last = api.board.keys.port else { return usual }
+        guard usual == Board.defaultPorts, let last = api.board.keys.port else { return usual }
         return [last] + usual
     }
 
@@ -40,8 +40,8 @@ struct BoardListener: Sendable {
             owner: PeerCheck.ofLoopback)
         try await listener.run { bootstrap in
             let sockets = try await LoopbackSockets.bind(bootstrap, to: Int(port))
-            board.note(.listening(port: sockets.port))
-            board.keys.note(port: UInt16(sockets.port))
+            board.setState(.listening(port: sockets.port))
+            board.keys.record(port: UInt16(sockets.port))
             onSettled()
             return sockets.channels
         }

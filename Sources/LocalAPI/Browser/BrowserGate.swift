@@ -46,7 +46,7 @@ struct BrowserGate: Gate {
         if isOpen { return }
         try authorizeToken(of: request)
         guard let route, let origin = request.field("origin"), board.allows(origin),
-            !route.isForOtherPages
+            !route.allowsCrossOrigin
         else { return }
         throw .forbidden(
             "pages of \(origin) may use locks, presence, events, sessions and actions only; do "

@@ -14,7 +14,7 @@ enum LoopbackPeer {
             AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), Netlink.sockDiag)
         guard netlink >= 0 else { return nil }
         defer { close(netlink) }
-        let question = question(peer, local)
+        let question = netlinkRequest(peer, local)
         guard send(netlink, question, question.count, 0) == question.count else { return nil }
         var answer = [UInt8](repeating: 0, count: Netlink.answerBytes)
         // The kernel replies synchronously, so there is no need to wait.
@@ -71,7 +71,7 @@ enum LoopbackPeer {
     }
 
     /// Returns the netlink request: a `struct nlmsghdr` and a `struct inet_diag_req_v2`.
-    private static func question(_ peer: Endpoint, _ local: Endpoint) -> [UInt8] {
+    private static func netlinkRequest(_ peer: Endpoint, _ local: Endpoint) -> [UInt8] {
         var request = [UInt8(peer.family), UInt8(IPPROTO_TCP), 0, 0]
         // Match any state.
         request += bytes(of: UInt32.max) + bytes(of: peer.port) + bytes(of: local.port)

@@ -9,7 +9,7 @@ public final class EventHub: Sendable {
     /// One reader's position in the log.
     public struct Cursor: Sendable {
         enum Step {
-            case tell(ToldEvent)
+            case send(OutgoingEvent)
             case wait
             case end
         }
@@ -21,7 +21,7 @@ public final class EventHub: Sendable {
         func next() -> Step { hub.state.withLock { $0.next(for: key) } }
 
         /// Registers `wake`, which the publisher calls whenever a new step may be available.
-        func onNews(_ wake: @escaping @Sendable () -> Void) {
+        func onEvent(_ wake: @escaping @Sendable () -> Void) {
             hub.state.withLock { $0.readers[key]?.wake = wake }
         }
 
@@ -31,14 +31,14 @@ public final class EventHub: Sendable {
 
     private struct Reader {
         /// The events to send before those in the log, in reverse order.
-        var beginning: [ToldEvent]
+        var beginning: [OutgoingEvent]
         /// The sequence number of the last event that the reader passed; nil after an overflow.
         var place: Int?
         let wants: @Sendable (Event) -> Bool
         var wake: @Sendable () -> Void = {}
 
-        mutating func cutOff() {
-            if place.take() != nil { beginning.insert(ToldEvent(.overflow), at: 0) }
+        mutating func markOverflowed() {
+            if place.take() != nil { beginning.insert(OutgoingEvent(.overflow), at: 0) }
         }
     }
 
@@ -50,7 +50,7 @@ public final class EventHub: Sendable {
         /// The total number of published events.
         var count = 0
         /// The most recent events.
-        var log: [ToldEvent] = []
+        var log: [OutgoingEvent] = []
         /// The random prefix of event ids. It invalidates ids from another run or from before a
         /// gap.
         var run = EventHub.newRun
@@ -58,13 +58,13 @@ public final class EventHub: Sendable {
         var lastID: String { run + "-" + String(count) }
 
         mutating func next(for key: UInt64) -> Cursor.Step {
-            if let told = readers[key]?.beginning.popLast() { return .tell(told) }
+            if let told = readers[key]?.beginning.popLast() { return .send(told) }
             guard let reader = readers[key], var place = reader.place else { return .end }
             defer { readers[key]?.place = place }
             while place < end ?? count {
                 let told = log[log.count - (count - place)]
                 place += 1
-                if told.event.map(reader.wants) == true { return .tell(told) }
+                if told.event.map(reader.wants) == true { return .send(told) }
             }
             return end == nil ? .wait : .end
         }
@@ -75,7 +75,7 @@ public final class EventHub: Sendable {
             for (key, reader) in readers {
                 let behind = count - (reader.place ?? count)
                 if behind > capacity {
-                    readers[key]?.cutOff()
+                    readers[key]?.markOverflowed()
                 } else {
                     needed = max(needed, behind)
                 }
@@ -95,7 +95,7 @@ public final class EventHub: Sendable {
     public var count: Int { state.withLock { $0.readers.values.count { $0.place != nil } } }
 
     /// The total number of subscriptions so far.
-    public var beginnings: UInt64 { state.withLock { $0.lastKey } }
+    public var subscriptionCount: UInt64 { state.withLock { $0.lastKey } }
 
     /// Returns a cursor that yields `first` (a snapshot, then any events that this reader has not
     /// received yet) and then every event published from now on. No event may be published between
@@ -106,7 +106,7 @@ public final class EventHub: Sendable {
         startingWith first: [Event],
         where wants: @escaping @Sendable (Event) -> Bool = { _ in true }
     ) -> Cursor {
-        state.withLock { add(startingWith: first.map { ToldEvent($0) }, wants, to: &$0) }
+        state.withLock { add(startingWith: first.map { OutgoingEvent($0) }, wants, to: &$0) }
     }
 
     /// Returns a cursor that resumes after the event `id`; nil if the log lacks any of the events
@@ -130,17 +130,17 @@ public final class EventHub: Sendable {
     public func publish(_ event: Event) {
         change { state in
             state.count += 1
-            state.log.append(ToldEvent(event, id: state.lastID))
+            state.log.append(OutgoingEvent(event, id: state.lastID))
             state.trim(capacity: capacity)
         }
     }
 
     /// Ends every stream with an overflow, so that readers start again from a snapshot. Call it
     /// when some events were not published.
-    public func beginAnew() {
+    public func resetStreams() {
         change { state in
             (state.run, state.log) = (Self.newRun, [])
-            for key in state.readers.keys { state.readers[key]?.cutOff() }
+            for key in state.readers.keys { state.readers[key]?.markOverflowed() }
         }
     }
 
@@ -159,12 +159,12 @@ public final class EventHub: Sendable {
     }
 
     private func add(
-        startingWith first: [ToldEvent], _ wants: @escaping @Sendable (Event) -> Bool,
+        startingWith first: [OutgoingEvent], _ wants: @escaping @Sendable (Event) -> Bool,
         to state: inout State
     ) -> Cursor {
         state.lastKey += 1
         state.readers[state.lastKey] = Reader(
-            beginning: [ToldEvent(id: state.lastID)] + first.reversed(), place: state.count,
+            beginning: [OutgoingEvent(id: state.lastID)] + first.reversed(), place: state.count,
             wants: wants)
         return Cursor(hub: self, key: state.lastKey)
     }

@@ -4,7 +4,7 @@ internal import NIOHTTP1
 internal import Synchronization
 
 /// The stream limit and the connection timeouts. Tests reduce them.
-package struct StreamPace: Sendable {
+package struct StreamLimits: Sendable {
     var streams = Limits.streams
     var heartbeat = Limits.heartbeat
     var idle = Limits.idle
@@ -14,10 +14,10 @@ package struct StreamPace: Sendable {
 
 /// Counts the open streams and enforces their limit.
 final class OpenStreams: Sendable {
-    let pace: StreamPace
+    let pace: StreamLimits
     private let count = Mutex(0)
 
-    init(pace: StreamPace) { self.pace = pace }
+    init(pace: StreamLimits) { self.pace = pace }
 
     /// Reserves a stream slot, then returns a response with the feed that `open` creates.
     func response(_ open: () async throws -> Feed) async throws -> Response {

@@ -14,14 +14,14 @@ final class StreamHandler: ChannelInboundHandler {
     private let api: ServedAPI
     private let isDismissed: Bool
     private let hasFastHeartbeat: Bool
-    private var pulse: RepeatedTask?
-    private var fastPulse: RepeatedTask?
+    private var heartbeatTask: RepeatedTask?
+    private var fastHeartbeatTask: RepeatedTask?
     private var answering: Task<Void, any Error>?
     private var isDraining = false
     private var hasEnded = false
     /// Whether the socket has accepted nothing since the last heartbeat, not even the heartbeat
     /// itself.
-    private var isStill = false
+    private var isStalled = false
 
     /// - Parameter isDismissed: whether the reader has already left or the daemon is stopping.
     init(_ feed: Feed, of api: ServedAPI, isDismissed: Bool) {
@@ -35,20 +35,21 @@ final class StreamHandler: ChannelInboundHandler {
         let loop = context.eventLoop
         let bound = NIOLoopBound((handler: self, context: context), eventLoop: loop)
         let period = TimeAmount(api.streams.pace.heartbeat)
-        pulse = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
-            bound.value.handler.beat(bound.value.context)
+        heartbeatTask = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
+            bound.value.handler.sendHeartbeat(bound.value.context)
         }
         if hasFastHeartbeat {
-            beatFast(context)
+            sendFastHeartbeat(context)
             let period = TimeAmount(Limits.fastHeartbeat)
-            fastPulse = loop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
-                bound.value.handler.beatFast(bound.value.context)
+            fastHeartbeatTask = loop.scheduleRepeatedTask(initialDelay: period, delay: period) {
+                _ in
+                bound.value.handler.sendFastHeartbeat(bound.value.context)
             }
         }
         switch source {
         case .events(let cursor):
             let drain = { @Sendable in bound.value.handler.drain(bound.value.context) }
-            cursor.onNews { loop.inEventLoop ? drain() : loop.execute(drain) }
+            cursor.onEvent { loop.inEventLoop ? drain() : loop.execute(drain) }
             drain()
         case .answers(let answers):
             answering = Task(executorPreference: api.executor) {
@@ -67,8 +68,8 @@ final class StreamHandler: ChannelInboundHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         hasEnded = true
-        pulse.take()?.cancel()
-        fastPulse.take()?.cancel()
+        heartbeatTask.take()?.cancel()
+        fastHeartbeatTask.take()?.cancel()
         answering.take()?.cancel()
     }
 
@@ -77,7 +78,7 @@ final class StreamHandler: ChannelInboundHandler {
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         guard context.channel.isWritable else { return }
-        isStill = false
+        isStalled = false
         drain(context)
     }
 
@@ -94,7 +95,7 @@ final class StreamHandler: ChannelInboundHandler {
         defer { isDraining = false }
         while !hasEnded, context.channel.isWritable {
             switch cursor.next() {
-            case .tell(let told):
+            case .send(let told):
                 context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(told.lines))), promise: nil)
             case .wait: return
             case .end: end(context)
@@ -110,16 +111,16 @@ final class StreamHandler: ChannelInboundHandler {
         return context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(lines))))
     }
 
-    private func beat(_ context: ChannelHandlerContext) {
-        guard !isStill else { return context.close(promise: nil) }
-        isStill = true
+    private func sendHeartbeat(_ context: ChannelHandlerContext) {
+        guard !isStalled else { return context.close(promise: nil) }
+        isStalled = true
         send(ByteBuffer(staticString: ": still here\n\n"), context).assumeIsolated().whenSuccess {
-            self.isStill = false
+            self.isStalled = false
         }
     }
 
     /// Skipped while the socket is full, so that a frozen reader costs no memory.
-    private func beatFast(_ context: ChannelHandlerContext) {
+    private func sendFastHeartbeat(_ context: ChannelHandlerContext) {
         guard context.channel.isWritable else { return }
         _ = send(ByteBuffer(staticString: ": heartbeat=1\n\n"), context)
     }

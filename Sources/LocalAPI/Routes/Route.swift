@@ -19,7 +19,7 @@ public struct Route: Sendable {
     }
 
     /// Who may use a route.
-    enum Use {
+    enum Audience {
         /// This user's programs, and pages with a token.
         case all
         /// Only this user's programs.
@@ -32,7 +32,7 @@ public struct Route: Sendable {
     /// The path's segments. `{article}` and `{session}` match any segment, and `{file}` matches the
     /// files of the board's page.
     let path: [String]
-    let use: Use
+    let use: Audience
     /// The handler, called on the API's event loop. It either throws or completes the promise.
     let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
@@ -133,7 +133,7 @@ public struct Route: Sendable {
     }
 
     private init(
-        _ method: Method, _ pattern: String, for use: Use,
+        _ method: Method, _ pattern: String, for use: Audience,
         answer: @escaping @Sendable (Call) async throws -> Response
     ) {
         self.init(method, pattern, use) { call, promise in
@@ -148,7 +148,7 @@ public struct Route: Sendable {
     }
 
     private init(
-        _ method: Method, _ pattern: String, _ use: Use,
+        _ method: Method, _ pattern: String, _ use: Audience,
         answer: @escaping @Sendable (Call, EventLoopPromise<Response>) throws -> Void
     ) {
         self.method = method
@@ -159,9 +159,9 @@ public struct Route: Sendable {
 
     /// Whether pages of explicitly allowed origins may use the route. They may edit articles, but
     /// not admit members or otherwise act for the editor.
-    var isForOtherPages: Bool { path.count > 1 && Self.ofOtherPages.contains(path[1]) }
+    var allowsCrossOrigin: Bool { path.count > 1 && Self.crossOriginResources.contains(path[1]) }
 
-    private static let ofOtherPages: Set<String> = [
+    private static let crossOriginResources: Set<String> = [
         "locks", "presence", "events", "sessions", "actions", "batch",
     ]
 

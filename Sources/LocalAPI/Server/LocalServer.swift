@@ -18,7 +18,7 @@ public struct LocalServer: Service {
     /// and on the board's port, and calls `onListening` as soon as the socket accepts connections.
     package init(
         socketPath: String, board: Board, routes: [Route], logger: Logger,
-        eventLoop: any EventLoop, pace: StreamPace = StreamPace(),
+        eventLoop: any EventLoop, pace: StreamLimits = StreamLimits(),
         version: String = Version.current,
         onListening: @escaping @Sendable () async -> Void = {}
     ) {

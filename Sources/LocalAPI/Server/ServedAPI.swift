@@ -12,7 +12,7 @@ final class ServedAPI: Sendable {
     let executor: LoopExecutor
 
     init(
-        routes: [Route], board: Board, pace: StreamPace, logger: Logger, eventLoop: any EventLoop
+        routes: [Route], board: Board, pace: StreamLimits, logger: Logger, eventLoop: any EventLoop
     ) {
         self.routes = routes
         self.board = board

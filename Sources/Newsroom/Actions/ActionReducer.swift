@@ -24,7 +24,7 @@ extension NewsroomState {
 
     /// Replicates this member's action once it is durable. Transactions complete in stamp order, so
     /// versions are in stamp order too.
-    mutating func say(_ action: ApplicationAction, _ out: inout Outbox) {
+    mutating func publishAction(_ action: ApplicationAction, _ out: inout Outbox) {
         // The next run publishes it, along with this member's other stored entries.
         guard !isStopping else { return }
         let slot = actionWindow.append(action, at: moment)
@@ -69,14 +69,14 @@ extension NewsroomState {
     /// The delivered actions in all members' windows, in stamp order. A new subscriber starts with
     /// these and misses none that follow. If they exceed the size limit, only the newest are
     /// included.
-    public var toldActions: [ApplicationAction] {
-        let all = roster.orderedIDs.flatMap { actionWindow.told(of: $0, at: moment) }
+    public var deliveredActions: [ApplicationAction] {
+        let all = roster.orderedIDs.flatMap { actionWindow.delivered(of: $0, at: moment) }
             .sorted { $0.id < $1.id }
         var bytes = 0
         return all.suffix(
             all.reversed().prefix { action in
                 bytes += action.size
-                return bytes <= NewsroomLimits.actionBytesTold
+                return bytes <= NewsroomLimits.actionBacklogBytes
             }.count)
     }
 }

@@ -15,7 +15,7 @@ public struct ActionWindow: Hashable, Sendable {
     private var nextPlace = 0
     /// The delivered actions, by author. They are kept here because a restarted author republishes
     /// its window only after a delay.
-    private var told: [MemberID: RecentActions] = [:]
+    private var delivered: [MemberID: RecentActions] = [:]
     /// The stamp of the last delivered action, by author.
     private var cursors: [MemberID: LamportStamp] = [:]
     /// The received actions that have not been delivered yet, by author.
@@ -77,7 +77,7 @@ public struct ActionWindow: Hashable, Sendable {
     /// delivery.
     mutating func note(_ changed: Set<EntryKey>, of author: MemberID, in log: Log?) -> Bool {
         guard let log else {
-            (inboxes[author], told[author]) = (nil, nil)
+            (inboxes[author], delivered[author]) = (nil, nil)
             return false
         }
         let cursor = cursors[author] ?? .zero
@@ -109,16 +109,16 @@ public struct ActionWindow: Hashable, Sendable {
                 action.id.lamport > cursors[author] ?? .zero
             else { continue }
             cursors[author] = action.id.lamport
-            told[author, default: RecentActions()].append(action, at: moment)
+            delivered[author, default: RecentActions()].append(action, at: moment)
             ready.append(action)
         }
-        told[author]?.trim()
+        delivered[author]?.trim()
         return ready
     }
 
     /// Returns an author's delivered actions that have not expired.
-    func told(of author: MemberID, at moment: Moment) -> [ApplicationAction] {
-        guard let recent = told[author] else { return [] }
+    func delivered(of author: MemberID, at moment: Moment) -> [ApplicationAction] {
+        guard let recent = delivered[author] else { return [] }
         return recent.all.drop { recent.isOld($0, at: moment) }.map(\.action)
     }
 }

@@ -88,7 +88,7 @@ extension NewsroomState {
     mutating func updateVerification(_ out: inout Outbox) {
         switch monitor.state {
         case .connected:
-            guard !detector.isElsewhere else { break }
+            guard !detector.hasNetworkChanged else { break }
             verification.verifyAll()
             verification.noteColleagues(arePresent: !detector.accountsForAll(roster))
         case .alone:

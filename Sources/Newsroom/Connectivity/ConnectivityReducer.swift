@@ -140,7 +140,9 @@ extension NewsroomState {
     }
 
     mutating func surveyNetworkIfDue(_ out: inout Outbox) {
-        guard roster.members.count > 1, standing.isActive, !out.rules.needsMajority else { return }
+        guard roster.members.count > 1, membershipState.isActive, !out.rules.needsMajority else {
+            return
+        }
         // Start while the peers are only quiet, so that the result is ready when they count as
         // gone.
         let isNeeded =
@@ -149,7 +151,8 @@ extension NewsroomState {
     }
 
     mutating func learnNetwork(_ network: NetworkID, _ out: inout Outbox) {
-        guard monitor.state == .connected, !detector.isElsewhere, monitor.networks.learn(network)
+        guard monitor.state == .connected, !detector.hasNetworkChanged,
+            monitor.networks.learn(network)
         else { return }
         out.write([.memory(.knownNetworks(monitor.networks.networks))])
     }

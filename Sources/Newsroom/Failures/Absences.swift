@@ -7,11 +7,11 @@ extension FailureDetector {
         /// The members whose locks became orphaned, or stopped being orphaned.
         var lapsed: Set<MemberID> = []
         /// Whether this node lost or regained contact with all peers, which may affect every lock.
-        var areOfAll = false
+        var affectsAllLocks = false
     }
 
     /// Marks silent peers as quiet or gone.
-    mutating func judgeEach(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
+    mutating func markSilentPeers(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
         let (quietAfter, goneAfter) = (roster.quietAfter, roster.goneAfter)
         // A node that hears nobody cannot tell who is gone. It needs a live peer as a witness.
         var hasWitness = false
@@ -35,7 +35,7 @@ extension FailureDetector {
                 missing.append((other, peer, heard))
             }
         }
-        if (isAnyExpected || isElsewhere) && isAllSilent { loseContact(roster, &changes) }
+        if (isAnyExpected || hasNetworkChanged) && isAllSilent { loseContact(roster, &changes) }
         let canJudge = (hasWitness || !isAnyExpected) && !hearsNobody
         for (other, peer, heard) in missing {  // order-free: a list
             if peer.isDown {
@@ -47,16 +47,16 @@ extension FailureDetector {
                 setQuiet(other, &changes)
             }
         }
-        if mayLapse { judgeLapsed(roster, at: now, &changes) }
+        if mayLapse { updateLapsed(roster, at: now, &changes) }
     }
 
     /// Returns whether every peer is known to have left, and the network has not changed since.
     func accountsForAll(_ roster: Roster) -> Bool {
-        !isElsewhere && watch.leftCount >= roster.members.count - 1
+        !hasNetworkChanged && watch.leftCount >= roster.members.count - 1
     }
 
     /// Returns when the passage of time alone next changes a member's status; nil if it never does.
-    func judgementDue(of other: MemberID, _ roster: Roster, at now: Moment) -> Moment? {
+    func statusDeadline(of other: MemberID, _ roster: Roster, at now: Moment) -> Moment? {
         guard other != member else { return nil }
         let peer = peers[other] ?? Peer()
         if peer.status == .gone, let since = peer.goneSince {

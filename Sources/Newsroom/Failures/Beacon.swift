@@ -26,7 +26,7 @@ public final class Beacon: Hashable, Sendable, Codable {
     /// them.
     public let echoes: [BeaconMark]
     /// Another instance of the same key that the sender knows of.
-    public let twin: TwinReport?
+    public let twin: DuplicateIdentityReport?
     /// The sender's wall clock, for display.
     public let wall: WallTime
     /// The activity of the sender's users; nil from a daemon that does not report it.
@@ -38,7 +38,8 @@ public final class Beacon: Hashable, Sendable, Codable {
     public init(
         member: MemberID, instance: Instance, counter: UInt64, lamport: LamportStamp,
         version: Version, digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: TwinReport?, wall: WallTime, activity: Activity?, statement: SignedStatement
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
+        statement: SignedStatement
     ) {
         self.member = member
         self.instance = instance

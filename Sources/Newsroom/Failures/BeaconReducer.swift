@@ -43,7 +43,7 @@ extension NewsroomState {
                 proveAlive(beacon.member, beacon.instance, at: moment, &out)
             }
             if beacon.member == member {
-                meetTwin(beacon, from: endpoint, &out)
+                noteDuplicate(beacon, from: endpoint, &out)
             } else if !roster.includes(beacon.member) {
                 drop(.notAMember)
             } else if hear(beacon, from: endpoint, on: source, ago: ago, &out) {
@@ -67,7 +67,7 @@ extension NewsroomState {
         var isRecent = true
         let echoed = detector.echoes.newestOwnBeacon(
             echoedBy: beacon.echoes, since: moment - roster.goneAfter * 2)
-        switch detector.sight(beacon, isDirect: isDirect, echoed: echoed, roster, at: moment) {
+        switch detector.classify(beacon, isDirect: isDirect, echoed: echoed, roster, at: moment) {
         case .outdated(let isNews):
             drop(.staleBeacon)
             return isNews
@@ -89,10 +89,10 @@ extension NewsroomState {
             drop(.staleBeacon)
             return false
         }
-        hear(beacon.lamport, from: beacon.member, under: out.rules)
+        advanceClock(beacon.lamport, from: beacon.member, under: out.rules)
         takeRank()
         if beacon.isGoodbye {
-            takeLeave(of: beacon.member, saysGoodbye: true, &out)
+            markDown(of: beacon.member, saysGoodbye: true, &out)
         } else {
             heardOf(beacon.member, at: heard, &out)
             if let echoed { noteAcknowledgement(by: beacon.member, sent: echoed, received: heard) }
@@ -135,17 +135,17 @@ extension NewsroomState {
     }
 
     /// Marks a member as known not to be running.
-    mutating func takeLeave(of other: MemberID, saysGoodbye: Bool, _ out: inout Outbox) {
+    mutating func markDown(of other: MemberID, saysGoodbye: Bool, _ out: inout Outbox) {
         monitor.acknowledgements.forget(other)
-        follow(detector.takeLeave(of: other, roster, saysGoodbye: saysGoodbye, at: moment), &out)
+        follow(detector.markDown(of: other, roster, saysGoodbye: saysGoodbye, at: moment), &out)
         peerCache.notePresenceChange()
     }
 
     /// Marks the locks and lines that depend on these liveness changes for re-evaluation.
     mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
         out.touchedMembers.formUnion(changes.members)
-        if changes.areOfAll || !changes.members.isEmpty { peerCache.notePresenceChange() }
-        if changes.areOfAll { out.touched.formUnion(lockTable.contests.keys) }
+        if changes.affectsAllLocks || !changes.members.isEmpty { peerCache.notePresenceChange() }
+        if changes.affectsAllLocks { out.touched.formUnion(lockTable.contests.keys) }
         guard !changes.lapsed.isEmpty else { return }
         // order-free: the result is a set
         for (article, contest) in lockTable.contests {
@@ -229,7 +229,9 @@ extension NewsroomState {
 
     /// Requests beacons of gone members that have written new entries. They may be back, and the
     /// peer that delivered the entries may have heard them.
-    mutating func askAfter(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
+    mutating func probeGoneAuthors(
+        _ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox
+    ) {
         // order-free: sorted
         let gone = Set(entries.map(\.member)).filter {
             detector.peers[$0]?.status ?? .gone == .gone

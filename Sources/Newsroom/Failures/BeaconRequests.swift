@@ -19,7 +19,7 @@ extension FailureDetector {
                 continue
             }
             let isLate = now >= peer.lateFrom(period, now)
-            guard isLate || now >= peer.lapsingFrom(period) else { continue }
+            guard isLate || now >= peer.renewalDeadline(period) else { continue }
             let known = isLate ? links.direct(to: other) : peer.feed.link
             // If the last request got no answer, that peer may not hear the member either.
             let isFirst = peer.feed.asked.map { now - $0 > period.beforeMissing } ?? true
@@ -29,12 +29,12 @@ extension FailureDetector {
             noteAsked(for: other, at: now)
         }
         var requests = following(wanted)
-        if isRoundDue { requests += questions(about: absent, greeted, links, using: &random) }
+        if isRoundDue { requests += absenceRequests(about: absent, greeted, links, using: &random) }
         requests += probes(greeted, links, roster, at: now, using: &random)
         let next = roster.orderedIDs.compactMap { other in
-            peers[other].flatMap { questionDue(about: $0, period, now) }
+            peers[other].flatMap { requestDeadline(about: $0, period, now) }
         }.min()
-        rest(.asking, until: min(next ?? .never, lastRound + period * 2))
+        postponeScan(.asking, until: min(next ?? .never, lastRound + period * 2))
         return requests
     }
 
@@ -45,16 +45,16 @@ extension FailureDetector {
     }
 
     /// Returns when the passage of time alone next requires a request about a member.
-    private func questionDue(about peer: Peer, _ period: Span, _ now: Moment) -> Moment? {
+    private func requestDeadline(about peer: Peer, _ period: Span, _ now: Moment) -> Moment? {
         switch peer.status {
-        case .here: min(peer.lateFrom(period, now), peer.lapsingFrom(period))
+        case .here: min(peer.lateFrom(period, now), peer.renewalDeadline(period))
         case .quiet: hearsNobody ? nil : peer.probeDue(period)
         case .gone: nil
         }
     }
 
     /// Asks one random peer about all absent members, and asks each directly if a link to it is up.
-    private func questions(
+    private func absenceRequests(
         about absent: [MemberID], _ greeted: [LinkID], _ links: LinkTable,
         using random: inout SplitMix64
     ) -> [Effect] {
@@ -105,7 +105,7 @@ extension Peer {
     }
 
     /// Returns when to renew the subscription to beacons that arrive only over a link.
-    fileprivate func lapsingFrom(_ period: Span) -> Moment {
+    fileprivate func renewalDeadline(_ period: Span) -> Moment {
         guard !feed.isHeardByMulticast, let asked = feed.asked else { return .never }
         return (asked + period * (NewsroomLimits.feedBeacons - 2)).next
     }

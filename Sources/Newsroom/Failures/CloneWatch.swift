@@ -3,7 +3,7 @@ internal import Replication
 /// Tracks the instances of this member's key, and the keys that are in use on two machines.
 public struct CloneWatch: Hashable, Sendable {
     /// Another instance of this member's key, if one is known.
-    private(set) var twin: Twin?
+    private(set) var twin: DuplicateIdentity?
     /// The notices about keys that are in use on two machines, or were and have not been seen yet.
     private var clones: [MemberID: CloneNotice] = [:]
     /// This daemon's own instances: the first and the most recent ones.
@@ -41,16 +41,17 @@ public struct CloneWatch: Hashable, Sendable {
         return other < own
     }
 
-    var report: TwinReport? {
+    var report: DuplicateIdentityReport? {
         guard let twin, let rank = shownRank else { return nil }
-        return TwinReport(run: twin.run, rank: rank, isAlive: twin.isAlive, host: twin.host)
+        return DuplicateIdentityReport(
+            run: twin.run, rank: rank, isAlive: twin.isAlive, host: twin.host)
     }
 
     /// Records that another instance of this key exists or existed. Returns true if it is the
     /// newest.
     mutating func meet(_ run: Instance, at now: Moment) -> Bool {
         guard !isOwn(run), run > twin?.run ?? Instance.lowest else { return false }
-        twin = Twin(
+        twin = DuplicateIdentity(
             run: run, since: now, heard: twin?.heard, speaker: twin?.speaker, host: twin?.host)
         return true
     }
@@ -67,9 +68,11 @@ public struct CloneWatch: Hashable, Sendable {
             other.heard = max(other.heard ?? date, date)
             other.host = host ?? other.host
             let isOutranked = other.speaker.map {
-                $0.rank < report.rank && now - $0.heard <= Self.patience(goneAfter)
+                $0.rank < report.rank && now - $0.heard <= Self.duplicateTimeout(goneAfter)
             }
-            if isOutranked != true { other.speaker = Twin.Speaker(rank: report.rank, heard: date) }
+            if isOutranked != true {
+                other.speaker = DuplicateIdentity.Speaker(rank: report.rank, heard: date)
+            }
         }
         twin = other
         if other.isAlive { hasYielded = hasYielded || isYielding }
@@ -77,7 +80,7 @@ public struct CloneWatch: Hashable, Sendable {
     }
 
     /// Returns the silence after which another machine with this key is gone: the orphan timeout.
-    private static func patience(_ goneAfter: Span) -> Span {
+    private static func duplicateTimeout(_ goneAfter: Span) -> Span {
         .milliseconds(goneAfter.milliseconds + NewsroomLimits.orphanGrace.milliseconds)
     }
 
@@ -97,21 +100,21 @@ public struct CloneWatch: Hashable, Sendable {
 
     /// Returns whether the other instance has ended. An old instance ends after `goneAfter`, and
     /// one that was running on another machine after the orphan timeout.
-    func isTwinOver(listeningSince: Moment, goneAfter: Span, at now: Moment) -> Bool {
+    func hasDuplicateEnded(listeningSince: Moment, goneAfter: Span, at now: Moment) -> Bool {
         guard let twin else { return false }
         // This also applies while cut off: no peer hears this instance above a copy's ended one.
         return now - max(twin.heard ?? twin.since, listeningSince)
-            > (twin.isAlive ? Self.patience(goneAfter) : goneAfter)
+            > (twin.isAlive ? Self.duplicateTimeout(goneAfter) : goneAfter)
     }
 
     /// Records that the other machine is gone, leaving only an old instance that will not answer.
-    mutating func outliveTwin(answerTime: Span, at now: Moment) {
+    mutating func markDuplicateGone(answerTime: Span, at now: Moment) {
         hasYielded = false
-        twin = twin.map { Twin(run: $0.run, since: now - answerTime) }
+        twin = twin.map { DuplicateIdentity(run: $0.run, since: now - answerTime) }
         lastRenewal = nil
     }
 
-    mutating func forgetTwin(below run: Instance) {
+    mutating func forgetDuplicate(below run: Instance) {
         if let twin, twin.run < run { self.twin = nil }
     }
 

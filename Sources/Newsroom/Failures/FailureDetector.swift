@@ -20,7 +20,7 @@ public struct FailureDetector: Hashable, Sendable {
     public private(set) var hearsNobody = false
     /// Whether the network has changed since a peer was last heard. Members that had left may then
     /// be back, out of this node's reach.
-    private(set) var isElsewhere = false
+    private(set) var hasNetworkChanged = false
     /// The time from which silence is measured: the start, or the last time contact was regained.
     private(set) var listeningSince: Moment
     /// The end of the listening period after a suspend, during which peers may have returned.
@@ -84,7 +84,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Cancels the early beacon, because a later write has repeated the earlier one.
-    mutating func relaxBeacon() { hastenedBeacon = .never }
+    mutating func cancelEarlyBeacon() { hastenedBeacon = .never }
 
     // MARK: Receiving
 
@@ -92,13 +92,13 @@ public struct FailureDetector: Hashable, Sendable {
     /// signed now.
     ///
     /// - Parameter echoed: the send time of this node's newest beacon that this one echoes.
-    mutating func sight(
+    mutating func classify(
         _ beacon: Beacon, isDirect: Bool, echoed: Moment?, _ roster: Roster, at now: Moment
-    ) -> Sighting {
+    ) -> BeaconClassification {
         let signed = isDirect ? now : echoes.date(of: beacon.echoes, since: now - roster.goneAfter)
         let known = peers[beacon.member]?.instance
         if let known, beacon.instance < known {
-            let isNews = isNewsForTwin(beacon)
+            let isNews = isNewForDuplicate(beacon)
             // Echo it like any other beacon, or its sender could never tell which beacons are
             // recent.
             if isNews { echoes.note(beacon.mark, notBefore: signed) }
@@ -113,7 +113,7 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// Logs a beacon from another instance of this key for echoes. Returns its earliest signing
     /// time, if that is known and after `start`.
-    mutating func sightTwin(_ beacon: Beacon, since start: Moment) -> Moment? {
+    mutating func logDuplicateBeacon(_ beacon: Beacon, since start: Moment) -> Moment? {
         let signed = echoes.date(of: beacon.echoes, since: start)
         echoes.note(beacon.mark, notBefore: signed)
         return signed
@@ -168,7 +168,7 @@ public struct FailureDetector: Hashable, Sendable {
     ) -> Changes {
         var changes = Changes()
         if hearsNobody { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
-        isElsewhere = false
+        hasNetworkChanged = false
         let wasHere = watch.update(other) { peer in
             defer { peer.status = .here }
             peer.heard = max(peer.heard ?? heard, heard)
@@ -179,7 +179,7 @@ public struct FailureDetector: Hashable, Sendable {
             return peer.status == .here
         }
         if !wasHere { changes.members.insert(other) }
-        if lapsed.contains(other) { judgeLapsed(roster, at: now.monotonic, &changes) }
+        if lapsed.contains(other) { updateLapsed(roster, at: now.monotonic, &changes) }
         return changes
     }
 
@@ -208,34 +208,35 @@ public struct FailureDetector: Hashable, Sendable {
     // MARK: Timeouts
 
     /// Updates the peers' statuses if a deadline has passed.
-    mutating func judge(_ roster: Roster, at now: Moment) -> Changes {
+    mutating func updateStatuses(_ roster: Roster, at now: Moment) -> Changes {
         var changes = Changes()
         if watch.isDue(.judging, at: now) {
-            judgeEach(roster, at: now, &changes)
-            let next = roster.orderedIDs.compactMap { judgementDue(of: $0, roster, at: now) }.min()
-            rest(.judging, until: next ?? .never)
+            markSilentPeers(roster, at: now, &changes)
+            let next = roster.orderedIDs.compactMap { statusDeadline(of: $0, roster, at: now) }
+                .min()
+            postponeScan(.judging, until: next ?? .never)
         }
-        judgeVerified(roster, at: now)
+        updateVerified(roster, at: now)
         return changes
     }
 
     /// Records a network change. The last editor in the office may keep working because the others
     /// are known to be gone, but only on the same network. See Architecture.md, Connectivity.
     mutating func changeNetwork(_ roster: Roster, at now: Moment) -> Changes {
-        isElsewhere = true
-        watch.lookAgain(for: .judging)
-        return judge(roster, at: now)
+        hasNetworkChanged = true
+        watch.scheduleScan(for: .judging)
+        return updateStatuses(roster, at: now)
     }
 
     /// Marks a member as known not to be running: it said goodbye, or its machine refused a dial.
-    mutating func takeLeave(
+    mutating func markDown(
         of other: MemberID, _ roster: Roster, saysGoodbye: Bool, at now: Moment
     ) -> Changes {
         var changes = Changes()
-        if saysGoodbye { isElsewhere = false }
+        if saysGoodbye { hasNetworkChanged = false }
         watch.update(other) { $0.isDown = true }
         setGone(other, since: now, &changes)
-        judgeVerified(roster, at: now)
+        updateVerified(roster, at: now)
         return changes
     }
 
@@ -255,7 +256,7 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// Updates the set of members that have been gone for the grace period, whose locks are
     /// orphaned.
-    mutating func judgeLapsed(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
+    mutating func updateLapsed(_ roster: Roster, at now: Moment, _ changes: inout Changes) {
         let before = lapsed
         lapsed = Set(
             roster.orderedIDs.filter { other in
@@ -270,11 +271,11 @@ public struct FailureDetector: Hashable, Sendable {
     mutating func loseContact(_ roster: Roster, _ changes: inout Changes) {
         guard !hearsNobody else { return }
         hearsNobody = true
-        watch.lookAgain()
+        watch.scheduleScan()
         for other in roster.orderedIDs where peers[other]?.status == .here {
             watch.update(other) { $0.status = .quiet }
         }
-        changes.areOfAll = true
+        changes.affectsAllLocks = true
     }
 
     private mutating func regainContact(isAtStake: Bool, at now: Moment, _ changes: inout Changes) {
@@ -284,12 +285,12 @@ public struct FailureDetector: Hashable, Sendable {
         listeningSince = now
         // A peer may have claimed this member's articles. A sync will show that.
         isVerified = isVerified && !isAtStake
-        watch.lookAgain()
+        watch.scheduleScan()
         for other in peers.keys.sorted() {
             watch.update(other) { ($0.goneSince, $0.isDown) = (nil, false) }
         }
         lapsed = []
-        changes.areOfAll = true
+        changes.affectsAllLocks = true
     }
 
     /// Handles the end of a suspend. Every peer's status is unknown until a peer is heard.
@@ -298,14 +299,14 @@ public struct FailureDetector: Hashable, Sendable {
         listensUntil = now + NewsroomLimits.orphanGrace
         guard roster.members.count > 1 else { return changes }
         isVerified = isVerified && !isAtStake
-        (isElsewhere, isSynced) = (true, false)
+        (hasNetworkChanged, isSynced) = (true, false)
         loseContact(roster, &changes)
         return changes
     }
 
     /// Starts a run with no knowledge of the network or of which peers are present.
     mutating func beginListening(_ roster: Roster) {
-        (hearsNobody, isElsewhere) = (roster.members.count > 1, roster.members.count > 1)
+        (hearsNobody, hasNetworkChanged) = (roster.members.count > 1, roster.members.count > 1)
     }
 
     /// Restores the last run's record of a peer. It applies only until a peer is heard.
@@ -329,7 +330,7 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Marks this member's claims as verified if every peer is down, so that no sync is possible.
-    private mutating func judgeVerified(_ roster: Roster, at now: Moment) {
+    private mutating func updateVerified(_ roster: Roster, at now: Moment) {
         guard !isVerified, now >= listensUntil else { return }
         isVerified = roster.orderedIDs.allSatisfy { $0 == member || peers[$0]?.isDown == true }
     }
@@ -382,13 +383,13 @@ public struct FailureDetector: Hashable, Sendable {
 
     // MARK: Scans
 
-    mutating func rest(_ walk: PeerWatch.Walk, until moment: Moment) {
-        watch.rest(walk, until: moment)
+    mutating func postponeScan(_ walk: PeerWatch.Scan, until moment: Moment) {
+        watch.postponeScan(walk, until: moment)
     }
 
     /// Makes every scan due, after a change of the roster.
-    mutating func followRoster() { watch.lookAgain() }
+    mutating func followRoster() { watch.scheduleScan() }
 
     /// Makes the dial scan due, after a link has opened or closed.
-    mutating func followLinks() { watch.lookAgain(for: .dialling) }
+    mutating func followLinks() { watch.scheduleScan(for: .dialling) }
 }

@@ -9,7 +9,7 @@ internal import Replication
 /// so the recorded deadline stays valid, although it may be early.
 struct PeerWatch: Hashable, Sendable {
     /// The purpose of a scan.
-    enum Walk: Int, CaseIterable, Hashable, Sendable {
+    enum Scan: Int, CaseIterable, Hashable, Sendable {
         /// Finds members that are quiet, gone or past the grace period.
         case judging
         /// Finds members whose beacons must be requested.
@@ -24,7 +24,7 @@ struct PeerWatch: Hashable, Sendable {
     /// The number of peers that are known to have left.
     private(set) var leftCount = 0
     /// The earliest time at which each scan can find anything, indexed by `Scan`.
-    private var dues = [Moment](repeating: .distantPast, count: Walk.allCases.count)
+    private var dues = [Moment](repeating: .distantPast, count: Scan.allCases.count)
 
     mutating func update<Result>(_ member: MemberID, _ change: (inout Peer) -> Result) -> Result {
         var (before, after) = (Peer(), Peer())
@@ -37,7 +37,7 @@ struct PeerWatch: Hashable, Sendable {
         hereCount += (after.status == .here ? 1 : 0) - (before.status == .here ? 1 : 0)
         leftCount += (after.goneSince == nil ? 0 : 1) - (before.goneSince == nil ? 0 : 1)
         if !after.isAlike(before) {
-            lookAgain()
+            scheduleScan()
         }
         return result
     }
@@ -46,18 +46,18 @@ struct PeerWatch: Hashable, Sendable {
         guard let peer = peers.removeValue(forKey: member) else { return }
         if peer.status == .here { hereCount -= 1 }
         if peer.goneSince != nil { leftCount -= 1 }
-        lookAgain()
+        scheduleScan()
     }
 
     /// Makes every scan due, after a change of the roster or of contact with all peers.
-    mutating func lookAgain() {
-        for walk in Walk.allCases { lookAgain(for: walk) }
+    mutating func scheduleScan() {
+        for walk in Scan.allCases { scheduleScan(for: walk) }
     }
 
-    mutating func lookAgain(for walk: Walk) { dues[walk.rawValue] = .distantPast }
+    mutating func scheduleScan(for walk: Scan) { dues[walk.rawValue] = .distantPast }
 
     /// Records that a scan has nothing to do before `moment`.
-    mutating func rest(_ walk: Walk, until moment: Moment) { dues[walk.rawValue] = moment }
+    mutating func postponeScan(_ walk: Scan, until moment: Moment) { dues[walk.rawValue] = moment }
 
-    func isDue(_ walk: Walk, at moment: Moment) -> Bool { moment >= dues[walk.rawValue] }
+    func isDue(_ walk: Scan, at moment: Moment) -> Bool { moment >= dues[walk.rawValue] }
 }

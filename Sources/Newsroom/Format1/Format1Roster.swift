@@ -27,7 +27,7 @@ struct Format1Roster: Hashable, Sendable {
     /// Evaluates the format 1 facts among `facts`.
     init(_ genesis: Genesis, _ founding: Fact, facts: [FactID: Fact]) {
         let old = facts.filter { $0.value.isFormat1 }  // order-free: builds a dictionary
-        voters = RosterJudgement(genesis, founding, facts: old).members.keys.sorted()
+        voters = RosterEvaluation(genesis, founding, facts: old).members.keys.sorted()
         // order-free: builds a set
         let redeemers = old.values.filter { fact in
             guard case .member(let redemption) = fact.body, let invite = old[redemption.invite],

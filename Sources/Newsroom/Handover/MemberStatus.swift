@@ -86,7 +86,7 @@ extension NewsroomState {
     }
 
     /// Rewrites the status entry for a new instance or floor.
-    mutating func writtenStatus(_ out: inout Outbox) -> [NewsroomEntry] {
+    mutating func rewriteStatus(_ out: inout Outbox) -> [NewsroomEntry] {
         ownStatus == .empty ? [] : [write(.status(ownStatus), .status, &out)]
     }
 

@@ -6,7 +6,7 @@ struct Handovers: Hashable, Sendable {
     /// A transfer of this member's lock that waits for a yield to end.
     enum Move: Hashable, Sendable {
         case gift(RequestID?, to: MemberID, note: Text?)
-        case unansweredAsk(Wish)
+        case unansweredAsk(WaitEntry)
     }
 
     /// A period in which this member's programs have been asked to save an article.
@@ -44,7 +44,7 @@ extension NewsroomState {
 
     /// Defers a take-over until the holder has saved. Returns false if there is no reason to wait.
     mutating func awaitYield(
-        of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: Insistence,
+        of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: TakeoverMode,
         _ out: inout Outbox
     ) -> Bool {
         guard let request = out.request, lock.isUnsaved, isReachable(lock.member),
@@ -144,9 +144,9 @@ extension NewsroomState {
     // MARK: Both
 
     /// Begins and ends yields, and completes the transfers that waited for them.
-    mutating func tendHandovers(_ out: inout Outbox) {
+    mutating func processHandovers(_ out: inout Outbox) {
         guard !isStopping else { return }
-        if !handovers.requesters.isEmpty, standing.isActive, !cloneWatch.isYielding {
+        if !handovers.requesters.isEmpty, membershipState.isActive, !cloneWatch.isYielding {
             for (lock, requester) in requestedLocks {
                 beginYield(of: lock, to: requester, then: nil, &out)
             }

@@ -8,7 +8,7 @@ package import Replication
 /// deadlines on each tick.
 struct HistoryExchange: Hashable, Sendable {
     /// A request from a peer.
-    private struct Question: Hashable {
+    private struct QueuedHistoryRequest: Hashable {
         let message: HistoryMessage
         let link: LinkID
         let member: MemberID
@@ -18,12 +18,12 @@ struct HistoryExchange: Hashable, Sendable {
     /// The time of the last comparison over each link.
     private var compared: [LinkID: Moment] = [:]
     /// The requests that are waiting for the journal, oldest first, at most one per member.
-    private var questions: [Question] = []
+    private var requests: [QueuedHistoryRequest] = []
     /// The request that the journal is answering, and the time at which it started.
-    private var answering: Question?
+    private var answering: QueuedHistoryRequest?
     private var answeringSince = Moment.distantPast
     /// The time until which each recently answered member's requests are delayed.
-    private var rests: [MemberID: Moment] = [:]
+    private var pausedUntil: [MemberID: Moment] = [:]
 
     /// Sends the requests that are due over the settled `links`, and serves the next waiting
     /// request.
@@ -33,7 +33,7 @@ struct HistoryExchange: Hashable, Sendable {
     ) -> [Effect] {
         var effects = answerNext(at: now)
         if let link = comparison?.link,
-            let question = comparison?.question(at: now, isLinked: links[link] != nil)
+            let question = comparison?.nextRequest(at: now, isLinked: links[link] != nil)
         {
             effects.append(.send(.history(question), to: [link]))
         }
@@ -41,7 +41,7 @@ struct HistoryExchange: Hashable, Sendable {
         guard comparison == nil else { return effects }
         compared = compared.filter { links[$0.key] != nil }
         let due = links.filter { link, _ in
-            compared[link].map { now - $0 >= NewsroomLimits.historyAgain } ?? true
+            compared[link].map { now - $0 >= NewsroomLimits.historySyncInterval } ?? true
         }
         guard let (link, member) = due.min(by: { $0.key < $1.key }) else { return effects }
         compared[link] = now
@@ -56,8 +56,8 @@ struct HistoryExchange: Hashable, Sendable {
         switch message {
         case .marksRequest, .changesRequest:
             // A new request replaces the member's earlier one.
-            questions.removeAll { $0.member == member }
-            questions.append(Question(message: message, link: link, member: member))
+            requests.removeAll { $0.member == member }
+            requests.append(QueuedHistoryRequest(message: message, link: link, member: member))
             return answerNext(at: now)
         case .marks, .changes:
             guard comparison?.link == link else { return [] }
@@ -69,7 +69,7 @@ struct HistoryExchange: Hashable, Sendable {
     mutating func take(_ answer: JournalAnswer, at now: Time) -> [Effect] {
         switch answer {
         case .told(let message, let link):
-            rest(at: now.monotonic)
+            pauseRequester(at: now.monotonic)
             let answer = message.map { [Effect.send(.history($0), to: [link])] } ?? []
             return answer + answerNext(at: now.monotonic)
         case .recalled(let cursor, let date, let keeping):
@@ -89,9 +89,9 @@ struct HistoryExchange: Hashable, Sendable {
     }
 
     private mutating func answerNext(at now: Moment) -> [Effect] {
-        let next = questions.firstIndex { rests[$0.member].map { now >= $0 } ?? true }
+        let next = requests.firstIndex { pausedUntil[$0.member].map { now >= $0 } ?? true }
         guard answering == nil, let next else { return [] }
-        let question = questions.remove(at: next)
+        let question = requests.remove(at: next)
         answering = question
         answeringSince = now
         return [.journal(.answer(question.message, on: question.link))]
@@ -99,11 +99,11 @@ struct HistoryExchange: Hashable, Sendable {
 
     /// Ends the current answer and delays that member's next request, so that one member gets at
     /// most a tenth of the journal's time.
-    private mutating func rest(at now: Moment) {
+    private mutating func pauseRequester(at now: Moment) {
         guard let done = answering else { return }
         answering = nil
-        rests = rests.filter { $0.value > now }
-        rests[done.member] = now + (now.next - answeringSince) * 9
+        pausedUntil = pausedUntil.filter { $0.value > now }
+        pausedUntil[done.member] = now + (now.next - answeringSince) * 9
     }
 }
 

@@ -6,7 +6,7 @@ struct JournalComparison: Hashable, Sendable {
     private enum Step: Hashable, Sendable {
         case journal
         /// The next request to send, once the pause between requests has passed.
-        case question(HistoryMessage)
+        case request(HistoryMessage)
         case answer(HistoryMessage)
         case over
     }
@@ -40,18 +40,19 @@ struct JournalComparison: Hashable, Sendable {
 
     var isOver: Bool { step == .over }
 
-    mutating func question(at now: Moment, isLinked: Bool) -> HistoryMessage? {
+    mutating func nextRequest(at now: Moment, isLinked: Bool) -> HistoryMessage? {
         let waited = now - asked
         switch step {
-        case .question(let question)
-        where isLinked && outcome.questions < NewsroomLimits.historyQuestions:
+        case .request(let question)
+        where isLinked && outcome.requestCount < NewsroomLimits.historyRequests:
             guard waited >= NewsroomLimits.historyPause else { return nil }
-            outcome.questions += 1
+            outcome.requestCount += 1
             asked = now
             step = .answer(question)
             return question
-        case .question: step = .over
-        case .answer where !isLinked || waited >= NewsroomLimits.historyAnswer: step = .over
+        case .request: step = .over
+        case .answer where !isLinked || waited >= NewsroomLimits.historyResponseTimeout:
+            step = .over
         case .journal, .answer, .over: break
         }
         return nil
@@ -115,34 +116,34 @@ struct JournalComparison: Hashable, Sendable {
             start = .beginning(since: since)
         }
         outcome.cursor = start
-        step = .question(.marksRequest(start))
+        step = .request(.marksRequest(start))
     }
 
     mutating func fetch(_ places: [UInt64]) {
         lacking = places
-        goOn()
+        advance()
     }
 
     mutating func adopted(new: Int, refused: Int) {
         outcome.taken += new
         outcome.refused += refused
-        goOn()
+        advance()
     }
 
     /// Ends the comparison after a journal failure. The next one requests the changes that were not
     /// stored.
     mutating func fail() { step = .over }
 
-    private mutating func goOn() {
+    private mutating func advance() {
         guard lacking.isEmpty else {
             let places = Array(lacking.prefix(NewsroomLimits.historyChanges))
-            step = .question(.changesRequest(journal: end.journal, places: places))
+            step = .request(.changesRequest(journal: end.journal, places: places))
             return
         }
         start = end
         // A refused change may become valid once this node has all facts, so it is requested again.
         if outcome.refused == 0 { outcome.cursor = end }
         outcome.isWhole = isLast
-        step = isLast ? .over : .question(.marksRequest(end))
+        step = isLast ? .over : .request(.marksRequest(end))
     }
 }

@@ -72,7 +72,7 @@ extension NewsroomState {
     /// Returns whether a claim without an end in the journal may still be held, as far as this node
     /// knows. No end is recorded when the claimant is removed, or drops a claim that is older than
     /// the horizon.
-    public func mayStand(_ claim: Claim) -> Bool {
+    public func mayStillBeHeld(_ claim: Claim) -> Bool {
         guard roster.members[claim.member] != nil else { return false }
         guard replica.namespaces[claim.member]?.current != nil else { return true }
         return lockTable.claim(of: claim.article, by: claim.member)?.id == claim.id

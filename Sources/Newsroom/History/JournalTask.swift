@@ -49,7 +49,7 @@ public struct ComparedJournal: Hashable, Sendable {
     /// The number of changes refused because an honest journal would not send them.
     public internal(set) var refused = 0
     /// The number of requests sent.
-    public internal(set) var questions = 0
+    public internal(set) var requestCount = 0
     /// Whether the comparison reached the end of the member's journal.
     public internal(set) var isWhole = false
 }

@@ -30,9 +30,9 @@ public struct Link: Hashable, Sendable {
     var awaited: Digest?
     /// The progress that the peer claims to have delivered, beyond what the entries themselves
     /// prove. That range is requested again only from other peers.
-    var brought = Digest()
+    var deliveredProgress = Digest()
     /// The members on whose entries one side is behind, and since when it has made no progress.
-    var standstills: [MemberID: Standstill] = [:]
+    var syncStalls: [MemberID: SyncStall] = [:]
     /// When the peer was last sent all entries of the members for which its content differs.
     var lastComparison: Moment?
     /// When a digest was last sent on this link.

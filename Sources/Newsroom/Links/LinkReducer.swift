@@ -66,7 +66,7 @@ extension NewsroomState {
         guard isRefused, let other = address?.member, address?.isKept == true,
             let peer = detector.peers[other], peer.isSuspect, !linkTable.isLinked(to: other)
         else { return }
-        takeLeave(of: other, saysGoodbye: false, &out)
+        markDown(of: other, saysGoodbye: false, &out)
     }
 
     /// Returns the maximum dial backoff for an address. It is short for a member that is heard,
@@ -110,7 +110,7 @@ extension NewsroomState {
             return
         }
         if turnsAway(hello, on: link) { return refuse(id, .notAMember, &out) }
-        if let proof = hello.proof { welcome(proof, on: id, &out) }
+        if let proof = hello.proof { answerInviteProof(proof, on: id, &out) }
         // The dialler identifies itself first, so a non-member learns no names before that.
         if link.isDialled { introduce(on: id, &out) }
         completeGreeting(of: id, &out)
@@ -122,13 +122,13 @@ extension NewsroomState {
             roster.includes(link.member)
         else { return }
         linkTable.greet(id, at: moment)
-        hearGreeting(hello.lamport, from: link.member, under: out.rules)
+        advanceClockOnGreeting(hello.lamport, from: link.member, under: out.rules)
         takeRank()
         if link.isDialled { out.write([.peer(link.member, link.endpoint)]) }
         introduce(on: id, &out)
         // Send the facts first, because they identify the current newsroom key.
         if hello.factsDigest != facts.digest { out.send(.facts(facts.ordered), to: [id]) }
-        handKey(to: [id], &out)
+        sendKey(to: [id], &out)
         proveAlive(link.member, hello.instance, at: moment, &out)
         // A handshake proves that both directions work.
         noteAcknowledgement(by: link.member, sent: link.since, received: moment)
@@ -141,7 +141,7 @@ extension NewsroomState {
         if hello.digestHint == digestHint {
             detector.noteSync()
         } else if link.isDialled, linkTable.links[id]?.isEnding == false {
-            askForMore(on: id, &out)
+            requestSync(on: id, &out)
         }
         dialSoon(&out)
     }
@@ -178,11 +178,11 @@ extension NewsroomState {
     }
 
     mutating func dialDue(_ out: inout Outbox) {
-        guard standing.isActive,
+        guard membershipState.isActive,
             moment >= linkTable.addresses.nextDue || detector.watch.isDue(.dialling, at: moment)
         else { return }
         let dials = linkTable.dial(as: member, detector.peers, roster, at: moment, using: &random)
-        if let end = dials.restsUntil { detector.rest(.dialling, until: end) }
+        if let end = dials.restsUntil { detector.postponeScan(.dialling, until: end) }
         for endpoint in dials.endpoints { out.add(.dial(endpoint)) }
     }
 }

@@ -11,7 +11,7 @@ public struct LinkTable: Hashable, Sendable {
     public internal(set) var addresses = AddressBook()
     /// The last refusal of this node's link by a member. It tells a newcomer why it is not
     /// admitted.
-    public private(set) var lastRebuff: Rebuff?
+    public private(set) var lastJoinRejection: JoinRejection?
 
     /// Returns the links that have completed the handshake and are not closing, sorted.
     func greeted(except source: LinkID? = nil) -> [LinkID] {
@@ -66,11 +66,12 @@ public struct LinkTable: Hashable, Sendable {
     /// Records why a newcomer was refused on a link. A refusal from a peer that lacks information
     /// does not replace a final one.
     mutating func note(_ refusal: Refusal, on id: LinkID, at now: Time) {
-        guard let link = links[id], refusal.isFinal || lastRebuff?.refusal.isFinal != true else {
+        guard let link = links[id], refusal.isFinal || lastJoinRejection?.refusal.isFinal != true
+        else {
             return
         }
-        let since = lastRebuff?.refusal == refusal ? lastRebuff?.since : nil
-        lastRebuff = Rebuff(
+        let since = lastJoinRejection?.refusal == refusal ? lastJoinRejection?.since : nil
+        lastJoinRejection = JoinRejection(
             refusal: refusal, endpoint: link.endpoint,
             clockLead: link.hello?.wall.map {
                 .milliseconds($0.millisecondsSinceEpoch - now.wall.millisecondsSinceEpoch)
@@ -83,7 +84,8 @@ public struct LinkTable: Hashable, Sendable {
         var ids: [LinkID] = []
         // order-free: sorted
         for (id, link) in links
-        where !link.isGreeted && !link.isEnding && now - link.since > NewsroomLimits.greetWithin {
+        where !link.isGreeted && !link.isEnding && now - link.since > NewsroomLimits.greetingTimeout
+        {
             ids.append(id)
         }
         return ids.sorted()
@@ -148,20 +150,21 @@ public struct LinkTable: Hashable, Sendable {
     ) {
         guard log.instance == delta.instance else { return }
         change(id) { link in
-            let last = link.brought.members[delta.member]
+            let last = link.deliveredProgress.members[delta.member]
             let reached = max(
                 log.contiguous, last?.instance == log.instance ? last?.version ?? .zero : .zero)
             // A range that leaves a gap follows one that was refused.
             guard delta.from <= reached else { return }
             let said = max(reached, min(delta.upTo, log.newest))
-            link.brought.members[delta.member] =
+            link.deliveredProgress.members[delta.member] =
                 said > log.contiguous ? Progress(instance: log.instance, version: said) : nil
         }
     }
 
     /// Makes every link request all missing entries again, because some were not accepted.
-    mutating func forgetBrought() {
-        for id in links.keys { links[id]?.brought = Digest() }  // order-free: each on its own
+    mutating func resetDeliveredProgress() {
+        // order-free: each on its own
+        for id in links.keys { links[id]?.deliveredProgress = Digest() }
     }
 
     mutating func sendsDigest(on id: LinkID, at now: Moment) -> Bool {
@@ -176,7 +179,7 @@ public struct LinkTable: Hashable, Sendable {
     mutating func oweDigest(on id: LinkID) { digestsOwed.insert(id) }
 
     /// Lifts the digest rate limit on a link that delivered new entries, to fetch the rest at once.
-    mutating func goesOn(on id: LinkID) { links[id]?.lastDigest = nil }
+    mutating func resetDigestRateLimit(on id: LinkID) { links[id]?.lastDigest = nil }
 
     /// Returns whether to send the peer all entries of the members for which its content differs.
     mutating func startsComparison(on id: LinkID, at now: Moment) -> Bool {

@@ -5,24 +5,24 @@ public struct Inbox: Hashable, Sendable {
     /// Losses that the editor has not seen.
     public private(set) var notices: [StampID: Notice] = [:]
     /// Answers that the editor has not seen, by the ask's stamp.
-    public private(set) var answers: [LamportStamp: HeardAnswer] = [:]
+    public private(set) var answers: [LamportStamp: ReceivedAnswer] = [:]
     /// Facts about this member that the editor has seen.
     private(set) var seenFacts: Set<FactID> = []
 
-    init(notices: [Notice] = [], answers: [HeardAnswer] = [], seenFacts: [FactID] = []) {
+    init(notices: [Notice] = [], answers: [ReceivedAnswer] = [], seenFacts: [FactID] = []) {
         self.seenFacts = Set(seenFacts)
         for notice in notices { self.notices[notice.claim] = notice }
         for heard in answers { self.answers[heard.answer.ask] = heard }
     }
 
-    mutating func keep(_ notice: Notice) { Self.keep(notice, as: notice.claim, in: &notices) }
+    mutating func store(_ notice: Notice) { Self.store(notice, as: notice.claim, in: &notices) }
 
-    mutating func keep(_ heard: HeardAnswer) {
-        Self.keep(heard, as: heard.answer.ask, in: &answers)
+    mutating func store(_ heard: ReceivedAnswer) {
+        Self.store(heard, as: heard.answer.ask, in: &answers)
     }
 
     /// Stores a notice. At the limit, the oldest is dropped.
-    private static func keep<ID: Hashable & Comparable, News>(
+    private static func store<ID: Hashable & Comparable, News>(
         _ news: News, as id: ID, in kept: inout [ID: News]
     ) {
         if kept.count >= NewsroomLimits.notices, let oldest = kept.keys.min() {
@@ -31,11 +31,13 @@ public struct Inbox: Hashable, Sendable {
         kept[id] = news
     }
 
-    mutating func see(lossOf claim: StampID) -> Bool { notices.removeValue(forKey: claim) != nil }
+    mutating func markSeen(lossOf claim: StampID) -> Bool {
+        notices.removeValue(forKey: claim) != nil
+    }
 
-    mutating func see(_ fact: FactID) { seenFacts.insert(fact) }
+    mutating func markSeen(_ fact: FactID) { seenFacts.insert(fact) }
 
-    mutating func see(answerTo ask: LamportStamp) -> Bool {
+    mutating func markSeen(answerTo ask: LamportStamp) -> Bool {
         answers.removeValue(forKey: ask) != nil
     }
 }

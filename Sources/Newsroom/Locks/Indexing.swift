@@ -12,7 +12,7 @@ extension NewsroomState {
         // order-free: wait requests are independent, and claims are sorted
         for key in changed {
             if case .wish(let article) = key {
-                var wish: Wish?
+                var wish: WaitEntry?
                 if case .wish(let held) = replica.entry(member, key)?.payload.body { wish = held }
                 waitQueue.note(wish, of: member, for: article)
                 out.touched.insert(article)
@@ -42,7 +42,7 @@ extension NewsroomState {
             // The original then follows shortly, and in between no event should be emitted and the
             // article should not move. A real release is always explicit.
             let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
-            lockTable.follow(isOthers == true ? lock : nil, of: article, at: moment)
+            lockTable.track(isOthers == true ? lock : nil, of: article, at: moment)
             lockTable.forgetAcks(of: article)
             indexPending(article, of: member, &out)
             out.touched.insert(article)

@@ -9,7 +9,7 @@ extension NewsroomState {
         }
         if answerOwnPending(article, details, &out) { return }
         switch availability(of: article, for: details, offline: offline, out.rules) {
-        case .free(let names): stake(article, details, naming: names, &out)
+        case .free(let names): createClaim(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
         case .held, .kept: preconditionFailure("a held or reserved article is refused above")
         }
@@ -35,7 +35,7 @@ extension NewsroomState {
     }
 
     mutating func take(
-        _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ insistence: Insistence,
+        _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ insistence: TakeoverMode,
         _ out: inout Outbox
     ) {
         if answerOwnPending(article, details, &out) { return }
@@ -46,18 +46,20 @@ extension NewsroomState {
         }
         guard let lock = lockTable.lock(of: article) else {
             let last = lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? []
-            return stake(article, details, naming: last, &out)
+            return createClaim(article, details, naming: last, &out)
         }
         if lock.member == member {
             join(lock, details, &out)
-        } else if isOutOfReach(lock.member) && !offline && !goesOn(from: lock, details) {
+        } else if isOutOfReach(lock.member) && !offline
+            && !continuesOnThisDevice(from: lock, details)
+        {
             out.answer(.refused(lock, .cutOff))
         } else if let reason = objection(to: details, taking: lock, insistence) {
             out.answer(.refused(lock, reason))
         } else if !awaitYield(of: lock, details, offline: offline, insistence, &out) {
             var details = details
             details.isTakeover = true
-            stake(article, details, naming: [lock.id], &out)
+            createClaim(article, details, naming: [lock.id], &out)
         }
     }
 
@@ -67,14 +69,14 @@ extension NewsroomState {
             return out.answer(.free)
         }
         guard lock.member == member else { return out.answer(.refused(lock, .heldByOther)) }
-        giveUp(lock, saved: revision, note: note, isAnswered: true, &out)
+        releaseOwnClaim(lock, saved: revision, note: note, isAnswered: true, &out)
         // Releasing a pending claim also leaves the line.
         leaveLine(article, &out)
     }
 
     /// Releases this member's claim at its editor's request or at the end of its session. The
     /// article is offered to `heir`, or else to the first member in line.
-    mutating func giveUp(
+    mutating func releaseOwnClaim(
         _ mine: Claim, to heir: Offer? = nil, saved name: Text? = nil, note: Text? = nil,
         isAnswered: Bool = false, _ out: inout Outbox
     ) {
@@ -101,7 +103,7 @@ extension NewsroomState {
     /// Creates a claim, for a request or because it is this member's turn. The reply comes first,
     /// then the broadcast, then the disk write. Desk and title belong to the article, so they carry
     /// over unless the claimant supplies new ones.
-    mutating func stake(
+    mutating func createClaim(
         _ article: ArticleID, _ details: ClaimDetails, naming named: [StampID],
         _ out: inout Outbox
     ) {
@@ -123,7 +125,7 @@ extension NewsroomState {
             || last.map { $0.isHeld && $0.member != member && !isOrphaned($0) } ?? false
         let names = out.rules.names(self, article, named)
         workplace.own(article, in: details.session)
-        closeFulfilledWish(for: article, &out)
+        withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
         claim.handover = last.flatMap(handover(after:))
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
@@ -132,8 +134,8 @@ extension NewsroomState {
         verification.beginTenure(of: article, at: moment)
         workingCopies[article] = nil
         noteWorkingCopy(details.revision, of: article)
-        answerStake(claim, &out)
-        keep(claim, entry, &out)
+        answerNewClaim(claim, &out)
+        commitClaim(claim, entry, &out)
     }
 
     /// Returns the next claim of an article, with a new stamp and a term above every known or
@@ -165,7 +167,7 @@ extension NewsroomState {
     /// Publishes and persists this member's new claim, and promises it if the usual ack rules
     /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
     /// broadcast.
-    private mutating func keep(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
+    private mutating func commitClaim(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
         let owners = workplace.claimOwners[claim.article].map {
             Record.claimOwners(claim.article, $0)
         }
@@ -232,7 +234,7 @@ extension NewsroomState {
         (again.changes, again.yielded) = (mine.changes, mine.yielded)
         (again.handover, again.takesBack) = (mine.handover, mine.takesBack)
         let entry = write(.claim(again), .claim(article), stamp: again.id.lamport, &out)
-        keep(again, entry, &out)
+        commitClaim(again, entry, &out)
     }
 
     /// Releases a claim that this member has lost, and notifies the editor.

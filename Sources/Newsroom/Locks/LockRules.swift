@@ -13,9 +13,9 @@ public struct LockRules: Sendable {
     package var settle: @Sendable (Claim, [Contender]) -> Settlement
     /// Returns the claims that a new claim supersedes, given those that its caller named.
     let names: @Sendable (NewsroomState, ArticleID, [StampID]) -> [StampID]
-    package var judge: @Sendable (NewsroomState, Claim, Configuration?) -> Judgement
+    package var judge: @Sendable (NewsroomState, Claim, Configuration?) -> AckDecision
     /// Whether changes to a member's own claims are sent only after they are durable.
-    package var isWordHeldBack: Bool
+    package var persistsClaimsBeforeSending: Bool
     let acknowledge: @Sendable (inout NewsroomState, ArticleID, inout Outbox) -> Void
 
     /// Returns whether an ack was given under this node's current roster or voter configuration.
@@ -56,7 +56,7 @@ public struct LockRules: Sendable {
     /// Whether a waiting member claims the article when its turn comes.
     package var takesTurns = true
     /// Whether a waiting member that has just started learns the current holder before it claims.
-    package var hearsBeforeItsTurn = true
+    package var syncsBeforeTakingTurn = true
     /// Returns whether a claim ends when a session closes, given the remaining owners and whether
     /// that session was the newest.
     package var endsClaim: @Sendable (ClaimOwners, Bool) -> Bool = { owners, _ in owners.isEmpty }
@@ -81,14 +81,14 @@ extension AdvisoryPolicy {
             state.lockTable.promises[claim.article]?[claim.term] == nil
                 ? .acknowledge : .refuse(Obstacles(claims: [], isOutranked: true))
         },
-        isWordHeldBack: false, acknowledge: { $0.oweAck(of: $1, &$2) })
+        persistsClaimsBeforeSending: false, acknowledge: { $0.queueAck(of: $1, &$2) })
 }
 
 extension QuorumPolicy {
     /// A claim is pending until a majority has promised it.
     static let rules = LockRules(
         needsMajority: true, counting: certified, deciding: { deciding($0) }, pending: pending,
-        settle: { settle($0, among: $1) }, names: { $0.namedUnderQuorum($1, $2) },
-        judge: { $0.judge($1, under: $2) }, isWordHeldBack: true,
+        settle: { settle($0, among: $1) }, names: { $0.supersededUnderQuorum($1, $2) },
+        judge: { $0.judge($1, under: $2) }, persistsClaimsBeforeSending: true,
         acknowledge: { $0.judgePending($1, &$2) })
 }

@@ -13,14 +13,14 @@ public struct LockTable: Hashable, Sendable {
     /// The other members' locks that this member has acknowledged (`advisory` policy).
     private var givenAcks: [ArticleID: GivenAck] = [:]
     /// The articles with a queued ack.
-    private var owedAcks: Set<ArticleID> = []
+    private var queuedAcks: Set<ArticleID> = []
     /// The acks received for pending claims, by article and claimant (`quorum` policy).
     public private(set) var pendingTallies: [ArticleID: [MemberID: AckTally]] = [:]
     /// The retry state of this member's pending claims (`quorum` policy).
-    public private(set) var attempts: [ArticleID: Attempt] = [:]
+    public private(set) var attempts: [ArticleID: ClaimAttempt] = [:]
     /// The highest stamp or term of any claim that this member has forgotten.
     private(set) var forgotten = LamportStamp.zero
-    private(set) var keeping = Keeping()
+    private(set) var retentionPolicy = RetentionPolicy()
     /// When this member released each claim in this run, for collection after the horizon.
     private(set) var releases: [ArticleID: Moment] = [:]
     private(set) var lastCollection: Moment?
@@ -35,7 +35,7 @@ public struct LockTable: Hashable, Sendable {
 
     /// Returns whether the quota allows another promise to a member.
     func hasRoom(forPromiseTo member: MemberID) -> Bool {
-        promisesTo[member] ?? 0 < NewsroomLimits.promisesToOne
+        promisesTo[member] ?? 0 < NewsroomLimits.promisesPerClaimant
     }
 
     func lock(of article: ArticleID) -> Claim? { contests[article]?.lock?.claim }
@@ -53,7 +53,7 @@ public struct LockTable: Hashable, Sendable {
     }
 
     /// Records whether another member's lock has vanished after a change to the article's claims.
-    mutating func follow(_ lock: Claim?, of article: ArticleID, at moment: Moment) {
+    mutating func track(_ lock: Claim?, of article: ArticleID, at moment: Moment) {
         if contests[article]?.lock != nil {
             vanished[article] = nil
         } else if let known = vanished[article] {
@@ -123,19 +123,19 @@ public struct LockTable: Hashable, Sendable {
     }
 
     /// Queues an ack unless it was already sent. Returns true if it starts a new batch.
-    mutating func owe(_ ack: GivenAck, of article: ArticleID) -> Bool {
+    mutating func queueAck(_ ack: GivenAck, of article: ArticleID) -> Bool {
         guard givenAcks[article] != ack else { return false }
-        let isFirst = owedAcks.isEmpty
-        owedAcks.insert(article)
+        let isFirst = queuedAcks.isEmpty
+        queuedAcks.insert(article)
         return isFirst
     }
 
-    mutating func give(_ ack: GivenAck, of article: ArticleID) { givenAcks[article] = ack }
+    mutating func recordSentAck(_ ack: GivenAck, of article: ArticleID) { givenAcks[article] = ack }
 
     /// Empties the ack queue and returns its articles, sorted.
-    mutating func takeOwed() -> [ArticleID] {
-        defer { owedAcks = [] }
-        return owedAcks.sorted()
+    mutating func takeQueuedAcks() -> [ArticleID] {
+        defer { queuedAcks = [] }
+        return queuedAcks.sorted()
     }
 
     /// Forgets the acks sent for the unestablished locks of `holder`, or all sent acks if it is
@@ -179,7 +179,7 @@ public struct LockTable: Hashable, Sendable {
 
     /// Starts or continues the tally for a member's newly written pending claim, or removes the
     /// tally if `claim` is nil.
-    mutating func followPending(_ claim: Claim?, of claimant: MemberID, for article: ArticleID) {
+    mutating func trackPending(_ claim: Claim?, of claimant: MemberID, for article: ArticleID) {
         let held = pendingTallies[article]?[claimant]
         guard claim != nil || held != nil else { return }
         var tally = claim.map { held?.claim == $0.id ? held : AckTally(claim: $0.id) } ?? nil
@@ -208,7 +208,9 @@ public struct LockTable: Hashable, Sendable {
         }
     }
 
-    mutating func follow(_ attempt: Attempt, for article: ArticleID) { attempts[article] = attempt }
+    mutating func track(_ attempt: ClaimAttempt, for article: ArticleID) {
+        attempts[article] = attempt
+    }
 
     mutating func hold(_ request: RequestID, for article: ArticleID) {
         attempts[article]?.request = request
@@ -227,10 +229,10 @@ public struct LockTable: Hashable, Sendable {
 
     mutating func forgetReleases() { releases = [:] }
 
-    mutating func keep(_ keeping: Keeping) { self.keeping = keeping }
+    mutating func setRetentionPolicy(_ keeping: RetentionPolicy) { self.retentionPolicy = keeping }
 
     /// Whether too many articles without claims still have promises.
-    var hasManyPromises: Bool { promises.count - contests.count > keeping.promises }
+    var hasManyPromises: Bool { promises.count - contests.count > retentionPolicy.promises }
 
     mutating func collect(at moment: Moment) { lastCollection = moment }
 

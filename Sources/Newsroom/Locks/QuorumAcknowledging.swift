@@ -33,7 +33,7 @@ extension NewsroomState {
         }
     }
 
-    func judge(_ claim: Claim, under configuration: Configuration?) -> Judgement {
+    func judge(_ claim: Claim, under configuration: Configuration?) -> AckDecision {
         guard let configuration else {
             return .refuse(Obstacles(claims: [], isOutranked: false))
         }
@@ -41,20 +41,20 @@ extension NewsroomState {
             claim, under: configuration, promises: lockTable.promises[claim.article] ?? [:],
             forgotten: lockTable.forgotten,
             contenders: lockTable.contests[claim.article]?.contenders ?? [:],
-            heardUpTo: heardUpTo, isHere: isHere)
+            heardUpTo: syncedStamp, isHere: isHere)
     }
 
     /// Returns whether this member's promise to a claim is valid as an ack now. The promise may
     /// date from an earlier configuration, or from before this member knew the open claims that
     /// bind the current one.
-    func counts(_ claim: Claim) -> Bool {
+    func isPromiseValidAck(_ claim: Claim) -> Bool {
         guard let configuration = votingConfiguration, configuration.isAboveFloor(claim) else {
             return false
         }
         let contenders = lockTable.contests[claim.article]?.contenders ?? [:]
         return configuration.open(for: claim.article).allSatisfy { open in
             open.member == claim.member || claim.supersedes.contains(open)
-                || QuorumPolicy.isEnded(open, contenders, heardUpTo)
+                || QuorumPolicy.isEnded(open, contenders, syncedStamp)
         }
     }
 
@@ -64,7 +64,7 @@ extension NewsroomState {
     /// beacon proves that no write beyond its version has a stamp at or below the beacon's. A
     /// member restored from an old disk therefore implicitly ends the claims that it no longer
     /// knows.
-    func heardUpTo(_ other: MemberID) -> LamportStamp {
+    func syncedStamp(_ other: MemberID) -> LamportStamp {
         // All claims of a former member are void.
         guard roster.includes(other) else { return .max }
         guard let log = replica.namespaces[other]?.current else { return .zero }
@@ -83,7 +83,7 @@ extension NewsroomState {
     /// Produces the ack for a promise. The ack of this member's own claim counts only once the
     /// promise is durable, as the promises loaded at startup are.
     private mutating func giveAck(_ claim: Claim, _ out: inout Outbox) {
-        guard roster.includes(member), counts(claim) else { return }
+        guard roster.includes(member), isPromiseValidAck(claim) else { return }
         if claim.member != member {
             out.acks.append(makeAck(claim, out.signing))
         } else if isPromiseWritten(claim, out) {
@@ -92,7 +92,7 @@ extension NewsroomState {
     }
 
     private func isPromiseWritten(_ claim: Claim, _ out: Outbox) -> Bool {
-        gate.hasWrittenOwnWord
+        gate.areOwnClaimsDurable
             && !out.records.contains(.promise(claim.article, claim.term, claim.id))
     }
 
@@ -101,7 +101,7 @@ extension NewsroomState {
         // Certified claims first, then competing claims by descending term.
         let newest = contenders.values.filter { $0.claim.member != claim.member }.sorted {
             $0.isEstablished != $1.isEstablished
-                ? $0.isEstablished : QuorumPolicy.goesBefore($0.claim, $1.claim)
+                ? $0.isEstablished : QuorumPolicy.takesPrecedence($0.claim, $1.claim)
         }
         let entries = newest.prefix(NewsroomLimits.refusalEntries).compactMap {
             replica.entry($0.claim.member, .claim(claim.article))
@@ -142,16 +142,16 @@ extension NewsroomState {
         // Refusals are unsigned, so the stamp is attributed to the link's peer. A multicast refusal
         // has no verified sender; the refuser's next beacon delivers its clock instead.
         if let teller = source.flatMap({ linkTable.links[$0]?.member }) {
-            hear(refusal.lamport, from: teller, under: out.rules)
+            advanceClock(refusal.lamport, from: teller, under: out.rules)
         }
         receive(refusal.entries, on: source, &out)
         // Continue only if the claim is still pending after merging the refuser's entries.
         guard ownPending(article)?.id == refusal.claim, var attempt = lockTable.attempts[article]
         else { return }
-        attempt.heed(refusal.obstacles)
+        attempt.addObstacles(refusal.obstacles)
         // An honest member's term never exceeds its clock.
         attempt.term = max(attempt.term, min(refusal.term, Term(clamping: clock.now.value)))
         attempt.next = min(attempt.next, moment + attemptPause(round: attempt.round))
-        lockTable.follow(attempt, for: article)
+        lockTable.track(attempt, for: article)
     }
 }

@@ -25,7 +25,7 @@ extension NewsroomState {
 
     /// Answers the request for a newly created claim. A sole voter defers the reply until its own
     /// promise is durable.
-    mutating func answerStake(_ claim: Claim, _ out: inout Outbox) {
+    mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
         if !needsMajority {
             out.answer(.held(claim))
         } else if facts.voters.current?.configuration.voters != [member] {
@@ -37,7 +37,7 @@ extension NewsroomState {
 
     /// Returns the claims that a new claim supersedes: those in `named`, those superseded by this
     /// member's last certified claim, and those of members gone for the grace period.
-    func namedUnderQuorum(_ article: ArticleID, _ named: [StampID]) -> [StampID] {
+    func supersededUnderQuorum(_ article: ArticleID, _ named: [StampID]) -> [StampID] {
         guard let contest = lockTable.contests[article] else { return named }
         var names = named
         if let last = contest.contenders[member], last.isEstablished || last.isPastEstablished {
@@ -57,7 +57,7 @@ extension NewsroomState {
         guard needsMajority, let contest = lockTable.contests[article],
             let last = contest.contenders[member], last.isEstablished || last.isPastEstablished,
             last.claim.supersedes.contains(where: {
-                !QuorumPolicy.isEnded($0, contest.contenders, heardUpTo)
+                !QuorumPolicy.isEnded($0, contest.contenders, syncedStamp)
             })
         else { return nil }
         let certified = last.claim.certified
@@ -75,7 +75,7 @@ extension NewsroomState {
     /// Updates the tally for a member's claim and, for this member's claim, the retry state.
     mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {
         let claim = pendingClaim(article, of: claimant)
-        lockTable.followPending(claim, of: claimant, for: article)
+        lockTable.trackPending(claim, of: claimant, for: article)
         guard let claim else {
             guard claimant == member, let request = lockTable.endAttempt(for: article) else {
                 return
@@ -86,15 +86,15 @@ extension NewsroomState {
         out.asking.insert(claim.id)
         guard claimant == member, lockTable.attempts[article]?.claim != claim.id else { return }
         let next = moment + attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
-        var attempt = lockTable.attempts[article] ?? Attempt(claim: claim.id, next: next)
+        var attempt = lockTable.attempts[article] ?? ClaimAttempt(claim: claim.id, next: next)
         // Keep the obstacles of the previous claim, which may still apply.
         (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
-        lockTable.follow(attempt, for: article)
+        lockTable.track(attempt, for: article)
     }
 
     /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
     /// acks again.
-    mutating func pursue(_ out: inout Outbox) {
+    mutating func retryPendingClaims(_ out: inout Outbox) {
         guard !isCloned(member) else { return }
         for article in lockTable.attempts.keys.sorted() {
             guard var attempt = lockTable.attempts[article], moment >= attempt.next,
@@ -110,10 +110,10 @@ extension NewsroomState {
             if let request = attempt.request { out.add(.answer(request, .pending(mine))) }
             attempt.request = nil
             let judgement = out.rules.judge(self, mine, votingConfiguration)
-            if case .refuse(let obstacles) = judgement { attempt.heed(obstacles) }
+            if case .refuse(let obstacles) = judgement { attempt.addObstacles(obstacles) }
             attempt.round += 1
             attempt.next = moment + attemptPause(round: attempt.round)
-            lockTable.follow(attempt, for: article)
+            lockTable.track(attempt, for: article)
             // Supersede the claims of members gone for the grace period, who cannot end them. Live
             // members end their own.
             // order-free: sorted

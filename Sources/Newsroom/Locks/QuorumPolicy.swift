@@ -1,7 +1,7 @@
 public import Replication
 
 /// A voter's decision on a request to acknowledge a claim.
-public enum Judgement: Hashable, Sendable {
+public enum AckDecision: Hashable, Sendable {
     /// The voter may promise and acknowledge the claim.
     case acknowledge
     /// The voter must refuse, for these reasons.
@@ -59,8 +59,8 @@ public enum QuorumPolicy {
             if isUnnamed || decider.term >= mine.term { return .withdraw(to: decider, .outvoted) }
         }
         let rivals = contenders.map(\.self).filter { $0.claim.member != mine.member }
-        let winner = rivals.filter { isPending($0) && goesBefore($0.claim, mine) }
-            .min { goesBefore($0.claim, $1.claim) }
+        let winner = rivals.filter { isPending($0) && takesPrecedence($0.claim, mine) }
+            .min { takesPrecedence($0.claim, $1.claim) }
         if let winner { return .withdraw(to: winner.claim, .outvoted) }
         // The votes for this term may be split so that nobody wins it, so move to the next term. At
         // the maximum term there is no next one.
@@ -88,7 +88,7 @@ public enum QuorumPolicy {
         forgotten: LamportStamp = .zero, contenders: [MemberID: Contender],
         heardUpTo: (MemberID) -> LamportStamp,
         isHere: (MemberID) -> Bool = { _ in false }
-    ) -> Judgement {
+    ) -> AckDecision {
         // order-free: any of them
         let outranksNot = promises.contains { term, promised in
             promised != claim.id && (term >= claim.term || promised.lamport >= claim.id.lamport)
@@ -121,7 +121,7 @@ public enum QuorumPolicy {
 
     /// Returns the held claims without a certificate, in order of precedence.
     static func pending(_ contenders: [Contender]) -> [Claim] {
-        contenders.filter(isPending).map(\.claim).sorted(by: goesBefore)
+        contenders.filter(isPending).map(\.claim).sorted(by: takesPrecedence)
     }
 
     /// Returns a contender's certified claim: the claim itself or its past claim.
@@ -133,7 +133,7 @@ public enum QuorumPolicy {
 
     /// Returns whether `first` takes precedence among pending claims: the higher term wins, then
     /// the lower id.
-    public static func goesBefore(_ first: Claim, _ second: Claim) -> Bool {
+    public static func takesPrecedence(_ first: Claim, _ second: Claim) -> Bool {
         first.term != second.term ? first.term > second.term : first.id < second.id
     }
 

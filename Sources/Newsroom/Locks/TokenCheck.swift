@@ -22,11 +22,11 @@ public enum Verdict: Hashable, Sendable {
     /// Nobody holds the article.
     case free
     /// This node cannot verify the token. The lock is the last known one.
-    case unverified(LockView?, Doubt)
+    case unverified(LockView?, UnverifiedReason)
 }
 
 /// The reason why a node cannot verify a lock.
-public enum Doubt: Hashable, Sendable {
+public enum UnverifiedReason: Hashable, Sendable {
     /// The node has not received the claim yet.
     case unheardClaim
     /// Two machines run with this holder's key.
@@ -69,7 +69,7 @@ extension NewsroomState {
             shown.map { claim.id == $0 } ?? (claim.member == member)
         }
         if let lock, isMeant(lock.claim) {
-            if let doubt = doubt(about: lock.claim) { return .unverified(lock, doubt) }
+            if let doubt = unverifiedReason(about: lock.claim) { return .unverified(lock, doubt) }
             if lock.condition == .orphaned { return .orphaned(lock) }
             let last = status(ofCopy: copy, of: article).missedRevision
             return last.map { .staleCopy(lock, last: $0) } ?? .current(lock)
@@ -79,7 +79,8 @@ extension NewsroomState {
         }
         if let lock, shown?.lamport == lock.claim.id.lamport { return .otherClaim(lock) }
         if let shown, !hasHeard(of: shown, article) {
-            return .unverified(lock, lock.flatMap { doubt(about: $0.claim) } ?? .unheardClaim)
+            return .unverified(
+                lock, lock.flatMap { unverifiedReason(about: $0.claim) } ?? .unheardClaim)
         }
         return lock.map { .stale($0) } ?? .free
     }
@@ -98,7 +99,8 @@ extension NewsroomState {
         if let claim = matching.first { return check(article, claim, revision: copy) }
         let lock = lock(of: article)
         guard known.contains(where: { $0.lamport > token }) else {
-            return .unverified(lock, lock.flatMap { doubt(about: $0.claim) } ?? .unheardClaim)
+            return .unverified(
+                lock, lock.flatMap { unverifiedReason(about: $0.claim) } ?? .unheardClaim)
         }
         return lock.map { .stale($0) } ?? .free
     }
@@ -116,11 +118,11 @@ extension NewsroomState {
     /// stamp or later.
     private func hasHeard(of claim: StampID, _ article: ArticleID) -> Bool {
         let newest = lockTable.claim(of: article, by: claim.member)?.id
-        return newest.map { $0 >= claim } ?? false || heardUpTo(claim.member) >= claim.lamport
+        return newest.map { $0 >= claim } ?? false || syncedStamp(claim.member) >= claim.lamport
     }
 
     /// Returns the reason why this node cannot verify a lock; nil if it can.
-    public func doubt(about lock: Claim) -> Doubt? {
+    public func unverifiedReason(about lock: Claim) -> UnverifiedReason? {
         if isCloned(lock.member) { return .cloned(lock.member) }
         if let reason = connectivity.cutOffReason { return .cutOff(reason) }
         guard lock.member == member else { return isUnaccountedFor(lock.member) ? .lastKnown : nil }
@@ -134,10 +136,10 @@ extension NewsroomState {
     ///
     /// A node that no peer hears detects this within 7.4 s. Peers treat its locks as orphaned only
     /// after `goneAfter` plus `orphanGrace`.
-    var canVouch: Bool { connectivity.cutOffReason == nil }
+    var isConnectedOrAlone: Bool { connectivity.cutOffReason == nil }
 
     /// Whether this node can verify its own locks, apart from `unconfirmedArticles`.
-    var isTrusted: Bool { canVouch && !isMute && !isFarAhead && !isCloned(member) }
+    var isTrusted: Bool { isConnectedOrAlone && !isMute && !isFarAhead && !isCloned(member) }
 
     /// Whether a full disk prevents this node from sending messages. Its clock has followed the
     /// peers' stamps past its persisted ceiling, so it sends no beacons and peers consider it gone.

@@ -11,7 +11,7 @@ public struct Acquisition: Hashable, Sendable {
         /// Dispatch this command to the store, and continue with its reply.
         case ask(Command)
         /// Report progress; the request continues.
-        case tell(Reply)
+        case progress(Reply)
         /// Report the final result.
         case end(Reply)
     }
@@ -74,7 +74,7 @@ public struct Acquisition: Hashable, Sendable {
         let heard = question.flatMap { state.inbox.answers[$0.lamport] }
         if let heard, !heard.isExpiry {
             question = nil
-            return heard.answer.isNo ? .end(.heard(heard)) : .tell(.heard(heard))
+            return heard.answer.isRefusal ? .end(.heard(heard)) : .progress(.heard(heard))
         }
         let isLate = heard != nil || hasTimedOut || isPastDeadline(in: state)
         if let pending {
@@ -109,7 +109,8 @@ public struct Acquisition: Hashable, Sendable {
 
     /// Leaves the line, then reports the current holder. A node that has just woken up or started
     /// gets a few seconds to learn who that is.
-    private mutating func timeOut(reporting expiry: HeardAnswer?, in state: NewsroomState) -> Step?
+    private mutating func timeOut(reporting expiry: ReceivedAnswer?, in state: NewsroomState)
+        -> Step?
     {
         guard let timedOutAt else {
             timedOutAt = state.moment
@@ -126,7 +127,7 @@ public struct Acquisition: Hashable, Sendable {
     private mutating func change(to next: Stage, telling reply: Reply) -> Step? {
         guard stage != next else { return nil }
         stage = next
-        return .tell(reply)
+        return .progress(reply)
     }
 }
 

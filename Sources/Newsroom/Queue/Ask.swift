@@ -1,7 +1,7 @@
 public import Replication
 
 /// The parameters of a local request to ask a holder for an article.
-public struct Question: Hashable, Sendable, Codable {
+public struct AskParameters: Hashable, Sendable, Codable {
     /// A message for the holder.
     public let message: Text?
     /// The holder's time to answer, from `NewsroomLimits.minimumAskTimeout` to `maximumAskTimeout`.
@@ -12,7 +12,8 @@ public struct Question: Hashable, Sendable, Codable {
     /// Creates the parameters, clamping `within` to its limits.
     public init(message: Text?, within: Span, session: SessionID?) {
         self.message = message
-        self.within = min(max(within, NewsroomLimits.askAtLeast), NewsroomLimits.askWithin)
+        self.within = min(
+            max(within, NewsroomLimits.minimumAskTimeout), NewsroomLimits.maximumAskTimeout)
         self.session = session
     }
 }
@@ -35,18 +36,18 @@ public struct Ask: Hashable, Sendable, Codable {
 
     /// The holder's effective time to answer. It is always long enough to read the ask, regardless
     /// of the value that the asker's daemon sent.
-    var patience: Span { max(within, NewsroomLimits.askAtLeast) }
+    var answerTimeout: Span { max(within, NewsroomLimits.minimumAskTimeout) }
 
     /// How long the ask is valid: the holder's time to answer plus the asker's turn to claim.
     var lifetime: Span {
-        .milliseconds(patience.milliseconds + NewsroomLimits.offerTurn.milliseconds)
+        .milliseconds(answerTimeout.milliseconds + NewsroomLimits.offerTurn.milliseconds)
     }
 }
 
 /// A holder's response to an ask, other than handing over the article.
 public struct Answer: Hashable, Sendable, Codable {
     /// The kind of answer.
-    public enum Word: Hashable, Sendable, Codable {
+    public enum AnswerKind: Hashable, Sendable, Codable {
         /// The holder declined.
         case declined
         /// The holder did not answer, but is active.
@@ -62,17 +63,17 @@ public struct Answer: Hashable, Sendable, Codable {
     /// The stamp of the ask.
     public let ask: LamportStamp
     /// The kind of answer.
-    public let word: Word
+    public let word: AnswerKind
     /// A message for the asker.
     public let message: Text?
 
-    var isNo: Bool {
+    var isRefusal: Bool {
         if case .later = word { false } else { true }
     }
 
     /// Creates an answer.
     public init(
-        article: ArticleID, asker: MemberID, ask: LamportStamp, word: Word, message: Text?
+        article: ArticleID, asker: MemberID, ask: LamportStamp, word: AnswerKind, message: Text?
     ) {
         self.article = article
         self.asker = asker
@@ -83,7 +84,7 @@ public struct Answer: Hashable, Sendable, Codable {
 }
 
 /// An answer to this member's ask. It is announced once, and kept until the editor has seen it.
-public struct HeardAnswer: Hashable, Sendable, Codable {
+public struct ReceivedAnswer: Hashable, Sendable, Codable {
     /// The answer.
     public let answer: Answer
     /// The holder who answered; the asker itself if the request expired.
@@ -107,7 +108,7 @@ public struct HeardAnswer: Hashable, Sendable, Codable {
 }
 
 /// An ask as recorded by the holder's daemon.
-struct Asked: Hashable, Sendable {
+struct ReceivedAsk: Hashable, Sendable {
     let ask: Ask
     /// When this node received the ask. The time to answer is measured on this clock alone.
     let since: Moment

@@ -3,7 +3,7 @@ internal import Replication
 /// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
 /// holder's namespace. A gift is a release that names the next holder.
 extension NewsroomState {
-    mutating func ask(_ article: ArticleID, _ question: Question, _ out: inout Outbox) {
+    mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox) {
         if let mine = ownPending(article) { return out.answer(.pending(mine)) }
         if let rival = pendingRival(of: article) {
             return out.answer(.refused(rival, .pendingOther))
@@ -18,7 +18,7 @@ extension NewsroomState {
         case .held(let held, _): lock = held
         }
         guard waitQueue.hasRoom(forWish: article) else {
-            return out.answer(.full(limit: NewsroomLimits.wishes))
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         let stamp = clock.tick()
         let ask = Ask(lamport: stamp, message: question.message, within: question.within)
@@ -26,34 +26,34 @@ extension NewsroomState {
         var wait =
             waitQueue.waits[article]
             ?? Wait(
-                wish: Wish(article: article, lamport: stamp, member: member),
+                wish: WaitEntry(article: article, lamport: stamp, member: member),
                 session: question.session, isLasting: true, deadline: deadline)
         (wait.wish.ask, wait.askDeadline) = (ask, deadline)
         wait.extend(to: deadline)
-        keep(wait, stamp: stamp, &out)
+        storeWait(wait, stamp: stamp, &out)
         out.answer(.asked(lock))
     }
 
     /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
     /// leaves it after a refusal, but stays if the holder names a later time.
-    mutating func heedAnswer(about article: ArticleID, _ out: inout Outbox) {
+    mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
         guard var wait = waitQueue.waits[article], let ask = wait.wish.ask,
             let holder = lockTable.lock(of: article)?.member,
             let said = replica.entry(holder, .answer(article, member))?.payload.body,
             case .answer(let answer) = said, answer.ask == ask.lamport
         else { return }
-        let heard = HeardAnswer(answer: answer, by: holder, at: now.wall)
-        if answer.isNo && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
+        let heard = ReceivedAnswer(answer: answer, by: holder, at: now.wall)
+        if answer.isRefusal && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
         if case .later(let delay) = answer.word {
             let promised = now.wall.deadline(after: delay)
             wait.extend(to: promised.deadline(after: NewsroomLimits.laterGrace))
         }
         wait.closeAsk()
-        keep(wait, stamp: nil, having: heard, &out)
+        storeWait(wait, stamp: nil, having: heard, &out)
     }
 
-    mutating func hear(_ heard: HeardAnswer, _ out: inout Outbox) {
-        inbox.keep(heard)
+    mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
+        inbox.store(heard)
         out.write([.answerHeard(heard)])
         out.add(.notify(.answered(heard)), resting: .onAllWrites)
     }
@@ -70,7 +70,7 @@ extension NewsroomState {
 
     /// Answers an ask. If `word` is nil, gives the article to the asker.
     mutating func answer(
-        _ article: ArticleID, to asker: MemberID?, _ word: Answer.Word?, _ message: Text?,
+        _ article: ArticleID, to asker: MemberID?, _ word: Answer.AnswerKind?, _ message: Text?,
         _ out: inout Outbox
     ) {
         guard let lock = ownLock(of: article, &out) else { return }
@@ -84,14 +84,15 @@ extension NewsroomState {
         }
         guard let word else { return give(article, to: wish.member, note: message, &out) }
         guard waitQueue.hasRoom(forAnswerTo: wish) else {
-            return out.answer(.full(limit: NewsroomLimits.wishes))
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
-        say(word, message, to: wish, ask, &out)
+        publishAnswer(word, message, to: wish, ask, &out)
         out.answer(.answered(lock, to: wish.member))
     }
 
-    private mutating func say(
-        _ word: Answer.Word, _ message: Text?, to wish: Wish, _ ask: Ask, _ out: inout Outbox
+    private mutating func publishAnswer(
+        _ word: Answer.AnswerKind, _ message: Text?, to wish: WaitEntry, _ ask: Ask,
+        _ out: inout Outbox
     ) {
         let answer = Answer(
             article: wish.article, asker: wish.member, ask: ask.lamport, word: word,
@@ -102,14 +103,14 @@ extension NewsroomState {
     }
 
     mutating func write(_ answer: Answer, _ out: inout Outbox) -> NewsroomEntry {
-        waitQueue.spend(answer, at: moment)
+        waitQueue.markObsolete(answer, at: moment)
         return write(.answer(answer), .answer(answer.article, answer.asker), &out)
     }
 
-    mutating func forgetHeardAnswers(about article: ArticleID, _ out: inout Outbox) {
+    mutating func forgetDeliveredAnswers(about article: ArticleID, _ out: inout Outbox) {
         guard let given = waitQueue.ownAnswers[article] else { return }
         let isMine = lockTable.lock(of: article)?.member == member
-        let useless = given.filter { !isMine || isHeard($0.value) }.keys.sorted()
+        let useless = given.filter { !isMine || isAnswerDelivered($0.value) }.keys.sorted()
         guard !useless.isEmpty else { return }
         waitQueue.forgetAnswers(about: article, to: useless)
         out.write(useless.map { .forgetOwnAnswer(article, $0) })
@@ -118,7 +119,7 @@ extension NewsroomState {
     /// Returns whether the asker has received an answer: a later write of its wait request no
     /// longer has that ask. False if the request is missing here, or only an older write has
     /// arrived.
-    private func isHeard(_ answer: Answer) -> Bool {
+    private func isAnswerDelivered(_ answer: Answer) -> Bool {
         guard roster.includes(answer.asker) else { return true }
         guard waitQueue.lines[answer.article]?[answer.asker]?.ask?.lamport != answer.ask,
             let entry = replica.entry(answer.asker, .wish(answer.article))
@@ -127,7 +128,7 @@ extension NewsroomState {
     }
 
     /// Returns the wait requests with unanswered asks for this member's article, in line order.
-    public func openAsks(about article: ArticleID) -> [Wish] {
+    public func openAsks(about article: ArticleID) -> [WaitEntry] {
         line(of: article).filter { wish in
             guard let ask = wish.ask else { return false }
             guard
@@ -139,24 +140,25 @@ extension NewsroomState {
     }
 
     /// The asks that this member's editor has not answered yet.
-    public var openQuestions: [Wish] { waitQueue.asked.keys.sorted().flatMap(openAsks) }
+    public var allOpenAsks: [WaitEntry] { waitQueue.asked.keys.sorted().flatMap(openAsks) }
 
     /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
-    public func timeLeft(for wish: Wish) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
+    public func timeLeft(for wish: WaitEntry) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
 
-    mutating func hearAsks(about article: ArticleID, _ out: inout Outbox) {
+    mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {
         let isMine = lockTable.lock(of: article)?.member == member
         let wishes = isMine ? openAsks(about: article) : []
         let absent = isMine ? detector.lapsed : []
-        for wish in waitQueue.hear(wishes, about: article, absent: absent, at: moment) {
+        for wish in waitQueue.recordAsks(wishes, about: article, absent: absent, at: moment) {
             out.add(.notify(.asked(wish)))
         }
     }
 
     /// Answers overdue asks automatically. A holder who may be active keeps the article, by the
     /// same rule that protects against a take-over. An idle holder hands it over.
-    mutating func answerInTime(_ out: inout Outbox) {
-        guard !waitQueue.asked.isEmpty, detector.isVerified, canVouch, isHeeded else { return }
+    mutating func answerOverdueAsks(_ out: inout Outbox) {
+        guard !waitQueue.asked.isEmpty, detector.isVerified, isConnectedOrAlone, isCurrentInstance
+        else { return }
         for (wish, question) in waitQueue.overdue(at: moment) {
             guard detector.peers[wish.member].map({ $0.status != .gone }) ?? false,
                 !isAbsent(wish.member), hasAllWrites(of: wish.member),
@@ -171,7 +173,7 @@ extension NewsroomState {
                 || moment - workplace.lastActivity < NewsroomLimits.activeFor
             {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
-                say(.busy, nil, to: wish, question.ask, &out)
+                publishAnswer(.busy, nil, to: wish, question.ask, &out)
             } else if lock.isUnsaved {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
                 beginYield(of: lock, to: wish.member, then: .unansweredAsk(wish), &out)
@@ -182,19 +184,19 @@ extension NewsroomState {
     }
 
     /// Ends an unanswered ask after its yield: the article goes to the asker only if it is saved.
-    mutating func concludeAsk(_ wish: Wish, _ out: inout Outbox) {
+    mutating func concludeAsk(_ wish: WaitEntry, _ out: inout Outbox) {
         guard let lock = lockTable.lock(of: wish.article), lock.member == member,
             let ask = wish.ask,
-            openAsks(about: wish.article).contains(wish), detector.isVerified, canVouch
+            openAsks(about: wish.article).contains(wish), detector.isVerified, isConnectedOrAlone
         else { return }
         if lock.changes?.state.isUnsaved == false {
             surrender(lock, to: wish, &out)
         } else if waitQueue.hasRoom(forAnswerTo: wish) {
-            say(.busy, nil, to: wish, ask, &out)
+            publishAnswer(.busy, nil, to: wish, ask, &out)
         }
     }
 
-    private mutating func surrender(_ lock: Claim, to wish: Wish, _ out: inout Outbox) {
+    private mutating func surrender(_ lock: Claim, to wish: WaitEntry, _ out: inout Outbox) {
         let offer = Offer(to: wish.member, wish: wish.lamport)
         lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
     }

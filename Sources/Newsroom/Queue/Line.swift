@@ -4,7 +4,7 @@ public import Replication
 extension NewsroomState {
     /// Returns an article's line, sorted by stamp and member id. A member that has been gone for
     /// the grace period is skipped, and regains its place when it returns.
-    public func line(of article: ArticleID) -> [Wish] {
+    public func line(of article: ArticleID) -> [WaitEntry] {
         let holder = lockTable.lock(of: article)?.member
         return waitQueue.line(of: article) {
             $0.member != holder && roster.includes($0.member) && !isAbsent($0.member)
@@ -14,7 +14,7 @@ extension NewsroomState {
 
     /// Returns whether a wait request's member has since claimed the article, with a later stamp. A
     /// pending claim does not fulfil a request.
-    func isFulfilled(_ wish: Wish) -> Bool {
+    func isFulfilled(_ wish: WaitEntry) -> Bool {
         lockTable.contests[wish.article]?.contenders[wish.member]
             .flatMap(policy.rules.counting).map { $0.claim.id.lamport > wish.lamport } ?? false
     }
@@ -33,13 +33,13 @@ extension NewsroomState {
             vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
         }
         guard let vacancy else { return nil }
-        let offer = vacancy.offer.flatMap { stands($0, article) ? $0 : nil }
+        let offer = vacancy.offer.flatMap { isOfferValid($0, article) ? $0 : nil }
         return vacancy.heir(by: offer, then: line(of: article), at: moment)
     }
 
     /// Returns whether an offer is still valid: its recipient is a member, is not gone, and has not
     /// withdrawn its wait request. If that request has not arrived yet, the offer is trusted.
-    private func stands(_ offer: Offer, _ article: ArticleID) -> Bool {
+    private func isOfferValid(_ offer: Offer, _ article: ArticleID) -> Bool {
         // Just after a restart, a member can be heard before its entries are synced.
         guard roster.includes(offer.member), !isAbsent(offer.member) || isHere(offer.member) else {
             return false
@@ -78,7 +78,8 @@ extension NewsroomState {
         }
         if lock.member == member { return .mine(lock) }
         let isDirect =
-            offline && isOutOfReach(lock.member) || details.map { goesOn(from: lock, $0) } == true
+            offline && isOutOfReach(lock.member)
+            || details.map { continuesOnThisDevice(from: lock, $0) } == true
         guard isDirect || isOrphaned(lock) else {
             return .held(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }

@@ -21,40 +21,41 @@ extension NewsroomState {
         }
         // If the wait predates this daemon's start, the current holder may not be known yet.
         let isUnknown =
-            waitQueue.waits[article] != nil && !detector.isVerified && out.rules.hearsBeforeItsTurn
+            waitQueue.waits[article] != nil && !detector.isVerified
+            && out.rules.syncsBeforeTakingTurn
         if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
-            return stake(article, claiming, naming: names, &out)
+            return createClaim(article, claiming, naming: names, &out)
         }
         guard waitQueue.hasRoom(forWish: article) else {
-            return out.answer(.full(limit: NewsroomLimits.wishes))
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         // Reuse an existing wait request, so that a reconnecting program keeps its place.
         let wish =
             waitQueue.waits[article]?.wish
-            ?? Wish(
+            ?? WaitEntry(
                 article: article, lamport: clock.tick(), member: member, desk: details.desk,
                 title: details.title, note: details.note)
         let wait = Wait(
             wish: wish, session: details.session, isLasting: isLasting,
             deadline: details.waitDeadline, askDeadline: waitQueue.waits[article]?.askDeadline)
-        keep(wait, stamp: wish.lamport, &out)
+        storeWait(wait, stamp: wish.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
     }
 
     /// Publishes this member's wait request if it has changed, and persists the wait together with
     /// the answer that changed it.
-    mutating func keep(
-        _ wait: Wait, stamp: LamportStamp?, having heard: HeardAnswer? = nil, _ out: inout Outbox
+    mutating func storeWait(
+        _ wait: Wait, stamp: LamportStamp?, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
     ) {
         let article = wait.wish.article
-        let before = waitQueue.keep(wait)
+        let before = waitQueue.store(wait)
         guard before != wait else { return }
         if before?.wish != wait.wish {
             let entry = write(.wish(wait.wish), .wish(article), stamp: stamp, &out)
             push([entry], except: nil, &out)
         }
-        if let heard { hear(heard, &out) }
+        if let heard { recordReceivedAnswer(heard, &out) }
         out.write([.ownWish(wait)])
     }
 
@@ -65,7 +66,7 @@ extension NewsroomState {
     }
 
     mutating func leaveLine(
-        _ article: ArticleID, having heard: HeardAnswer? = nil, _ out: inout Outbox
+        _ article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
     ) {
         guard waitQueue.waits[article] != nil else { return }
         push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
@@ -75,16 +76,16 @@ extension NewsroomState {
     /// Deletes a wait without publishing a withdrawal. A fulfilled request needs none, and a
     /// withdrawal that arrived before the claim would let the next member in line take the article.
     mutating func forgetWait(
-        for article: ArticleID, having heard: HeardAnswer? = nil, _ out: inout Outbox
+        for article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
     ) {
-        guard waitQueue.spend(wishFor: article, at: moment) else { return }
-        if let heard { hear(heard, &out) }
+        guard waitQueue.markObsolete(wishFor: article, at: moment) else { return }
+        if let heard { recordReceivedAnswer(heard, &out) }
         out.write([.forgetOwnWish(article)])
     }
 
     /// Withdraws a wait request that an earlier claim fulfilled, because the next claim does not
     /// show it as fulfilled while that claim is pending.
-    mutating func closeFulfilledWish(for article: ArticleID, _ out: inout Outbox) {
+    mutating func withdrawFulfilledWait(for article: ArticleID, _ out: inout Outbox) {
         guard needsMajority, waitQueue.waits[article] == nil,
             case .wish = replica.entry(member, .wish(article))?.payload.body
         else { return }
@@ -112,19 +113,19 @@ extension NewsroomState {
             return beginYield(
                 of: lock, to: heir, then: .gift(out.request, to: heir, note: note), &out)
         }
-        giveUp(lock, to: offer, note: note, isAnswered: true, &out)
+        releaseOwnClaim(lock, to: offer, note: note, isAnswered: true, &out)
     }
 
     /// Processes asks and answers, and claims the articles that were given to this member or for
     /// which its turn has come.
-    mutating func tendLines(_ out: inout Outbox) {
-        let isActive = standing.isActive
+    mutating func processLines(_ out: inout Outbox) {
+        let isActive = membershipState.isActive
         if isActive && !cloneWatch.isYielding {
             for article in out.touchedInOrder {
-                forgetHeardAnswers(about: article, &out)
-                hearAsks(about: article, &out)
+                forgetDeliveredAnswers(about: article, &out)
+                announceNewAsks(about: article, &out)
             }
-            answerInTime(&out)
+            answerOverdueAsks(&out)
         }
         for article in out.touchedInOrder {
             followVacancy(of: article)
@@ -136,7 +137,7 @@ extension NewsroomState {
         // order-free: sorted
         let given = waitQueue.vacancies.filter { isGiven($0.value, under: out.rules) }.map(\.key)
         for article in Set(waitQueue.waits.keys).union(given).sorted() {
-            heedAnswer(about: article, &out)
+            applyAnswer(about: article, &out)
             expireWait(for: article, &out)
             takeTurn(article, &out)
             followVacancy(of: article)
@@ -220,7 +221,7 @@ extension NewsroomState {
                 desk: wait?.wish.desk, title: wait?.wish.title, note: wait?.wish.note,
                 session: wait?.session))
         if wait?.isLasting == true { details.session = nil }
-        stake(article, details, naming: names, &out)
+        createClaim(article, details, naming: names, &out)
         countGift(article)
         if let wait, isFulfilled(wait.wish) { forgetWait(for: article, &out) }
     }
@@ -244,13 +245,13 @@ extension NewsroomState {
         let isVacant =
             lockTable.vanished[article] == nil
             && deciding.map { !$0.isHeld || isOrphaned($0) && !$0.isUnsaved } ?? true
-        waitQueue.follow(article, isVacant: isVacant, after: deciding, at: moment)
+        waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: moment)
     }
 
     /// Rewrites this member's wait requests and undelivered answers for a new instance or floor.
     mutating func rewriteLines(_ out: inout Outbox) -> [NewsroomEntry] {
         dropExpiredWaits(&out)
-        let answers = waitQueue.standingAnswers
+        let answers = waitQueue.undeliveredAnswers
         waitQueue.collect()
         let wishes = waitQueue.waits.keys.sorted().compactMap { article in
             waitQueue.waits[article].map { write(.wish($0.wish), .wish(article), &out) }

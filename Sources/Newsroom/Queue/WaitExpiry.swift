@@ -8,14 +8,14 @@ extension NewsroomState {
     /// Withdraws everything that has expired. Runs on waking, so that the first beacon after a
     /// suspend already announces the withdrawal.
     mutating func expireWaits(_ out: inout Outbox) {
-        guard !waitQueue.waits.isEmpty, standing.isActive, !isCloned(member) else { return }
+        guard !waitQueue.waits.isEmpty, membershipState.isActive, !isCloned(member) else { return }
         for article in waitQueue.waits.keys.sorted() { expireWait(for: article, &out) }
     }
 
     mutating func expireWait(for article: ArticleID, _ out: inout Outbox) {
         guard let (remaining, notice) = expiry(of: article) else { return }
         guard let remaining else { return leaveLine(article, having: notice, &out) }
-        keep(remaining, stamp: nil, having: notice, &out)
+        storeWait(remaining, stamp: nil, having: notice, &out)
     }
 
     /// Drops expired waits and asks before the wait requests are rewritten, such as at startup. No
@@ -27,8 +27,8 @@ extension NewsroomState {
                 forgetWait(for: article, having: notice, &out)
                 continue
             }
-            _ = waitQueue.keep(remaining)
-            if let notice { hear(notice, &out) }
+            _ = waitQueue.store(remaining)
+            if let notice { recordReceivedAnswer(notice, &out) }
             out.write([.ownWish(remaining)])
         }
     }
@@ -37,7 +37,7 @@ extension NewsroomState {
     /// deadline has passed.
     private mutating func expiry(
         of article: ArticleID
-    ) -> (remaining: Wait?, notice: HeardAnswer?)? {
+    ) -> (remaining: Wait?, notice: ReceivedAnswer?)? {
         guard var wait = waitQueue.waits[article] else { return nil }
         let ask = wait.wish.ask
         let askDeadline = ask.map {
@@ -55,7 +55,7 @@ extension NewsroomState {
             article: article, asker: member, ask: ask?.lamport ?? clock.tick(), word: .declined,
             message: nil)
         wait.closeAsk()
-        return (isOver ? nil : wait, HeardAnswer(answer: answer, by: member, at: now.wall))
+        return (isOver ? nil : wait, ReceivedAnswer(answer: answer, by: member, at: now.wall))
     }
 }
 

@@ -3,15 +3,15 @@ public import Replication
 /// The wait lines of all articles, with their asks and answers.
 public struct WaitQueue: Hashable, Sendable {
     /// The wait requests in the replica, by article.
-    public private(set) var lines: [ArticleID: [MemberID: Wish]] = [:]
+    public private(set) var lines: [ArticleID: [MemberID: WaitEntry]] = [:]
     /// This member's waits, by article.
     public private(set) var waits: [ArticleID: Wait] = [:]
     /// When this member's wait requests and answers became obsolete, for collection after the
     /// horizon.
-    private(set) var spent: [EntryKey: Moment] = [:]
+    private(set) var obsoleteEntries: [EntryKey: Moment] = [:]
     /// This member's answers that their askers are not known to have received.
     private(set) var ownAnswers: [ArticleID: [MemberID: Answer]] = [:]
-    private(set) var asked: [ArticleID: [MemberID: Asked]] = [:]
+    private(set) var asked: [ArticleID: [MemberID: ReceivedAsk]] = [:]
     /// The free or orphaned articles that have a line or an offer.
     private(set) var vacancies: [ArticleID: Vacancy] = [:]
     /// When this member last claimed each article on its turn; cleared after `turnPause`.
@@ -22,20 +22,20 @@ public struct WaitQueue: Hashable, Sendable {
         for answer in ownAnswers { note(answer) }
     }
 
-    mutating func note(_ wish: Wish?, of wisher: MemberID, for article: ArticleID) {
+    mutating func note(_ wish: WaitEntry?, of wisher: MemberID, for article: ArticleID) {
         lines[article, default: [:]][wisher] = wish
         if lines[article]?.isEmpty == true { lines[article] = nil }
     }
 
     /// Returns the wait requests for an article that satisfy `isWaiting`, in line order.
-    func line(of article: ArticleID, counting isWaiting: (Wish) -> Bool) -> [Wish] {
+    func line(of article: ArticleID, counting isWaiting: (WaitEntry) -> Bool) -> [WaitEntry] {
         // order-free: sorted
         lines[article]?.values.filter(isWaiting)
             .sorted { ($0.lamport, $0.member) < ($1.lamport, $1.member) } ?? []
     }
 
     /// Records when an article with a line or an offer became vacant.
-    mutating func follow(
+    mutating func trackVacancy(
         _ article: ArticleID, isVacant: Bool, after deciding: Claim?, at moment: Moment
     ) {
         let offer = deciding.flatMap { $0.isHeld ? nil : $0.offer }
@@ -54,7 +54,8 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     private func hasRoom(for key: EntryKey) -> Bool {
-        spent[key] != nil || waits.count + spent.count < NewsroomLimits.wishes
+        obsoleteEntries[key] != nil
+            || waits.count + obsoleteEntries.count < NewsroomLimits.waitEntries
     }
 
     func awaited(in id: SessionID) -> [ArticleID] {
@@ -62,15 +63,15 @@ public struct WaitQueue: Hashable, Sendable {
         waits.filter { $0.value.session == id }.map(\.key)
     }
 
-    mutating func keep(_ wait: Wait) -> Wait? {
+    mutating func store(_ wait: Wait) -> Wait? {
         let before = waits.updateValue(wait, forKey: wait.wish.article)
-        if before != wait { spent[.wish(wait.wish.article)] = nil }
+        if before != wait { obsoleteEntries[.wish(wait.wish.article)] = nil }
         return before
     }
 
-    mutating func spend(wishFor article: ArticleID, at moment: Moment) -> Bool {
+    mutating func markObsolete(wishFor article: ArticleID, at moment: Moment) -> Bool {
         guard waits.removeValue(forKey: article) != nil else { return false }
-        spent[.wish(article)] = moment
+        obsoleteEntries[.wish(article)] = moment
         return true
     }
 
@@ -86,31 +87,33 @@ public struct WaitQueue: Hashable, Sendable {
     mutating func forgetOwn() -> [Record] {
         defer { (waits, ownAnswers) = ([:], [:]) }
         return waits.keys.sorted().map { .forgetOwnWish($0) }
-            + standingAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
+            + undeliveredAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
     }
 
     /// Whether there are enough obsolete entries to collect them early.
-    var isCrowded: Bool { spent.count - standingAnswers.count > NewsroomLimits.wishes / 2 }
+    var isCrowded: Bool {
+        obsoleteEntries.count - undeliveredAnswers.count > NewsroomLimits.waitEntries / 2
+    }
 
-    func isToCollect(at moment: Moment) -> Bool {
+    func needsCollection(at moment: Moment) -> Bool {
         // order-free: any of them
-        spent.count > NewsroomLimits.wishes / 2
-            || spent.values.contains { moment - $0 > NewsroomLimits.horizon }
+        obsoleteEntries.count > NewsroomLimits.waitEntries / 2
+            || obsoleteEntries.values.contains { moment - $0 > NewsroomLimits.horizon }
     }
 
     /// Forgets the obsolete entries. The caller rewrites all live entries above them.
-    mutating func collect() { spent = [:] }
+    mutating func collect() { obsoleteEntries = [:] }
 
     /// This member's answers that their askers are not known to have received. A new instance
     /// rewrites them, so that a holder who declined is not asked again after a restart.
-    var standingAnswers: [Answer] {
+    var undeliveredAnswers: [Answer] {
         ownAnswers.keys.sorted().flatMap { article in
             // order-free: sorted
             (ownAnswers[article] ?? [:]).values.sorted { $0.asker < $1.asker }
         }
     }
 
-    func hasRoom(forAnswerTo wish: Wish) -> Bool {
+    func hasRoom(forAnswerTo wish: WaitEntry) -> Bool {
         hasRoom(for: .answer(wish.article, wish.member))
     }
 
@@ -121,8 +124,8 @@ public struct WaitQueue: Hashable, Sendable {
 
     /// Marks an answer's entry as obsolete. It is needed only briefly, and is collected with
     /// withdrawn wait requests.
-    mutating func spend(_ answer: Answer, at moment: Moment) {
-        spent[.answer(answer.article, answer.asker)] = moment
+    mutating func markObsolete(_ answer: Answer, at moment: Moment) {
+        obsoleteEntries[.answer(answer.article, answer.asker)] = moment
     }
 
     mutating func forgetAnswers(about article: ArticleID, to askers: [MemberID]) {
@@ -134,20 +137,21 @@ public struct WaitQueue: Hashable, Sendable {
     ///
     /// The ask of an `absent` member is retained, so that it does not count as new when the member
     /// returns.
-    mutating func hear(
-        _ wishes: [Wish], about article: ArticleID, absent: Set<MemberID> = [], at moment: Moment
-    ) -> [Wish] {
+    mutating func recordAsks(
+        _ wishes: [WaitEntry], about article: ArticleID, absent: Set<MemberID> = [],
+        at moment: Moment
+    ) -> [WaitEntry] {
         let before = asked[article] ?? [:]
         var after = before.filter { asker, known in
             absent.contains(asker) && lines[article]?[asker]?.ask == known.ask
         }
-        var news: [Wish] = []
+        var news: [WaitEntry] = []
         for wish in wishes {
             guard let ask = wish.ask else { continue }
             if let known = before[wish.member], known.ask == ask {
                 after[wish.member] = known
             } else {
-                after[wish.member] = Asked(ask: ask, since: moment)
+                after[wish.member] = ReceivedAsk(ask: ask, since: moment)
                 news.append(wish)
             }
         }
@@ -156,17 +160,17 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Restarts the holder's time to answer an ask.
-    mutating func restart(_ ask: Ask, of wish: Wish, at moment: Moment) {
-        asked[wish.article]?[wish.member] = Asked(ask: ask, since: moment)
+    mutating func restart(_ ask: Ask, of wish: WaitEntry, at moment: Moment) {
+        asked[wish.article]?[wish.member] = ReceivedAsk(ask: ask, since: moment)
     }
 
     /// Returns the overdue asks with their wait requests, sorted by article and asker.
-    func overdue(at moment: Moment) -> [(wish: Wish, question: Asked)] {
-        var overdue: [(wish: Wish, question: Asked)] = []
+    func overdue(at moment: Moment) -> [(wish: WaitEntry, question: ReceivedAsk)] {
+        var overdue: [(wish: WaitEntry, question: ReceivedAsk)] = []
         for article in asked.keys.sorted() {
             for asker in (asked[article] ?? [:]).keys.sorted() {
                 guard let question = asked[article]?[asker],
-                    moment - question.since >= question.ask.patience,
+                    moment - question.since >= question.ask.answerTimeout,
                     let wish = lines[article]?[asker], wish.ask == question.ask
                 else { continue }
                 overdue.append((wish, question))
@@ -176,12 +180,12 @@ public struct WaitQueue: Hashable, Sendable {
     }
 
     /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
-    func timeLeft(for wish: Wish, at moment: Moment) -> Span? {
+    func timeLeft(for wish: WaitEntry, at moment: Moment) -> Span? {
         guard let ask = wish.ask else { return nil }
         guard let known = asked[wish.article]?[wish.member], known.ask == ask else {
-            return ask.patience
+            return ask.answerTimeout
         }
         let taken = (moment - known.since).milliseconds
-        return .milliseconds(max(0, ask.patience.milliseconds - taken))
+        return .milliseconds(max(0, ask.answerTimeout.milliseconds - taken))
     }
 }

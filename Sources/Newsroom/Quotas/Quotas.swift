@@ -8,7 +8,7 @@ public enum Quota: String, Hashable, Sendable, CaseIterable {
     case entries
     /// The member's claims and other live entries, limited by `ReplicationLimits.entriesPerMember`.
     case claims
-    /// The member's claims that this node acknowledged, limited by `NewsroomLimits.promisesToOne`.
+    /// The member's claims that this node acknowledged, limited by `NewsroomLimits.promisesPerClaimant`.
     case promises
     /// Articles that the member gave to this one unasked, limited by `NewsroomLimits.openGifts`.
     case gifts
@@ -16,9 +16,9 @@ public enum Quota: String, Hashable, Sendable, CaseIterable {
 
 /// Each member's use of its quotas.
 public struct Quotas: Hashable, Sendable {
-    private var entries: [MemberID: Budget] = [:]
+    private var entries: [MemberID: TokenBucket] = [:]
     /// The time until which a member's entries are not requested, because they would be refused.
-    private var rests: [MemberID: Moment] = [:]
+    private var pausedUntil: [MemberID: Moment] = [:]
     /// The articles that each member gave to this one unasked, and that this one has not released
     /// since.
     private var gifts: [MemberID: Set<ArticleID>] = [:]
@@ -31,7 +31,7 @@ public struct Quotas: Hashable, Sendable {
     mutating func spendEntry(of member: MemberID, at now: Moment) -> Bool {
         var budget =
             entries[member]
-            ?? Budget(
+            ?? TokenBucket(
                 NewsroomLimits.entriesAtOnce, each: NewsroomLimits.entriesPeriod, at: now)
         guard budget.left(at: now) > 0 else { return false }
         budget.spend(1, at: now)
@@ -39,12 +39,12 @@ public struct Quotas: Hashable, Sendable {
         return true
     }
 
-    mutating func rest(from member: MemberID, at now: Moment) {
-        rests[member] = now + NewsroomLimits.deferralPause
+    mutating func pauseEntries(from member: MemberID, at now: Moment) {
+        pausedUntil[member] = now + NewsroomLimits.deferralPause
     }
 
-    func isResting(from member: MemberID, at now: Moment) -> Bool {
-        rests[member].map { now < $0 } ?? false
+    func areEntriesPaused(from member: MemberID, at now: Moment) -> Bool {
+        pausedUntil[member].map { now < $0 } ?? false
     }
 
     /// Records this member's claims that were restored from disk after a restart.
@@ -95,7 +95,9 @@ public struct Quotas: Hashable, Sendable {
     }
 
     mutating func forget(_ member: MemberID) {
-        (entries[member], rests[member], gifts[member], excesses[member]) = (nil, nil, nil, nil)
+        (entries[member], pausedUntil[member], gifts[member], excesses[member]) = (
+            nil, nil, nil, nil
+        )
         possibleGifts[member] = nil
     }
 }

@@ -5,7 +5,7 @@ internal import Replication
 extension NewsroomState {
     /// Returns the records that note that this daemon is running and, if so, that an admin is
     /// present.
-    mutating func signsOfLife() -> [Record] {
+    mutating func livenessRecords() -> [Record] {
         let alive = Record.alive(now.wall)
         guard !isAdmin, hearsAdmin else { return [alive] }
         adminHeard = now.wall

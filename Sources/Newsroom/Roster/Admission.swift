@@ -6,7 +6,8 @@ extension NewsroomState {
     /// inviter is away, the first admin that is present. This runs after every action, so if two
     /// keys redeem one use, the first to become known is admitted.
     mutating func admitNewcomers(_ out: inout Outbox) {
-        guard !roster.provisional.isEmpty, isAdmin, standing.isActive, !cloneWatch.isYielding,
+        guard !roster.provisional.isEmpty, isAdmin, membershipState.isActive,
+            !cloneWatch.isYielding,
             staged == nil, !isDiskRefusing
         else { return }
         let signed = admissions(of: roster.provisional.filter(isForThisMember), out.signing)
@@ -54,7 +55,7 @@ extension NewsroomState {
     /// has been admitted elsewhere, its facts are accepted, so that all nodes agree regardless of
     /// their clocks.
     private func isExpired(_ new: [Fact], _ stranger: MemberID) -> Bool {
-        guard standing != .joining else { return false }
+        guard membershipState != .joining else { return false }
         let isExpired = invites(redeemedIn: new, by: stranger).contains { fact in
             if case .invite(let invite) = fact.body { invite.expires < now.wall } else { false }
         }
@@ -82,7 +83,7 @@ extension NewsroomState {
         let brought = invites(redeemedIn: new, by: stranger)
         guard let invite = brought.first(where: { facts.facts[$0.id] != nil }) else {
             // Facts that the stranger sent earlier are filtered out when they are decoded again.
-            let loss = stranger.flatMap { facts.loss(of: $0) }
+            let loss = stranger.flatMap { facts.exclusionReason(of: $0) }
             return refuse(id, loss ?? (brought.isEmpty ? .notAMember : .inviteUsed), &out)
         }
         introduce(on: id, &out)

@@ -14,7 +14,7 @@ public struct FactSet: Hashable, Sendable {
     private var countedForRoster: Set<FactID> = []
     /// The keys that were invited by a removed admin and not admitted in any other way, each with
     /// that admin's removal.
-    private var fallen: [MemberID: FactID] = [:]
+    private var removedWithInviter: [MemberID: FactID] = [:]
     /// The digest of the sorted fact ids. It is equal on nodes that hold the same facts.
     public private(set) var digest = Bytes32.zero
     /// The digest of the sorted member ids.
@@ -58,7 +58,7 @@ public struct FactSet: Hashable, Sendable {
             facts[fact.id] = fact
             unknown.append(fact)
         }
-        if !unknown.isEmpty { judge(after: unknown, hash: hash) }
+        if !unknown.isEmpty { evaluate(after: unknown, hash: hash) }
         return unknown
     }
 
@@ -68,23 +68,23 @@ public struct FactSet: Hashable, Sendable {
     ///   not yet received the facts that prove its membership.
     /// - Returns: the new facts that were kept, in the given order, and the ids of previously held
     ///   facts that were dropped.
-    mutating func take(
+    mutating func mergeWithinQuotas(
         _ new: [Fact], for own: MemberID, isBounded: Bool = true, hash: ([UInt8]) -> Bytes32
     ) -> (added: [Fact], left: [FactID]) {
-        let unknown = merge(mayCount(new), hash: hash)
+        let unknown = merge(withoutUnknownAuthors(new), hash: hash)
         guard isBounded, !unknown.isEmpty, roster.genesis != nil else { return (unknown, []) }
         let surplus = FactQuotas(facts, roster, voters, counted: counted).surplus()
-            .filter { roster.includes(own) || !bears(own, $0) }
+            .filter { roster.includes(own) || !hasJoinedWith(own, $0) }
         guard !surplus.isEmpty else { return (unknown, []) }
         let dropped = surplus.compactMap { facts.removeValue(forKey: $0) }
-        judge(after: dropped, hash: hash)
+        evaluate(after: dropped, hash: hash)
         return (
             unknown.filter { facts[$0.id] != nil },
             surplus.filter { id in !unknown.contains { $0.id == id } }
         )
     }
 
-    private var judgedVoters: VoterChain {
+    private var evaluatedVoters: VoterChain {
         guard let genesis = roster.genesis, genesis.policy.rules.needsMajority,
             let founding = newsroom.genesis(among: facts)
         else { return .none }
@@ -92,7 +92,7 @@ public struct FactSet: Hashable, Sendable {
     }
 
     /// Filters out facts signed by throwaway keys before the costly evaluation.
-    private func mayCount(_ new: [Fact]) -> [Fact] {
+    private func withoutUnknownAuthors(_ new: [Fact]) -> [Fact] {
         guard let genesis = roster.genesis else { return new }
         // Decided configurations depend on their voters' facts, even if those voters have left.
         var authors = Set(voters.current?.configuration.voters ?? [])
@@ -111,23 +111,23 @@ public struct FactSet: Hashable, Sendable {
     }
 
     /// Returns whether a fact is the member's own, or an invite that the member redeemed.
-    private func bears(_ member: MemberID, _ id: FactID) -> Bool {
+    private func hasJoinedWith(_ member: MemberID, _ id: FactID) -> Bool {
         facts[id]?.author == member || invites(redeemedBy: member).contains { $0.id == id }
     }
 
     /// Evaluates all facts again after `changed` were added or dropped.
-    private mutating func judge(after changed: [Fact], hash: ([UInt8]) -> Bytes32) {
+    private mutating func evaluate(after changed: [Fact], hash: ([UInt8]) -> Bytes32) {
         // Facts about voters do not affect the roster.
-        if changed.contains(where: { $0.succeeding == nil }) { judgeRoster(hash: hash) }
-        voters = judgedVoters
+        if changed.contains(where: { $0.succeeding == nil }) { evaluateRoster(hash: hash) }
+        voters = evaluatedVoters
         digest = hash(facts.keys.sorted().flatMap(\.digest.bytes))
     }
 
-    private mutating func judgeRoster(hash: ([UInt8]) -> Bytes32) {
-        let judged = Roster.judge(newsroom: newsroom, facts: facts)
+    private mutating func evaluateRoster(hash: ([UInt8]) -> Bytes32) {
+        let judged = Roster.evaluate(newsroom: newsroom, facts: facts)
         roster = judged?.roster ?? .empty
         countedForRoster = judged?.counted ?? []
-        fallen = findFallen()
+        removedWithInviter = findRemovedWithInviter()
         rosterDigest = hash(roster.orderedIDs.flatMap(\.key.bytes))
         let outsiders = Set(roster.removed.keys).union(roster.refused.keys).sorted()
         removedDigest = hash(outsiders.flatMap(\.key.bytes))
@@ -140,8 +140,8 @@ public struct FactSet: Hashable, Sendable {
     /// The facts must not displace an admitted member, unless a senior admin removed that member.
     /// If they would, the stranger's redemption is still accepted, because it may have received the
     /// newsroom key.
-    func credible(_ brought: [Fact], from stranger: MemberID) -> [Fact] {
-        guard let judged = Roster.judge(newsroom: newsroom, facts: facts(with: brought)),
+    func acceptableFacts(_ brought: [Fact], from stranger: MemberID) -> [Fact] {
+        guard let judged = Roster.evaluate(newsroom: newsroom, facts: facts(with: brought)),
             roster.orderedIDs.allSatisfy({
                 judged.roster.includes($0) || roster.members[$0]?.isProvisional == true
                     || judged.roster.removed[$0] != nil
@@ -198,19 +198,19 @@ public struct FactSet: Hashable, Sendable {
 
     /// Returns whether a key has lost its membership: it or its inviter was removed, or its
     /// invite's use went to another key.
-    @inline(__always) public func hasLost(_ member: MemberID) -> Bool {
-        !roster.includes(member) && isOut(member)
+    @inline(__always) public func isExcluded(_ member: MemberID) -> Bool {
+        !roster.includes(member) && isExcludedStranger(member)
     }
 
-    private func isOut(_ stranger: MemberID) -> Bool {
-        lostBy(stranger) != nil || roster.refused[stranger].flatMap { facts[$0] } != nil
+    private func isExcludedStranger(_ stranger: MemberID) -> Bool {
+        excludingRemoval(stranger) != nil || roster.refused[stranger].flatMap { facts[$0] } != nil
     }
 
     /// Returns why a key lost its membership, or nil for a current member or a key that never was
     /// one.
-    public func loss(of member: MemberID) -> Refusal? {
+    public func exclusionReason(of member: MemberID) -> Refusal? {
         if roster.includes(member) { return nil }
-        if lostBy(member) != nil { return .removed }
+        if excludingRemoval(member) != nil { return .removed }
         return roster.refused[member].flatMap { facts[$0] }.map {
             isWithdrawn($0) ? .inviteWithdrawn : .inviteUsed
         }
@@ -222,7 +222,7 @@ public struct FactSet: Hashable, Sendable {
     /// editor a new key. Otherwise they are the invite's `outcome(of:)`. The result fits within the
     /// size limit for a stranger's messages.
     public func evidence(against member: MemberID) -> [Fact] {
-        if let id = lostBy(member), let removal = facts[id] {
+        if let id = excludingRemoval(member), let removal = facts[id] {
             return credential(of: removal.author) + [removal]
                 + [succession(after: removal, of: member)].compactMap(\.self)
         }
@@ -255,11 +255,11 @@ public struct FactSet: Hashable, Sendable {
         Roster(newsroom: newsroom, facts: facts(with: new)).members[newcomer]?.admission != nil
     }
 
-    func lostBy(_ member: MemberID) -> FactID? {
-        roster.removed[member]?.removal ?? fallen[member]
+    func excludingRemoval(_ member: MemberID) -> FactID? {
+        roster.removed[member]?.removal ?? removedWithInviter[member]
     }
 
-    private func findFallen() -> [MemberID: FactID] {
+    private func findRemovedWithInviter() -> [MemberID: FactID] {
         guard !roster.removed.isEmpty else { return [:] }
         var fallen: [MemberID: FactID] = [:]
         // order-free: minima

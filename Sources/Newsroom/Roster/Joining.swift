@@ -33,7 +33,7 @@ public struct InviteProof: Hashable, Sendable, Codable {
 }
 
 /// A member's refusal to let a newcomer join.
-public struct Rebuff: Hashable, Sendable {
+public struct JoinRejection: Hashable, Sendable {
     /// The reason.
     public let refusal: Refusal
     /// The member's address.
@@ -49,9 +49,9 @@ public enum JoinProgress: Hashable, Sendable {
     /// No member of the newsroom has answered yet.
     case searching
     /// A member has answered. The value is the last rejection, if there was one.
-    case met(Rebuff?)
+    case met(JoinRejection?)
     /// The newcomer was refused, and other members are unlikely to answer differently.
-    case refused(Refusal, Rebuff?)
+    case refused(Refusal, JoinRejection?)
     /// The newcomer is a member and has the newsroom key.
     case joined
 }
@@ -65,10 +65,10 @@ extension NewsroomState {
     /// This newcomer's progress in joining.
     public var joinProgress: JoinProgress {
         if roster.includes(member), keyring.newsroomKey != nil { return .joined }
-        let rebuff = linkTable.lastRebuff
-        if let loss = facts.loss(of: member) { return .refused(loss, rebuff) }
+        let rebuff = linkTable.lastJoinRejection
+        if let loss = facts.exclusionReason(of: member) { return .refused(loss, rebuff) }
         if let rebuff, rebuff.refusal.isFinal,
-            moment - rebuff.since >= NewsroomLimits.secondOpinion
+            moment - rebuff.since >= NewsroomLimits.joinRejectionGrace
         {
             return .refused(rebuff.refusal, rebuff)
         }
@@ -77,7 +77,7 @@ extension NewsroomState {
 
     /// Sends a newcomer the facts that it needs to redeem its invite, or the reason for refusing
     /// it.
-    mutating func welcome(_ proof: InviteProof, on id: LinkID, _ out: inout Outbox) {
+    mutating func answerInviteProof(_ proof: InviteProof, on id: LinkID, _ out: inout Outbox) {
         // A node that is still joining cannot answer.
         guard keyring.newsroomKey != nil, let newcomer = linkTable.links[id]?.member else { return }
         // The newcomer's earlier attempt was interrupted.
@@ -125,7 +125,7 @@ extension NewsroomState {
     /// Returns whether a newcomer may trust a member's facts, and refuses the link if not. A member
     /// that omits a removal listed in the newcomer's invite is out of date, or was itself removed.
     mutating func trusts(_ source: LinkID?, _ out: inout Outbox) -> Bool {
-        guard keyring.newsroomKey == nil, facts.lacksBasis(of: member) else { return true }
+        guard keyring.newsroomKey == nil, facts.lacksInviteRemovals(of: member) else { return true }
         if let source {
             linkTable.note(.factsMissing, on: source, at: now)
             refuse(source, .factsMissing, &out)
@@ -173,7 +173,7 @@ extension FactSet {
     }
 
     /// Returns whether a removal that is listed in the member's invite is missing.
-    package func lacksBasis(of member: MemberID) -> Bool {
+    package func lacksInviteRemovals(of member: MemberID) -> Bool {
         invites(redeemedBy: member).contains { invite in
             guard case .invite(let terms) = invite.body else { return false }
             return terms.removals.contains { facts[$0] == nil }

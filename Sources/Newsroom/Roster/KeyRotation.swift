@@ -42,7 +42,7 @@ public struct KeyRotation: Hashable, Sendable, Codable {
 
 /// The parameters of a new newsroom key. Sealing needs random secrets, which the core does not
 /// generate, so the effect handler creates the fact and passes it back.
-public struct KeyOrder: Hashable, Sendable {
+public struct KeyRotationRequest: Hashable, Sendable {
     /// A member to whom the key is sealed.
     public struct Recipient: Hashable, Sendable {
         /// The member.

@@ -16,7 +16,7 @@ public struct Keyring: Hashable, Sendable {
 
     /// Installs a key if it matches the current rotation or, if there is no rotation, if it is the
     /// first key received. Returns whether it was installed.
-    mutating func takeUp(_ key: NewsroomKey, after rotation: KeyRotation?) -> Bool {
+    mutating func install(_ key: NewsroomKey, after rotation: KeyRotation?) -> Bool {
         guard rotation.map({ key.comes(from: $0) }) ?? (newsroomKey == nil) else { return false }
         newsroomKey = key
         rotationDue = nil
@@ -25,11 +25,11 @@ public struct Keyring: Hashable, Sendable {
 
     /// Cancels a pending rotation, because no removed member knows the key or another node is
     /// responsible for rotating it.
-    mutating func waiveRotation() { rotationDue = nil }
+    mutating func cancelRotation() { rotationDue = nil }
 
     /// Returns the generation of the key to create now, or nil until the rotation delay has passed.
     /// `turn` is the number of admins that should rotate before this one.
-    mutating func orderRotation(
+    mutating func requestRotation(
         after rotation: KeyRotation?, turn: Int, at now: Moment
     ) -> UInt32? {
         guard let generation = nextGeneration(after: rotation?.generation ?? 1) else {

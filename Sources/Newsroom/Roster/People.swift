@@ -39,14 +39,14 @@ public struct People: Sendable {
 
     /// Returns the members whose names are ambiguous.
     private static func homonyms(_ names: [MemberID: Names], in roster: Roster) -> Set<MemberID> {
-        var bearers: [[Look]: [MemberID]] = [:]
-        var spellings: [Look: [MemberID]] = [:]
+        var bearers: [[ConfusableSkeleton]: [MemberID]] = [:]
+        var spellings: [ConfusableSkeleton: [MemberID]] = [:]
         var homonyms: Set<MemberID> = []
         // order-free: counted
         for (id, name) in names {
-            let look = Look(name.editor)
+            let look = ConfusableSkeleton(name.editor)
             if look.isBlank { homonyms.insert(id) }
-            bearers[[look, Look(name.device)], default: []].append(id)
+            bearers[[look, ConfusableSkeleton(name.device)], default: []].append(id)
             spellings[look, default: []].append(id)
         }
         // One editor's devices spell the name identically, so a different spelling is another
@@ -103,14 +103,14 @@ public struct People: Sendable {
         let others = members.filter { $0 != speaker }
         guard others.count < 2 else {
             throw .ambiguous(
-                word, choices: others.map { self.word(for: $0, among: others) }.sorted())
+                word, choices: others.map { self.uniqueName(for: $0, among: others) }.sorted())
         }
         guard let member = others.first ?? members.first else { throw .removed(word, known: here) }
         return member
     }
 
     /// Returns a name that selects one of several members: its device name, or else its key prefix.
-    private func word(for id: MemberID, among others: [MemberID]) -> String {
+    private func uniqueName(for id: MemberID, among others: [MemberID]) -> String {
         let device = names[id]?.device
         let isAlone = !others.contains { $0 != id && names[$0]?.device == device }
         return isAlone ? device?.description ?? digits(id) : digits(id)

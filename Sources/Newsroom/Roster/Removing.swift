@@ -22,14 +22,15 @@ extension NewsroomState {
     /// Returns the facts that remove a member. A provisional member is admitted first, so that its
     /// invite's use stays taken.
     mutating func removal(of other: MemberID, _ reason: Text?, _ signing: any Signing) -> [Fact] {
-        let removal = Removal(member: other, remains: facts.standing(of: other), reason: reason)
+        let removal = Removal(
+            member: other, remains: facts.retainedFacts(of: other), reason: reason)
         return admissions(of: [other], signing) + [sign(.removal(removal), signing)]
     }
 
     /// Removes this member from the newsroom permanently.
     mutating func leave(_ out: inout Outbox) {
         guard refusal(of: .departure, of: member) == nil else { return out.answer(.forbidden) }
-        let removal = Removal(member: member, remains: facts.standing(of: member))
+        let removal = Removal(member: member, remains: facts.retainedFacts(of: member))
         stage([sign(.removal(removal), out.signing)], &out)
     }
 
@@ -62,19 +63,19 @@ extension NewsroomState {
     }
 
     /// Closes the links to keys that are no longer members, and discards their local state.
-    mutating func cutOutsiders(_ out: inout Outbox) {
+    mutating func disconnectNonMembers(_ out: inout Outbox) {
         // A node that is itself excluded keeps its links to the members.
         for id in linkTable.links.keys.sorted() where !isOutsider {
             guard let link = linkTable.links[id], link.isGreeted, !link.isEnding,
                 !roster.includes(link.member)
             else { continue }
             linkTable.expel(id)
-            refuse(id, facts.loss(of: link.member) ?? .notAMember, &out)
+            refuse(id, facts.exclusionReason(of: link.member) ?? .notAMember, &out)
         }
         for other in detector.forgetOutsiders(roster) {  // order-free: a list
             clockPushes.forget(other)
             quotas.forget(other)
-            forks.forget(other)
+            equivocations.forget(other)
             monitor.acknowledgements.forget(other)
             if lastAnnounced.note(departureOf: other) { out.add(.notify(.memberGone(other))) }
         }
@@ -85,7 +86,7 @@ extension FactSet {
     /// Returns the facts that stay valid when a member is removed: its invites with which current
     /// members joined, those members' redemptions, its effective admissions, grants and removals,
     /// and its current rename.
-    func standing(of member: MemberID) -> [FactID] {
+    func retainedFacts(of member: MemberID) -> [FactID] {
         var invites: Set<FactID> = []
         var remains: [FactID] = []
         for fact in ordered {

@@ -54,7 +54,7 @@ public struct Roster: Hashable, Sendable {
     /// A roster without members.
     public static let empty = Roster(nil, nil, newsroomKey: nil)
 
-    private init(_ genesis: Genesis?, _ judgement: RosterJudgement?, newsroomKey: FactID?) {
+    private init(_ genesis: Genesis?, _ judgement: RosterEvaluation?, newsroomKey: FactID?) {
         self.genesis = genesis
         self.newsroomKey = newsroomKey
         members = judgement?.members ?? [:]
@@ -81,17 +81,17 @@ public struct Roster: Hashable, Sendable {
     /// - A grant by an admin or by the recovery key makes a member an admin.
     /// - An admin's removal applies to any member who is not senior to that admin.
     public init(newsroom: NewsroomID, facts: [FactID: Fact]) {
-        self = Roster.judge(newsroom: newsroom, facts: facts)?.roster ?? .empty
+        self = Roster.evaluate(newsroom: newsroom, facts: facts)?.roster ?? .empty
     }
 
     /// Returns the roster and the facts that it depends on, or nil if the genesis is missing.
-    static func judge(
+    static func evaluate(
         newsroom: NewsroomID, facts: [FactID: Fact]
     ) -> (roster: Roster, counted: Set<FactID>)? {
         guard let founding = newsroom.genesis(among: facts),
             case .genesis(let genesis) = founding.body
         else { return nil }
-        let judgement = RosterJudgement(genesis, founding, facts: facts)
+        let judgement = RosterEvaluation(genesis, founding, facts: facts)
         let roster = Roster(
             genesis, judgement, newsroomKey: currentKey(among: facts, judgement.members))
         return (roster, judgement.counted)

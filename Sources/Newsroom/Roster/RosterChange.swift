@@ -60,7 +60,7 @@ extension NewsroomState {
     /// Emits events for changes to existing members. A joining node emits none, because it is
     /// receiving the current state and not changes.
     mutating func announceChanges(since before: Roster, _ out: inout Outbox) {
-        guard standing != .joining else { return }
+        guard membershipState != .joining else { return }
         for id in before.orderedIDs {
             for fact in facts.changes(of: id, since: before) {
                 out.add(.notify(.membership(id, fact)))
@@ -98,7 +98,7 @@ extension FactSet {
 
     /// Returns the removal that excludes a key: its own or its inviter's.
     public func removal(of id: MemberID) -> Fact? {
-        roster.includes(id) ? nil : lostBy(id).flatMap { facts[$0] }
+        roster.includes(id) ? nil : excludingRemoval(id).flatMap { facts[$0] }
     }
 
     /// Returns the grant that made a member an admin, or nil for the founder or a member invited as

@@ -6,7 +6,7 @@ extension NewsroomState {
     ///
     /// While no rotation is in effect, the node keeps its key until an admin rotates. That is the
     /// initial key, or a key whose author was removed.
-    mutating func followKey(_ out: inout Outbox) {
+    mutating func installRotatedKey(_ out: inout Outbox) {
         guard let (author, rotation) = facts.keyRotation, !keyring.holdsKey(of: rotation),
             let box = rotation.box(for: member),
             let key = out.signing.openKey(box, generation: rotation.generation, by: author)
@@ -34,17 +34,17 @@ extension NewsroomState {
     /// sealed.
     private mutating func use(_ key: NewsroomKey, except source: LinkID?, _ out: inout Outbox) {
         let rotation = facts.keyRotation?.rotation
-        guard trusts(source, &out), keyring.takeUp(key, after: rotation) else { return }
+        guard trusts(source, &out), keyring.install(key, after: rotation) else { return }
         out.write([.newsroomKey(key)])
         let sealed = Set(rotation?.boxes.map(\.member) ?? [])
         let targets = linkTable.greeted(except: source).filter { id in
             linkTable.links[id].map { !sealed.contains($0.member) } ?? false
         }
-        handKey(to: targets, &out)
+        sendKey(to: targets, &out)
     }
 
     /// Sends the key once over each of these links whose peer may have it.
-    mutating func handKey(to ids: [LinkID], _ out: inout Outbox) {
+    mutating func sendKey(to ids: [LinkID], _ out: inout Outbox) {
         guard let newsroomKey = keyring.newsroomKey else { return }
         let allowed = ids.filter { linkTable.links[$0].map { mayHaveKey($0.member) } ?? false }
         out.send(
@@ -68,21 +68,21 @@ extension NewsroomState {
     /// first admin that is present usually rotates. If two rotate at once, the facts select one
     /// key.
     mutating func rotateKeyIfDue(_ out: inout Outbox) {
-        guard facts.needsRotation, isAdmin else { return keyring.waiveRotation() }
+        guard facts.needsRotation, isAdmin else { return keyring.cancelRotation() }
         let turn = roster.orderedIDs.filter { other in
             other < member && roster.members[other]?.role == .admin
                 && detector.peers[other]?.status == .here
         }.count
         guard
-            let generation = keyring.orderRotation(
+            let generation = keyring.requestRotation(
                 after: facts.keyRotation?.rotation, turn: turn, at: moment)
         else { return }
         let recipients = roster.orderedIDs.compactMap { roster.members[$0] }.map {
-            KeyOrder.Recipient(member: $0.id, sealingKey: $0.sealingKey)
+            KeyRotationRequest.Recipient(member: $0.id, sealingKey: $0.sealingKey)
         }
         out.add(
             .rotateKey(
-                KeyOrder(
+                KeyRotationRequest(
                     generation: generation, lamport: clock.tick(), removed: facts.removedDigest,
                     recipients: recipients)))
     }

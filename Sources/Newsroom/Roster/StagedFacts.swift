@@ -21,7 +21,8 @@ extension NewsroomState {
     mutating func stage(_ new: [Fact], _ out: inout Outbox) {
         precondition(staged == nil, "another roster change is already staged")
         var trial = facts
-        _ = trial.take(new, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
+        _ = trial.mergeWithinQuotas(
+            new, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
         guard trial.holds(new) else { return out.answer(.factQuotaReached) }
         let unknown = new.filter { facts.facts[$0.id] == nil }
         guard !unknown.isEmpty, out.rules.writesFactsFirst else {

@@ -50,18 +50,18 @@ extension NewsroomState {
 
     /// Lets an editor continue under a new key: claims the articles that the old key held and
     /// nobody has claimed since, and links the same devices.
-    mutating func followSuccessions(_ out: inout Outbox) {
-        guard standing == .member, !isCloned(member), !isDiskRefusing else { return }
+    mutating func applySuccessions(_ out: inout Outbox) {
+        guard membershipState == .member, !isCloned(member), !isDiskRefusing else { return }
         if !hasInherited, detector.hasSynced, let left = facts.succession(of: member) {
             hasInherited = true
             out.write([.inherited])
             for article in left.articles { claim(article, ClaimDetails(), offline: false, &out) }
-            for device in left.devices { vouch(for: device, true, &out) }
+            for device in left.devices { setDeviceLink(for: device, true, &out) }
         }
         for device in workplace.ownDevices where !roster.includes(device) {
             guard let successor = facts.successor(of: device) else { continue }
-            vouch(for: device, false, &out)
-            vouch(for: successor, true, &out)
+            setDeviceLink(for: device, false, &out)
+            setDeviceLink(for: successor, true, &out)
         }
     }
 }

@@ -36,9 +36,9 @@ extension NewsroomState {
     /// does not count.
     mutating func noteSaving(of article: ArticleID) {
         guard let lock = lockTable.lock(of: article), lock.member == member,
-            !isAgents(lock)
+            !isAgentClaim(lock)
         else { return }
-        workplace.noteWork(at: moment)
+        workplace.recordActivity(at: moment)
     }
 
     /// Returns a member's current activity; nil if it is unknown.

@@ -26,7 +26,7 @@ public struct ClaimOwners: Hashable, Sendable, Codable {
 }
 
 /// Where editing continues for an article that a session on this machine claimed.
-public enum Whereabouts: String, Hashable, Sendable, CaseIterable {
+public enum SessionPlacement: String, Hashable, Sendable, CaseIterable {
     /// In a newer session, until that ends. The claim is not released.
     case elsewhere
     /// In this session again, because the newer one has ended.

@@ -9,11 +9,11 @@ extension NewsroomState {
     public func isSameEditor(_ one: MemberID, _ other: MemberID) -> Bool {
         one == other
             || roster.includes(one) && roster.includes(other)
-                && vouched(by: one).contains(other) && vouched(by: other).contains(one)
+                && linkedDevices(by: one).contains(other) && linkedDevices(by: other).contains(one)
     }
 
     /// Returns the members that a member lists as its editor's other devices.
-    public func vouched(by member: MemberID) -> [MemberID] {
+    public func linkedDevices(by member: MemberID) -> [MemberID] {
         guard case .devices(let devices) = replica.entry(member, .devices)?.payload.body else {
             return []
         }
@@ -21,11 +21,11 @@ extension NewsroomState {
     }
 
     /// Links or unlinks another member as this editor's device, and replies once that is durable.
-    mutating func vouch(for other: MemberID, _ isOwn: Bool, _ out: inout Outbox) {
+    mutating func setDeviceLink(for other: MemberID, _ isOwn: Bool, _ out: inout Outbox) {
         guard other != member, !isOwn || roster.includes(other) else {
             return out.answer(.forbidden)
         }
-        guard let isNew = workplace.vouch(for: other, isOwn) else {
+        guard let isNew = workplace.setDeviceLink(for: other, isOwn) else {
             return out.answer(.full(limit: NewsroomLimits.devices))
         }
         if isNew {
@@ -37,7 +37,7 @@ extension NewsroomState {
     }
 
     /// Rewrites the devices entry for a new instance or floor.
-    mutating func writtenDevices(_ out: inout Outbox) -> [NewsroomEntry] {
+    mutating func rewriteDevices(_ out: inout Outbox) -> [NewsroomEntry] {
         workplace.ownDevices.isEmpty ? [] : [write(.devices(workplace.ownDevices), .devices, &out)]
     }
 }

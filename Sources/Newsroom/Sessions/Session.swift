@@ -39,7 +39,7 @@ public struct Session: Hashable, Sendable {
     /// The number of open connections.
     public internal(set) var connections = 0
     /// When the last connection closed, or this run started without one; nil while connected.
-    public internal(set) var left: Moment?
+    public internal(set) var disconnectedAt: Moment?
     /// The session's lost claims whose notices have not been seen.
     var losses: Set<StampID> = []
     /// The agent that owns the session; nil if a person uses it.
@@ -52,7 +52,7 @@ public struct Session: Hashable, Sendable {
     /// Whether the session has an open connection.
     public var isOpen: Bool { connections > 0 }
 
-    func isAtWork(at moment: Moment) -> Bool {
+    func isActive(at moment: Moment) -> Bool {
         lastActive.map { moment - $0 < NewsroomLimits.activeFor } ?? false
     }
 }

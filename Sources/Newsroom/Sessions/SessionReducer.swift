@@ -37,7 +37,7 @@ extension NewsroomState {
         if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
             let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
             if owners == nil {
-                giveUp(mine, &out)
+                releaseOwnClaim(mine, &out)
             } else if hasChanged {
                 amend(mine, &out)
             }

@@ -15,9 +15,9 @@ public enum Announcement: Hashable, Sendable {
     /// it.
     case given(Claim, by: MemberID?)
     /// A member is asking for an article that this member holds.
-    case asked(Wish)
+    case asked(WaitEntry)
     /// This member's ask was answered.
-    case answered(HeardAnswer)
+    case answered(ReceivedAnswer)
     /// The line for the article changed.
     case line(ArticleID)
     /// A member took the article over from the holder of the second claim.
@@ -51,7 +51,7 @@ public enum Announcement: Hashable, Sendable {
     /// This run has caught up with the newsroom's current state. Announced once.
     case caughtUp
     /// An article that a local session claimed has moved elsewhere, solely by this member's action.
-    case moved(ArticleID, of: SessionID, to: Whereabouts)
+    case moved(ArticleID, of: SessionID, to: SessionPlacement)
     /// The holder has been gone for the grace period.
     case orphaned(Claim)
     /// The holder returned before anyone else claimed the article.

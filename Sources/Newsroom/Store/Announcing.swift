@@ -18,7 +18,7 @@ extension NewsroomState {
         guard lockTable.vanished[article] == nil else { return }
         let before = lastAnnounced.locks[article]
         let after = lockTable.lock(of: article)
-        let isOrphaned = after.map { isToldOrphaned($0, before: before) } ?? false
+        let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
         lastAnnounced.note(
             after.map { AnnouncedLock(claim: $0, isOrphaned: isOrphaned) }, of: article)
         switch (before, after) {
@@ -50,7 +50,7 @@ extension NewsroomState {
     /// Returns whether to announce a lock as orphaned. A node that is cut off declares nobody gone,
     /// and restarts every grace period afterwards. A lock that was announced as orphaned therefore
     /// stays so until its holder is here.
-    private func isToldOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
+    private func announcesAsOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
         if isOrphaned(lock) { return true }
         guard let before, before.isOrphaned, before.claim.member == lock.member else {
             return false
@@ -67,7 +67,7 @@ extension NewsroomState {
         // The last run already announced this gift.
         if let giver, peerCache.lastKnown.contains(giver) { return }
         // The claim that fulfils a wait request marks it as spent.
-        let isTurn = waitQueue.spent[.wish(mine.article)] == moment
+        let isTurn = waitQueue.obsoleteEntries[.wish(mine.article)] == moment
         if giver != nil || isTurn { out.add(.notify(.given(mine, by: giver))) }
     }
 

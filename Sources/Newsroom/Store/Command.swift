@@ -15,7 +15,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// article that another member holds.
     case claim(ArticleID, ClaimDetails, offline: Bool)
     /// Take an article over from its holder.
-    case take(ArticleID, ClaimDetails, offline: Bool, Insistence = .asking)
+    case take(ArticleID, ClaimDetails, offline: Bool, TakeoverMode = .asking)
     /// Release an article, with the last revision and a note for the next holder.
     case release(ArticleID, revision: Text? = nil, note: Text? = nil)
     /// Claim all of these articles, or none.
@@ -37,9 +37,9 @@ public enum Command: Hashable, Sendable, Codable {
     /// Hand an article that this member holds over to another.
     case give(ArticleID, MemberID, note: Text? = nil)
     /// Ask the holder of an article for it.
-    case ask(ArticleID, Question)
+    case ask(ArticleID, AskParameters)
     /// Answer the only asker for an article, or the named one. A nil answer gives the article away.
-    case answer(ArticleID, to: MemberID?, Answer.Word?, Text?)
+    case answer(ArticleID, to: MemberID?, Answer.AnswerKind?, Text?)
     /// Merge a fact that this member signed outside the reducer, such as a key rotation.
     case adopt(Fact)
     /// Allow anyone with the invite's private key to join.
@@ -66,7 +66,7 @@ public enum Command: Hashable, Sendable, Codable {
     case endSession(SessionID)
     /// Add another member to this editor's devices, or remove it from them.
     case vouch(MemberID, isOwn: Bool)
-    /// Mark notices as seen. Each is identified by the lost claim or by `HeardAnswer.id`.
+    /// Mark notices as seen. Each is identified by the lost claim or by `ReceivedAnswer.id`.
     case see([StampID])
 }
 
@@ -154,14 +154,14 @@ extension NewsroomState {
         let required = command.requirements
         if let refusal = refusal(for: required) { return out.answer(refusal) }
         if required.isWork, required.session.flatMap({ workplace.sessions[$0]?.agent }) == nil {
-            workplace.noteWork(at: moment)
+            workplace.recordActivity(at: moment)
         }
         if let article = required.article, let details = command.claimDetails {
             if isSuperseded(details, of: article) { return out.answer(.superseded) }
             renewOwnClaim(of: article, attributed(details), &out)
         }
         let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
-        carryOut(command, &out)
+        execute(command, &out)
         if claimed.contains(where: { lockTable.claim(of: $0, by: member)?.isHeld == true }) {
             setAway(nil, &out)
         }
@@ -181,7 +181,7 @@ extension NewsroomState {
         }
     }
 
-    private mutating func carryOut(_ command: Command, _ out: inout Outbox) {
+    private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):
             claim(article, attributed(details), offline: offline, &out)
@@ -218,11 +218,11 @@ extension NewsroomState {
         case .emit(let type, let payload): emit(type, payload, &out)
         case .openSession(let id, let agent): openSession(id, agent: agent, &out)
         case .report(let id, let activity):
-            let isHeeded = workplace.heed(activity, of: id, at: moment)
+            let isHeeded = workplace.applyReport(activity, of: id, at: moment)
             out.answer(isHeeded ? .noted : .noSession)
         case .endSession(let id): endSession(id, &out)
-        case .vouch(let other, let isOwn): vouch(for: other, isOwn, &out)
-        case .see(let notices): see(notices, &out)
+        case .vouch(let other, let isOwn): setDeviceLink(for: other, isOwn, &out)
+        case .see(let notices): markNoticesSeen(notices, &out)
         }
     }
 

@@ -22,7 +22,7 @@ public indirect enum Effect: Hashable, Sendable {
     /// the peer is on-link and the gateway is known.
     case identifyNetwork(Endpoint)
     /// Generate a new newsroom key, and return the fact with `Command.adopt`.
-    case rotateKey(KeyOrder)
+    case rotateKey(KeyRotationRequest)
     /// Wait for `NewsroomLimits.gathering`; `Event.gathered` follows.
     case gather
     /// Notify local subscribers.

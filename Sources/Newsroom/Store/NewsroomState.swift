@@ -15,7 +15,7 @@ public struct NewsroomState: Hashable, Sendable {
     /// How often members have exceeded each quota.
     public internal(set) var overQuota: [Quota: UInt64] = [:]
     /// Which members advanced the logical clock, and how far.
-    public internal(set) var clockPushes = ClockPushes()
+    public internal(set) var clockPushes = ClockAdvanceBudgets()
     /// The port on which this daemon listens for TCP links.
     public internal(set) var port: UInt16 = 0
     /// This daemon's version.
@@ -51,7 +51,7 @@ public struct NewsroomState: Hashable, Sendable {
     /// The wait lines, with their asks and answers.
     public internal(set) var waitQueue = WaitQueue()
     /// The sessions and activity of the people and programs on this machine.
-    public internal(set) var workplace: Workplace
+    public internal(set) var workplace: SessionTable
     /// This member's application actions, and how far each member's were delivered in this run.
     public internal(set) var actionWindow = ActionWindow()
     /// This node's view of which members are present.
@@ -76,7 +76,7 @@ public struct NewsroomState: Hashable, Sendable {
     /// The instances of this member's key, and the keys that are in use on two machines.
     public internal(set) var cloneWatch = CloneWatch()
     /// The members that signed two different entries with the same version.
-    var forks = Forks()
+    var equivocations = Equivocations()
     /// The members whose daemons sent a format 1 hello and have not been heard since.
     var format1Peers: Set<MemberID> = []
     /// The link of the last newcomer whose software was too old for this format 1 newsroom.
@@ -86,7 +86,7 @@ public struct NewsroomState: Hashable, Sendable {
     /// The newsroom key and its rotation schedule.
     public internal(set) var keyring = Keyring()
     /// The schedule on which this voter starts ballots about the next voters (policy `quorum`).
-    var ballots = Ballots()
+    var ballots = BallotScheduler()
     /// This newcomer's invite, until it has been redeemed.
     package internal(set) var invitation: HeldInvite?
     /// Whether this member has inherited the articles and devices of the member it replaced, if
@@ -103,13 +103,13 @@ public struct NewsroomState: Hashable, Sendable {
         facts = FactSet(newsroom: newsroom)
         now = time
         started = time.monotonic
-        workplace = Workplace(at: time.monotonic)
+        workplace = SessionTable(at: time.monotonic)
         detector = FailureDetector(of: member, at: time.monotonic)
         monitor = ConnectivityMonitor(at: time.monotonic)
     }
 
     /// Shortens the retention of ended claims, for tests that cannot wait a week.
-    package mutating func keep(_ keeping: Keeping) { lockTable.keep(keeping) }
+    package mutating func keep(_ keeping: RetentionPolicy) { lockTable.setRetentionPolicy(keeping) }
 
     /// The newsroom.
     public var newsroom: NewsroomID { facts.newsroom }

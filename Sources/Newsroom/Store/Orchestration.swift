@@ -9,7 +9,7 @@ extension NewsroomState {
     mutating func take(_ action: Action, _ out: inout Outbox) {
         let slept = action.time.monotonic - now.monotonic
         now = action.time
-        if standing != .stopping {
+        if membershipState != .stopping {
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
                 expireWaits(&out)
@@ -18,14 +18,14 @@ extension NewsroomState {
                 tick(&out)
             }
         }
-        if standing.takesIn(action.event) { handle(action.event, &out) }
+        if membershipState.handles(action.event) { handle(action.event, &out) }
         admitNewcomers(&out)
         vote(&out)
         // After the vote, which may change whose majority counts.
         updateConnectivity(&out)
-        tendHandovers(&out)
+        processHandovers(&out)
         // Before announcing, so an article that this member takes in its turn never appears free.
-        tendLines(&out)
+        processLines(&out)
         announce(&out)
         deliverActions(&out)
         // Last, so that all acks of the action go in one message.
@@ -55,7 +55,7 @@ extension NewsroomState {
         case .discovered(let hints): discovered(hints, &out)
         case .written(let write, let records): written(write, records, &out)
         case .refused(let write, let records): refused(write, records, &out)
-        case .gathered: giveAcks(&out)
+        case .gathered: flushQueuedAcks(&out)
         case .checked(let article, let revision):
             noteSaving(of: article)
             noteWorkingCopy(revision, of: article)
@@ -72,7 +72,7 @@ extension NewsroomState {
     // MARK: Time
 
     private mutating func tick(_ out: inout Outbox) {
-        guard standing != .outsider else {
+        guard membershipState != .outsider else {
             closeUngreeted(&out)
             return keepDurable(&out)
         }
@@ -81,7 +81,7 @@ extension NewsroomState {
         }
         if detector.isBeaconDue(at: moment) { sendBeacon(&out) }
         // Update liveness first, because the following steps depend on it.
-        follow(detector.judge(roster, at: moment), &out)
+        follow(detector.updateStatuses(roster, at: moment), &out)
         monitorConnectivity(&out)
         if detector.catchesUp(roster, isAlone: monitor.state == .alone, since: started, at: moment)
         {
@@ -90,7 +90,7 @@ extension NewsroomState {
         let effects = detector.requests(over: linkTable, roster, at: moment, using: &random)
         for effect in effects { out.add(effect) }
         if !linkTable.digestsOwed.isEmpty {
-            for link in linkTable.digestsOwed.sorted() { askForMore(on: link, &out) }
+            for link in linkTable.digestsOwed.sorted() { requestSync(on: link, &out) }
         }
         // Closing links makes room for dials.
         closeUngreeted(&out)
@@ -103,19 +103,19 @@ extension NewsroomState {
         // Release the claims of abandoned sessions before pending claims are retried.
         for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
         withdrawFoldersIfUnwatched(&out)
-        pursue(&out)
+        retryPendingClaims(&out)
         remind(&out)
         keepDurable(&out)
         if peerCache.isDue(every: roster.beaconPeriod, at: moment) {
             savePeerCache(refreshing: false, &out)
         }
         expireSaves(&out)
-        judgeTwin(&out)
+        checkDuplicate(&out)
         // An article whose vanished claim has not reappeared in time is free.
         let span = roster.beaconPeriod * NewsroomLimits.vanishedBeacons
         out.touched.formUnion(lockTable.dropVanished(for: span, at: moment))
         exchangeHistory(&out)
-        followSuccessions(&out)
+        applySuccessions(&out)
     }
 
     /// Handles the end of a suspend. The node's state is stale and its peers have closed its links,
@@ -203,7 +203,7 @@ extension NewsroomState {
             notices: boot.notices, answers: boot.answers, seenFacts: boot.seenFacts)
         _ = facts.merge(boot.facts, hash: out.signing.hash)
         out.follow(policy)
-        followKey(&out)
+        installRotatedKey(&out)
         if needsMajority {
             // A new claim's stamp must be above every promised one.
             for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
@@ -222,7 +222,7 @@ extension NewsroomState {
     /// Restores this member's claims, wait requests and answers, unless it was removed or was away
     /// beyond the horizon. Returns the claims that it keeps.
     private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
-        let isOut = standing == .outsider
+        let isOut = membershipState == .outsider
         let away = boot.lastAlive.map {
             now.wall.millisecondsSinceEpoch - $0.millisecondsSinceEpoch
         }
@@ -243,7 +243,7 @@ extension NewsroomState {
 
     private mutating func stop(_ out: inout Outbox) {
         isStopping = true
-        out.write(signsOfLife())
+        out.write(livenessRecords())
         savePeerCache(&out)
         // With `isStopping` set, this beacon is a goodbye.
         sendBeacon(&out)
@@ -261,8 +261,8 @@ extension NewsroomState {
         let knew = roster
         let voted = facts.voters.current?.id
         let wasOutsider = isOutsider
-        let credible = stranger.map { facts.credible(new, from: $0) } ?? new
-        let (added, left) = facts.take(
+        let credible = stranger.map { facts.acceptableFacts(new, from: $0) } ?? new
+        let (added, left) = facts.mergeWithinQuotas(
             credible, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
         // Facts about a change of voters are obsolete once it is decided, so they are not counted.
         for fact in credible where facts.facts[fact.id] == nil && fact.succeeding == nil {
@@ -273,7 +273,7 @@ extension NewsroomState {
             // No fact is rejected for its stamp: facts are evaluated as a set, and no claim has to
             // exceed their stamps.
             for fact in added where roster.includes(fact.author) {
-                hear(fact.lamport, from: fact.author, under: out.rules)
+                advanceClock(fact.lamport, from: fact.author, under: out.rules)
             }
             clock.merge(facts.voters.current?.configuration.floor ?? .zero)
             unknownStatements += UInt64(added.count { $0.body == .unknown })
@@ -283,11 +283,11 @@ extension NewsroomState {
             // Send before closing links, so that a removed member learns the reason.
             out.send(.facts(added), to: linkTable.greeted(except: id))
             followRoster(after: knew, wasOutsider: wasOutsider, &out)
-            if facts.voters.current?.id != voted { followVoters(&out) }
+            if facts.voters.current?.id != voted { applyNewVoters(&out) }
         }
         // A node that has not been admitted itself does not refuse others.
         if let id, let stranger, !roster.includes(stranger), linkTable.links[id]?.hello != nil,
-            standing != .joining
+            membershipState != .joining
         {
             refuseStranger(id, new, &out)
         }
@@ -306,9 +306,9 @@ extension NewsroomState {
         where knew.overused[invite] != redeemers && (isAdmin || redeemers.contains(member)) {
             out.add(.notify(.inviteOverused(by: redeemers)))
         }
-        followKey(&out)
+        installRotatedKey(&out)
         for link in linkTable.links.keys.sorted() { completeGreeting(of: link, &out) }
-        handKey(to: linkTable.greeted(), &out)
+        sendKey(to: linkTable.greeted(), &out)
     }
 
     private mutating func rosterChanged(wasOutsider: Bool, _ out: inout Outbox) {
@@ -324,7 +324,7 @@ extension NewsroomState {
             out.write(ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
         }
         // Discard all entries of removed members before any lock is settled.
-        cutOutsiders(&out)
+        disconnectNonMembers(&out)
         out.touchedMembers.formUnion(roster.orderedIDs)
         for other in replica.namespaces.keys.sorted() where out.rules.isForgotten(other, roster) {
             index(replica.forget(other), of: other, &out)
@@ -339,8 +339,8 @@ extension NewsroomState {
             establish(ownClaims.filter(\.isHeld).map(\.article), &out)
         }
         // A new member's entries may have been dropped before its admission was known.
-        linkTable.forgetBrought()
-        for link in linkTable.greeted() { askForMore(on: link, &out) }
+        linkTable.resetDeliveredProgress()
+        for link in linkTable.greeted() { requestSync(on: link, &out) }
         // A removed member writes nothing more, unless its removal is invalidated.
         if isOutsider {
             lockTable.forgetReleases()

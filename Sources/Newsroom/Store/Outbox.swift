@@ -3,10 +3,10 @@ internal import Replication
 /// Collects the effects and records of one action, and provides the signer.
 struct Outbox {
     /// The writes that must be durable before an effect is performed.
-    enum Rests {
+    enum DurabilityBarrier {
         case onNothing
         /// This member's claims and promises.
-        case onOwnWord
+        case onOwnClaims
         /// All writes so far, including this action's records.
         case onAllWrites
     }
@@ -14,7 +14,7 @@ struct Outbox {
     let signing: any Signing
     let rulesOf: @Sendable (LockPolicy) -> LockRules
     private(set) var rules: LockRules
-    private(set) var effects: [(Effect, Rests)] = []
+    private(set) var effects: [(Effect, DurabilityBarrier)] = []
     /// Effects whose writes have become durable. They are performed before all others.
     private(set) var released: [Effect] = []
     /// The records to persist, as one write.
@@ -38,12 +38,12 @@ struct Outbox {
 
     mutating func follow(_ policy: LockPolicy) { rules = rulesOf(policy) }
 
-    mutating func add(_ effect: Effect, resting rests: Rests = .onNothing) {
+    mutating func add(_ effect: Effect, resting rests: DurabilityBarrier = .onNothing) {
         effects.append((effect, rests))
     }
 
     /// Answers the request whose command is being executed, if there is one.
-    mutating func answer(_ reply: Reply, resting rests: Rests = .onNothing) {
+    mutating func answer(_ reply: Reply, resting rests: DurabilityBarrier = .onNothing) {
         if let request { add(.answer(request, reply), resting: rests) }
     }
 
@@ -51,7 +51,9 @@ struct Outbox {
 
     mutating func write(_ records: [Record]) { self.records += records }
 
-    mutating func send(_ message: Message, to links: [LinkID], resting rests: Rests = .onNothing) {
+    mutating func send(
+        _ message: Message, to links: [LinkID], resting rests: DurabilityBarrier = .onNothing
+    ) {
         if !links.isEmpty { add(.send(message, to: links), resting: rests) }
     }
 }

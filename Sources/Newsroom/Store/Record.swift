@@ -78,7 +78,7 @@ public enum Record: Hashable, Sendable, Codable {
     /// Deletes the answer for this article and asker, because it was received or is obsolete.
     case forgetOwnAnswer(ArticleID, MemberID)
     /// An answer to this editor's ask, to be shown to the editor.
-    case answerHeard(HeardAnswer)
+    case answerHeard(ReceivedAnswer)
     /// The editor has seen the answer to the ask with this stamp.
     case answerSeen(LamportStamp)
     /// This member acknowledged a claim.
@@ -133,7 +133,7 @@ public struct Boot: Hashable, Sendable, Codable {
     /// This member's answers that are not known to have been received.
     public var ownAnswers: [Answer] = []
     /// The answers to this member's asks that the editor has not seen, oldest first.
-    public var answers: [HeardAnswer] = []
+    public var answers: [ReceivedAnswer] = []
     /// This member's window of application actions, oldest first.
     public var ownActions: [ApplicationAction] = []
     /// The claims that this member has acknowledged.
@@ -197,7 +197,7 @@ public struct Boot: Hashable, Sendable, Codable {
     /// A replacement for a corrupt ceiling: one block above every stamp that this member is known
     /// to have used. In the stored ceiling, one flipped bit could put the clock years ahead, and
     /// peers would reject this member's writes.
-    public var reckonedCeiling: LamportStamp {
+    public var estimatedCeiling: LamportStamp {
         var stamps = [forgotten]
         stamps += ownClaims.map(\.id.lamport) + ownActions.map(\.id.lamport)
         stamps += waits.map(\.wish.lamport) + answers.map(\.answer.ask)

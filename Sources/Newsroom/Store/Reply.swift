@@ -41,7 +41,7 @@ public enum Reply: Hashable, Sendable {
     /// An ask was sent to the holder of this claim.
     case asked(Claim)
     /// The holder answered this member's ask.
-    case heard(HeardAnswer)
+    case heard(ReceivedAnswer)
     /// This member answered the asker and keeps the claim.
     case answered(Claim, to: MemberID)
     /// Nobody, or not the named member, is asking for this member's article; nothing changed.

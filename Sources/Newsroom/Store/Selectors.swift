@@ -148,7 +148,7 @@ extension NewsroomState {
     }
 
     private func condition(of lock: Claim) -> LockView.Condition {
-        if doubt(about: lock) != nil { return .unverified }
+        if unverifiedReason(about: lock) != nil { return .unverified }
         return isOrphaned(lock) ? .orphaned : .held
     }
 }

@@ -34,13 +34,13 @@ struct WriteGate: Hashable, Sendable {
     /// This member's claims whose write failed.
     private(set) var unsaved: Set<StampID> = []
 
-    var hasWrittenOwnWord: Bool { binding <= written }
+    var areOwnClaimsDurable: Bool { binding <= written }
 
     /// Whether commands are waiting for stamps. Later commands must queue behind them.
     var defersCommands: Bool { !commands.isEmpty }
 
     /// The losses, answers and revision forks that will be announced once they are durable.
-    var untold: Set<StampID> {
+    var heldNotices: Set<StampID> {
         Set(
             held.compactMap { waiting in
                 switch waiting.effect {
@@ -62,15 +62,17 @@ struct WriteGate: Hashable, Sendable {
 
     /// Returns the effect if the writes it depends on are durable. Otherwise holds it until they
     /// are.
-    mutating func pass(_ effect: Effect, _ rests: Outbox.Rests) -> Effect? {
+    mutating func pass(_ effect: Effect, _ rests: Outbox.DurabilityBarrier) -> Effect? {
         var write: UInt64 =
             switch rests {
             case .onNothing: 0
-            case .onOwnWord: binding
+            case .onOwnClaims: binding
             case .onAllWrites: issued
             }
         // Lock events must reach subscribers in the order in which they occurred.
-        if effect.isNews { write = max(write, held.last { $0.effect.isNews }?.write ?? 0) }
+        if effect.isOrderedAnnouncement {
+            write = max(write, held.last { $0.effect.isOrderedAnnouncement }?.write ?? 0)
+        }
         guard write > written else { return effect }
         held.append(Held(write: write, effect: effect))
         return nil
@@ -166,7 +168,8 @@ extension NewsroomState {
         let write = gate.issue(out.records)
         var effects = out.released
         for (effect, rests) in out.effects {
-            let rests = rest(of: effect, rests, isHeldBack: out.rules.isWordHeldBack)
+            let rests = requiredBarrier(
+                of: effect, rests, isHeldBack: out.rules.persistsClaimsBeforeSending)
             if let free = gate.pass(effect, rests) { effects.append(free) }
         }
         for (request, command) in out.deferred { gate.hold(command, request) }
@@ -174,7 +177,9 @@ extension NewsroomState {
         return effects
     }
 
-    private func rest(of effect: Effect, _ rests: Outbox.Rests, isHeldBack: Bool) -> Outbox.Rests {
+    private func requiredBarrier(
+        of effect: Effect, _ rests: Outbox.DurabilityBarrier, isHeldBack: Bool
+    ) -> Outbox.DurabilityBarrier {
         // An application action is durable on its author's disk before it is sent.
         if case .notify(.action) = effect { return .onNothing }
         // A survey carries no stamp, and its result is awaited only briefly.
@@ -186,7 +191,7 @@ extension NewsroomState {
         // has acknowledged since.
         switch effect {
         case .multicast(let message), .send(let message, _):
-            return message.carriesWord(of: member) ? .onOwnWord : .onNothing
+            return message.carriesClaimsOrVotes(of: member) ? .onOwnClaims : .onNothing
         default: return .onNothing
         }
     }
@@ -201,7 +206,7 @@ extension NewsroomState {
             case .ceiling(let stamp): clock.reservationCompleted(stamp)
             case .promise(let article, _, let claim) where claim.member == member:
                 countOwnAck(of: claim, article, &out)
-            case .ownAction(let action): say(action, &out)
+            case .ownAction(let action): publishAction(action, &out)
             default: continue
             }
         }
@@ -238,14 +243,14 @@ extension NewsroomState {
         if isRetry { gate.endPause() }
         guard isRetry || pastRuns.isAliveDue(at: moment) else { return }
         pastRuns.noteAlive(at: moment)
-        out.write(signsOfLife())
+        out.write(livenessRecords())
         savePeerCache(&out)
     }
 }
 
 extension Message {
     /// Returns whether the message contains a member's claims or its votes about the next voters.
-    fileprivate func carriesWord(of member: MemberID) -> Bool {
+    fileprivate func carriesClaimsOrVotes(of member: MemberID) -> Bool {
         switch self {
         case .entries(let entries): entries.contains { $0.member == member }
         case .deltas(let deltas): deltas.contains { $0.member == member }
@@ -258,7 +263,7 @@ extension Message {
 
 extension Effect {
     /// Whether the effect announces anything other than an application action.
-    fileprivate var isNews: Bool {
+    fileprivate var isOrderedAnnouncement: Bool {
         switch self {
         case .notify(.action): false
         case .notify: true

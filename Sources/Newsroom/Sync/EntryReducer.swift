@@ -10,14 +10,14 @@ extension NewsroomState {
             if entry.member == member {
                 // Peers send reminders over links. A datagram could be a replay of any age.
                 if source != nil { recall(entry, &out) }
-                meetTwin(entry.instance, &out)
+                noteDuplicate(entry.instance, &out)
                 continue
             }
             guard roster.includes(entry.member) else {
                 drop(.notAMember)
                 continue
             }
-            noteFork(by: entry, &out)
+            detectEquivocation(by: entry, &out)
             guard !replica.knows(entry), admits(entry, under: out.rules) else { continue }
             let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
             index(changed, of: entry.member, &out)
@@ -31,7 +31,7 @@ extension NewsroomState {
         countUnknown(fresh)
         settle(out.touched, &out)
         push(fresh, except: source, &out)
-        askAfter(fresh, on: source, &out)
+        probeGoneAuthors(fresh, on: source, &out)
     }
 
     mutating func receive(_ deltas: [NewsroomDelta], on source: LinkID, _ out: inout Outbox) {
@@ -39,7 +39,7 @@ extension NewsroomState {
         for delta in deltas {
             guard delta.member != member else {
                 // Only an entry signed by this member's key proves that another instance exists.
-                if let entry = delta.entries.first { meetTwin(entry.instance, &out) }
+                if let entry = delta.entries.first { noteDuplicate(entry.instance, &out) }
                 continue
             }
             guard roster.includes(delta.member) else {
@@ -48,7 +48,7 @@ extension NewsroomState {
             }
             let delta = admitted(delta, under: out.rules)
             for entry in delta.entries {
-                noteFork(by: entry, &out)
+                detectEquivocation(by: entry, &out)
                 if !replica.knows(entry) { fresh.append(entry) }
             }
             let changed = merge(from: delta.member, at: delta.instance) { $0.merge(delta) }
@@ -57,7 +57,7 @@ extension NewsroomState {
                 linkTable.note(delta, of: log, on: source)
             }
         }
-        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.goesOn(on: source) }
+        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.resetDigestRateLimit(on: source) }
         countUnknown(fresh)
         noteSynced(with: source, &out)
         settle(out.touched, &out)
@@ -65,6 +65,6 @@ extension NewsroomState {
         // relayed.
         let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
         push(pushed, except: source, &out)
-        askAfter(fresh, on: source, &out)
+        probeGoneAuthors(fresh, on: source, &out)
     }
 }

@@ -61,9 +61,10 @@ extension NewsroomState {
         if !deltas.isEmpty { out.send(.deltas(deltas), to: [id]) }
         linkTable.noteLacking(deltas, on: id, at: moment)
         linkTable.expect(digest, on: id)
-        let isLacking = replica.lacks(digest, besides: linkTable.links[id]?.brought ?? Digest())
+        let isLacking = replica.lacks(
+            digest, besides: linkTable.links[id]?.deliveredProgress ?? Digest())
         noteSynced(with: id, &out)
-        if isLacking || !deltas.isEmpty { askForMore(on: id, &out) }
+        if isLacking || !deltas.isEmpty { requestSync(on: id, &out) }
     }
 
     /// Marks the node as synced once it has everything in the peer's digest. Its claims that are
@@ -77,8 +78,8 @@ extension NewsroomState {
         others.members = others.members.filter { other, _ in
             !quotas.isExceeded(.entries, by: other, within: period, at: moment)
         }
-        if replica.lacks(others, besides: link.brought) {
-            askForMore(on: id, &out)
+        if replica.lacks(others, besides: link.deliveredProgress) {
+            requestSync(on: id, &out)
         } else {
             linkTable.expect(nil, on: id)
             // An empty digest proves nothing, because every member has written at least one entry.
@@ -87,16 +88,16 @@ extension NewsroomState {
     }
 
     /// Requests missing entries by sending a digest over one link. Requests are rate-limited.
-    mutating func askForMore(on id: LinkID, _ out: inout Outbox) {
+    mutating func requestSync(on id: LinkID, _ out: inout Outbox) {
         guard linkTable.sendsDigest(on: id, at: moment), let link = linkTable.links[id] else {
             return
         }
         var digest = replica.digest
-        digest.merge(link.brought)
+        digest.merge(link.deliveredProgress)
         // Report rate-limited members as up to date, or peers would keep resending their entries.
         // order-free: each on its own
         for (other, progress) in link.awaited?.members ?? [:]
-        where quotas.isResting(from: other, at: moment)
+        where quotas.areEntriesPaused(from: other, at: moment)
             && replica.lacks(Digest([other: progress]))
         {
             digest.members[other] = progress
@@ -129,10 +130,10 @@ extension NewsroomState {
                 end(surplus, &out)
             }
             if isBehind { linkTable.oweDigest(on: link) }
-            if isBehind || !isAlike { askForMore(on: link, &out) }
+            if isBehind || !isAlike { requestSync(on: link, &out) }
         } else if isBehind, let link = linkTable.greeted().randomElement(using: &random) {
             linkTable.oweDigest(on: link)
-            askForMore(on: link, &out)
+            requestSync(on: link, &out)
         }
     }
 

@@ -39,7 +39,7 @@ public struct PastRuns: Hashable, Sendable {
         return after.id < before.id && (after.isHeld || before.isHeld)
     }
 
-    var forgetful: [MemberID] { reminders.keys.sorted() }
+    var membersToRemind: [MemberID] { reminders.keys.sorted() }
 
     mutating func takeReminder(for author: MemberID) -> [NewsroomEntry] {
         reminders.removeValue(forKey: author) ?? []

@@ -38,7 +38,7 @@ public indirect enum EntryBody: Hashable, Sendable, Codable {
     /// The member's away note and yield requests.
     case status(MemberStatus)
     /// A wait request for an article.
-    case wish(Wish)
+    case wish(WaitEntry)
     /// A wait request that was fulfilled or withdrawn.
     case withdrawnWish
     /// An answer to a member who asks for an article.

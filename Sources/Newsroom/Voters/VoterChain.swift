@@ -40,7 +40,7 @@ public struct VoterChain: Hashable, Sendable {
     public private(set) var decided: [Decided] = []
     /// The intended next voters: the permanent members, or the first voters until they are
     /// ratified.
-    public private(set) var called: [MemberID] = []
+    public private(set) var targetVoters: [MemberID] = []
     /// The facts that the chain depends on.
     private(set) var counted: Set<FactID> = []
     /// Whether the current voters are the intended ones and no ballot is in progress.
@@ -62,14 +62,14 @@ public struct VoterChain: Hashable, Sendable {
             Decided(id: founding.id, configuration: Configuration(previous: nil, voters: voters))
         }
         format1 = Format1Roster(genesis, founding, facts: facts)
-        let lines = VoterLines(
+        let lines = VoterBranches(
             facts, recovery: MemberID(genesis.recoveryKey), members: called, format1: format1)
-        let line = lines.line(after: first([founding.author]))
+        let line = lines.branch(after: first([founding.author]))
         let second = line.decided.last?.configuration
         let ratified = second.flatMap { format1.isRatification($0) ? $0.voters : nil }
         decided = [first(ratified ?? format1.voters)] + line.decided.reversed()
         counted = line.evidence
-        self.called = isUnratified ? format1.voters : called
+        self.targetVoters = isUnratified ? format1.voters : called
         let current = decided[decided.count - 1]
         // order-free: the newest of each author
         for fact in facts.values where fact.succeeding == current.id {
@@ -97,7 +97,7 @@ public struct VoterChain: Hashable, Sendable {
     }
 
     /// Whether a new configuration is needed.
-    var isChangeDue: Bool { isUnratified || current?.configuration.voters != called }
+    var isChangeDue: Bool { isUnratified || current?.configuration.voters != targetVoters }
 
     private var isUnratified: Bool { decided.count == 1 && format1.needsRatification }
 
@@ -123,7 +123,7 @@ public struct VoterChain: Hashable, Sendable {
 
     /// Returns the index in `decided` of an ack's configuration. An unknown configuration sorts
     /// last.
-    func place(of ack: Ack) -> Int {
+    func configurationIndex(of ack: Ack) -> Int {
         decided.lastIndex { $0.id.digest == ack.rosterDigest } ?? decided.count
     }
 

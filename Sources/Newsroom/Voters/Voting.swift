@@ -14,7 +14,7 @@ extension NewsroomState {
     mutating func beginBallotIfDue(_ out: inout Outbox) {
         guard let current = facts.voters.current, !facts.voters.isSettled, mayVote,
             facts.voters.isSealed(by: member) || facts.voters.isChangeDue
-        else { return ballots.rest() }
+        else { return ballots.reset() }
         let here = membersHere
         guard current.configuration.hasMajority(in: here) else { return }
         let turn = current.configuration.voters.count { $0 < member && here.contains($0) }
@@ -26,9 +26,9 @@ extension NewsroomState {
     mutating func vote(_ out: inout Outbox) {
         // Each message may make another one due.
         while !facts.voters.isSettled, mayVote,
-            let word = facts.voters.word(
-                of: member, clock: clock.now, isWilling: ballots.isWilling(at: moment),
-                heeds: { ballots.heeds($0, at: moment) })
+            let word = facts.voters.nextMessage(
+                of: member, clock: clock.now, isWilling: ballots.allowsNeedlessBallot(at: moment),
+                heeds: { ballots.mayJoinBallot($0, at: moment) })
         {
             let before = facts.digest
             switch word {
@@ -53,7 +53,7 @@ extension NewsroomState {
     /// Whether this member may vote. If its key runs on two machines, it abstains until the other
     /// machine is gone.
     private var mayVote: Bool {
-        facts.voters.includes(member) && roster.includes(member) && standing.isActive
+        facts.voters.includes(member) && roster.includes(member) && membershipState.isActive
             && !isCloned(member)
     }
 
@@ -83,7 +83,7 @@ extension NewsroomState {
         for lock in lockTable.contests.values.compactMap(\.lock?.claim) {  // order-free: a set
             claims.insert(OpenClaim(article: lock.article, claim: lock.id))
         }
-        let heard = heardOfAll
+        let heard = syncedStamps
         return claims.filter { open in
             let contenders = lockTable.contests[open.article]?.contenders ?? [:]
             return roster.includes(open.claim.member)
@@ -110,8 +110,8 @@ extension NewsroomState {
 
     /// Handles a change of voters. Certified claims stay certified. Pending claims are made again,
     /// above all earlier promises.
-    mutating func followVoters(_ out: inout Outbox) {
-        ballots.rest()
+    mutating func applyNewVoters(_ out: inout Outbox) {
+        ballots.reset()
         reindex(&out)
         for article in lockTable.attempts.keys.sorted() {
             guard let mine = ownPending(article), !isCloned(member) else { continue }

@@ -9,7 +9,7 @@ struct Absences {
 
     /// Returns whether the observation is the first action after an absence longer than the
     /// horizon.
-    mutating func endBeyondHorizon(_ observation: Observation) -> Bool {
+    mutating func endsLongAbsence(_ observation: Observation) -> Bool {
         switch observation {
         case .starts(let host, _):
             last[host.index] = nil

@@ -4,29 +4,31 @@ internal import Replication
 /// I6: a member that an admin admitted is not evicted because another machine used the same invite
 /// code, unless a different admin admitted that machine.
 final class Admissions: Checker {
-    private struct Look {
+    private struct AdmittedMembers {
         let digest: Bytes32
         let admitted: Set<MemberID>
     }
 
     /// Each node's admitted members as of the last change to its facts.
-    private var looks = PerHost<Look>()
+    private var lastAdmitted = PerHost<AdmittedMembers>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        if case .starts(let host, _) = observation { looks[host.index] = nil }
+        if case .starts(let host, _) = observation { lastAdmitted[host.index] = nil }
         guard let host = simulation.changedHost, let process = host.process,
-            looks[host.index]?.digest != process.state.facts.digest
+            lastAdmitted[host.index]?.digest != process.state.facts.digest
         else { return }
         let facts = process.state.facts
-        for member in (looks[host.index]?.admitted ?? []).sorted()
-        where facts.loss(of: member) == .inviteUsed && !hasRival(member, facts, simulation) {
+        for member in (lastAdmitted[host.index]?.admitted ?? []).sorted()
+        where facts.exclusionReason(of: member) == .inviteUsed
+            && !hasRival(member, facts, simulation)
+        {
             simulation.fail(
                 .strangers,
                 "node \(host.index) evicts \(TraceText.short(member)) for a later joiner")
         }
         // order-free: a set
         let admitted = facts.roster.members.values.filter { $0.admission != nil }.map(\.id)
-        looks[host.index] = Look(digest: facts.digest, admitted: Set(admitted))
+        lastAdmitted[host.index] = AdmittedMembers(digest: facts.digest, admitted: Set(admitted))
     }
 
     /// Returns whether the evicted member's invite can legitimately have competing admissions. That

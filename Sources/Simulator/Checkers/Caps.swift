@@ -16,10 +16,10 @@ final class Caps: Checker {
             simulation.fail(
                 .caps, "the clock of node \(host.index) is at \(process.state.clock.now.value)")
         }
-        if case .tick = event { look(at: process, of: host, simulation) }
+        if case .tick = event { checkLimits(at: process, of: host, simulation) }
     }
 
-    private func look(at process: Process, of host: Host, _ simulation: Simulation) {
+    private func checkLimits(at process: Process, of host: Host, _ simulation: Simulation) {
         func check(_ count: Int, _ cap: Int, _ what: String) {
             if count > cap {
                 simulation.fail(.caps, "node \(host.index) keeps \(count) \(what), limit \(cap)")
@@ -43,7 +43,7 @@ final class Caps: Checker {
             }
         }
         // order-free: any of them
-        for count in process.ask(Simulation.showered).values {
+        for count in process.ask(Simulation.floodedGiftCounts).values {
             check(count, NewsroomLimits.openGifts, "gifts of one member")
         }
         check(process.state.roster.members.count, NewsroomLimits.members, "members")

@@ -13,21 +13,21 @@ final class Certificates: Checker {
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard simulation.options.policy == .quorum,
-            case .carriesOut(let host, let effect) = observation,
+            case .performs(let host, let effect) = observation,
             host.newsroom == simulation.founded.newsroom
         else { return }
         switch effect {
         case .multicast(.entries(let entries)), .send(.entries(let entries), _):
-            for entry in entries { said(entry, host, simulation) }
+            for entry in entries { recordSent(entry, host, simulation) }
         case .send(.deltas(let deltas), _):
             for delta in deltas where delta.member == host.member {
-                for entry in delta.entries { said(entry, host, simulation) }
+                for entry in delta.entries { recordSent(entry, host, simulation) }
             }
         default: return
         }
     }
 
-    private func said(
+    private func recordSent(
         _ entry: NewsroomEntry, _ host: Host, _ simulation: Simulation
     ) {
         guard entry.member == host.member, case .claim(let claim) = entry.payload.body else {

@@ -13,7 +13,7 @@ enum Observation {
     /// A store reduced an event and returned these effects. None has been performed yet.
     case reduced(Host, Event, [Effect])
     /// An effect is being performed, after everything that it was waiting for.
-    case carriesOut(Host, Effect)
+    case performs(Host, Effect)
     /// Bytes from the network were rejected before they reached the store.
     case dropped(Host, WireError)
     /// A daemon is about to start from this boot state.

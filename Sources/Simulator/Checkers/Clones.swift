@@ -19,9 +19,9 @@ final class Clones: Checker {
         case .clonesMet: begin(simulation)
         case .stopped(let host) where cloned.remove(host.member) != nil: runs[host.index] = nil
         case .reduced(let host, _, _) where !cloned.isEmpty && members.contains(host.index):
-            look(at: host, simulation)
-        case .carriesOut(let host, .notify(let announcement)) where members.contains(host.index):
-            hear(announcement, host, simulation)
+            checkClones(at: host, simulation)
+        case .performs(let host, .notify(let announcement)) where members.contains(host.index):
+            checkAnnouncement(announcement, host, simulation)
         default: return
         }
     }
@@ -50,7 +50,7 @@ final class Clones: Checker {
                     .clones, "node \(other.index) does not know that node \(host.index) is cloned")
             }
         }
-        for host in hosts { look(at: host, simulation) }
+        for host in hosts { checkClones(at: host, simulation) }
     }
 
     private func claims(at host: Host) -> [StampID] {
@@ -59,11 +59,11 @@ final class Clones: Checker {
         return table.contests.values.flatMap { $0.contenders.values.map(\.claim.id) }
     }
 
-    private func look(at host: Host, _ simulation: Simulation) {
-        host.process?.ask { look(at: $0, of: host, simulation) }
+    private func checkClones(at host: Host, _ simulation: Simulation) {
+        host.process?.ask { checkClones(at: $0, of: host, simulation) }
     }
 
-    private func look(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
+    private func checkClones(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
         if cloned.contains(host.member), let run = runs[host.index], run != state.instance {
             simulation.fail(.clones, "node \(host.index) started a new instance while cloned")
         }
@@ -77,7 +77,9 @@ final class Clones: Checker {
         }
     }
 
-    private func hear(_ announcement: Announcement, _ host: Host, _ simulation: Simulation) {
+    private func checkAnnouncement(
+        _ announcement: Announcement, _ host: Host, _ simulation: Simulation
+    ) {
         switch announcement {
         case .claimed(let claim), .taken(let claim, _), .given(let claim, _), .pending(let claim):
             guard cloned.contains(claim.member) else { return }

@@ -25,12 +25,12 @@ final class Honesty: Checker {
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .carriesOut(let host, .multicast(let message)) where !host.hasMisbehaved,
-            .carriesOut(let host, .send(let message, _)) where !host.hasMisbehaved:
-            hear(message, host, simulation)
+        case .performs(let host, .multicast(let message)) where !host.hasMisbehaved,
+            .performs(let host, .send(let message, _)) where !host.hasMisbehaved:
+            checkMessage(message, host, simulation)
         case .reduced(let host, .written(_, let records), _) where !host.hasMisbehaved:
             for case .promise(let article, let term, let claim) in records
-            where isOfLiar(claim, simulation) {
+            where isByzantineClaim(claim, simulation) {
                 acked(claim, article, term, host, simulation)
             }
         default: return
@@ -40,11 +40,11 @@ final class Honesty: Checker {
     /// Returns whether the claim's author has misbehaved and may have given one id to several
     /// claims. A plain ack has no term, so for such claims the checker uses the promises on disk
     /// instead.
-    private func isOfLiar(_ claim: StampID, _ simulation: Simulation) -> Bool {
+    private func isByzantineClaim(_ claim: StampID, _ simulation: Simulation) -> Bool {
         simulation.hosts.contains { $0.member == claim.member && $0.hasMisbehaved }
     }
 
-    private func hear(_ message: Message, _ host: Host, _ simulation: Simulation) {
+    private func checkMessage(_ message: Message, _ host: Host, _ simulation: Simulation) {
         switch message {
         case .entries(let entries):
             for entry in entries { wrote(entry, host, simulation) }
@@ -53,7 +53,7 @@ final class Honesty: Checker {
                 for entry in delta.entries { wrote(entry, host, simulation) }
             }
         case .plainAcks(let acks, _):
-            for ack in acks where !isOfLiar(ack.claim, simulation) {
+            for ack in acks where !isByzantineClaim(ack.claim, simulation) {
                 // A node only acknowledges claims that it knows.
                 let contest = host.process?.state.lockTable.contests[ack.article]
                 let claim = contest?.contenders[ack.claim.member]?.claim
@@ -120,7 +120,9 @@ final class Honesty: Checker {
         }
         // Claims that share an id across many terms evict each other's promises from the disk. A
         // promise that was on disk at the first ack may have been pruned since.
-        if !isOfLiar(claim, simulation) && first == nil && !host.disk.keeps(article, term, claim) {
+        if !isByzantineClaim(claim, simulation) && first == nil
+            && !host.disk.keeps(article, term, claim)
+        {
             simulation.fail(
                 .honesty,
                 "node \(host.index) acked \(TraceText.name(claim)) before writing the promise")

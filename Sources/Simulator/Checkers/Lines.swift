@@ -30,9 +30,9 @@ final class Lines: Checker {
         case .stopped(let host), .tainted(let host): forget(host)
         case .reduced(let host, let event, let effects):
             guard !host.isTainted, let process = host.process else { return }
-            if host.isHonest { judge(event, effects, host, process, simulation) }
+            if host.isHonest { check(event, effects, host, process, simulation) }
             // Track dishonest hosts too: they may be checked later against this history.
-            follow(host, process)
+            trackWaitsAndOffers(host, process)
         case .finished: finish(simulation)
         default: return
         }
@@ -55,12 +55,12 @@ final class Lines: Checker {
 
     // MARK: Tracking a node
 
-    private func judge(
+    private func check(
         _ event: Event, _ effects: [Effect], _ host: Host, _ process: Process,
         _ simulation: Simulation
     ) {
         if case .command(_, .claim(let article, _, offline: false)) = event {
-            judge(article, effects, host, process.state, simulation)
+            check(article, effects, host, process.state, simulation)
         }
         guard let waits = waits[host.index], !waits.isEmpty else { return }
         if case .command(_, .wait(let article, _, _)) = event, waits[article] != nil,
@@ -73,11 +73,11 @@ final class Lines: Checker {
         }
         for article in waits.keys.sorted()
         where process.state.waitQueue.waits[article] == nil {
-            lost(article, host, process.state, simulation)
+            checkWaitEnded(article, host, process.state, simulation)
         }
     }
 
-    private func follow(_ host: Host, _ process: Process) {
+    private func trackWaitsAndOffers(_ host: Host, _ process: Process) {
         if !process.state.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
             // order-free: a dictionary comes out
             waits[host.index] = process.state.waitQueue.waits.mapValues {
@@ -110,7 +110,7 @@ final class Lines: Checker {
     /// Checks that a wait ended for a valid reason: a claim with a later stamp, a cancellation by
     /// the editor, the holder's answer, the end of the membership, or a sleep longer than the
     /// horizon.
-    private func lost(
+    private func checkWaitEnded(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
         guard let wait = waits[host.index]?[article], !state.isOutsider else { return }
@@ -128,7 +128,7 @@ final class Lines: Checker {
 
     // MARK: Claims that bypass the line
 
-    private func judge(
+    private func check(
         _ article: ArticleID, _ effects: [Effect], _ host: Host, _ state: NewsroomState,
         _ simulation: Simulation
     ) {
@@ -188,14 +188,14 @@ final class Lines: Checker {
             guard let state = host.process?.state else { continue }
             for article in state.waitQueue.waits.keys.sorted() {
                 guard let wait = state.waitQueue.waits[article] else { continue }
-                for other in hosts { look(at: other, wait, of: host, simulation) }
+                for other in hosts { checkLineOrder(at: other, wait, of: host, simulation) }
                 checkTurn(article, host, state, simulation)
             }
         }
     }
 
     /// Checks that `other` sees the host in the line, and that both see the same order.
-    private func look(
+    private func checkLineOrder(
         at other: Host, _ wait: Newsroom.Wait, of host: Host, _ simulation: Simulation
     ) {
         guard let state = other.process?.state, let own = host.process?.state else { return }

@@ -13,7 +13,7 @@ final class Liveness: Checker {
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .carriesOut(_, .write(_, let records)):
+        case .performs(_, .write(_, let records)):
             if records.contains(where: isAnswer) { lastAnswer = simulation.now }
         case .converged: checkConvergence(simulation)
         case .finished where !isAnswerInFlight(simulation):
@@ -95,7 +95,7 @@ final class Liveness: Checker {
     private func settled(_ simulation: Simulation) {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state else { continue }
-            if let other = state.membersAtOdds.first {
+            if let other = state.membersWithStalledSync.first {
                 simulation.fail(
                     .liveness, "node \(host.index) warns about \(TraceText.short(other)) at the end"
                 )

@@ -15,7 +15,7 @@ final class Notices: Checker {
         case forgotten
     }
 
-    private struct Spell {
+    private struct EditorTenure {
         let article: ArticleID
         /// The stamp of the first claim. The holder may have claimed again since.
         var start: LamportStamp
@@ -26,18 +26,18 @@ final class Notices: Checker {
         var released: LamportStamp?
     }
 
-    private var spells: [Int: [Spell]] = [:]
+    private var tenures: [Int: [EditorTenure]] = [:]
     private var absences = Absences()
     /// The stamp below which each host's claims were dropped. A reply that was waiting for a slow
     /// disk can arrive afterwards.
     private var dropped: [Int: LamportStamp] = [:]
     /// The articles for which an editor's request failed, so the claim may or may not stand.
-    private var doubts: [Int: Set<ArticleID>] = [:]
-    private var told: Set<StampID> = []
+    private var uncertainArticles: [Int: Set<ArticleID>] = [:]
+    private var reportedLosses: Set<StampID> = []
     /// Losses whose notice is being written to disk.
     private var noticed: Set<StampID> = []
     /// Losses that may be reported twice.
-    private var retold: Set<StampID> = []
+    private var repeatableLosses: Set<StampID> = []
     /// Whether the winner held the article when the loss was detected. The notice is delivered once
     /// it is on disk, and the winner may have been removed by then.
     private var winnerHeld: [StampID: Bool] = [:]
@@ -48,16 +48,16 @@ final class Notices: Checker {
     private var watched: [Int: [ArticleID: MemberID]] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        if absences.endBeyondHorizon(observation), case .reduced(let host, _, _) = observation {
-            back(host)
+        if absences.endsLongAbsence(observation), case .reduced(let host, _, _) = observation {
+            forgetOpenTenures(host)
         }
         if case .reduced(_, .command(_, let command), _) = observation { note(command) }
         switch observation {
-        case .carriesOut(let host, let effect):
-            if isWatched(host) { carriesOut(effect, host, simulation) }
+        case .performs(let host, let effect):
+            if isWatched(host) { handleEffect(effect, host, simulation) }
         case .stopped(let host):
             // A claim or release is answered before it is on disk, so a crash can undo it.
-            doubts[host.index, default: []].formUnion(host.unwritten)
+            uncertainArticles[host.index, default: []].formUnion(host.unwritten)
         case .reduced(let host, let event, let effects) where isWatched(host):
             if case .refused(_, let records) = event { refused(records, host) }
             if case .started = event { watchLastKnownLocks(of: host) }
@@ -65,12 +65,12 @@ final class Notices: Checker {
             // A removal ends all tenures and has its own announcement. Another removal can overrule
             // it.
             if simulation.changedHost != nil, host.process?.ask({ $0.isOutsider }) == true {
-                back(host)
+                forgetOpenTenures(host)
             }
         case .starts(let host, let boot) where isWatched(host): started(host, boot, simulation)
         case .finished:
             for host in simulation.newsroomHosts where isWatched(host) {
-                judge(host, simulation)
+                checkFinalState(host, simulation)
             }
         default: return
         }
@@ -92,7 +92,7 @@ final class Notices: Checker {
         }
     }
 
-    private func carriesOut(_ effect: Effect, _ host: Host, _ simulation: Simulation) {
+    private func handleEffect(_ effect: Effect, _ host: Host, _ simulation: Simulation) {
         switch effect {
         case .answer(let request, .diskRefused):
             if let command = host.process?.waiting[request] { failed(command, host) }
@@ -108,11 +108,11 @@ final class Notices: Checker {
 
     /// Marks the open tenures as forgotten. A node drops its claims when it is removed or was away
     /// for longer than the horizon.
-    private func back(_ host: Host) {
+    private func forgetOpenTenures(_ host: Host) {
         dropped[host.index] = host.process?.state.instance.start
-        for place in (spells[host.index] ?? []).indices where spells[host.index]?[place].end == nil
-        {
-            spells[host.index]?[place].end = .forgotten
+        for place in (tenures[host.index] ?? []).indices
+        where tenures[host.index]?[place].end == nil {
+            tenures[host.index]?[place].end = .forgotten
         }
     }
 
@@ -129,8 +129,9 @@ final class Notices: Checker {
     private func refused(_ records: [Record], _ host: Host) {
         for record in records {
             switch record {
-            case .ownClaim(let claim, _): doubts[host.index, default: []].insert(claim.article)
-            case .notice(let notice): retold.insert(notice.claim)
+            case .ownClaim(let claim, _):
+                uncertainArticles[host.index, default: []].insert(claim.article)
+            case .notice(let notice): repeatableLosses.insert(notice.claim)
             default: continue
             }
         }
@@ -141,9 +142,9 @@ final class Notices: Checker {
         switch command {
         case .unwait: return
         case .claimAll(let articles, _, _), .releaseAll(let articles, _):
-            doubts[host.index, default: []].formUnion(articles)
+            uncertainArticles[host.index, default: []].formUnion(articles)
         default:
-            doubts[host.index, default: []].formUnion(
+            uncertainArticles[host.index, default: []].formUnion(
                 [command.requirements.article].compactMap(\.self))
         }
     }
@@ -154,10 +155,10 @@ final class Notices: Checker {
         case .batch(let items): for item in items { answered(item.reply, host) }
         case .released(let claim):
             if let place = place(of: claim.id, claim.article, host),
-                spells[host.index]?[place].since == claim.since
+                tenures[host.index]?[place].since == claim.since
             {
-                spells[host.index]?[place].end = .released
-                spells[host.index]?[place].released = claim.id.lamport
+                tenures[host.index]?[place].end = .released
+                tenures[host.index]?[place].released = claim.id.lamport
             } else if hasLines {
                 // The disk is slow, so the claim made at the editor's turn is not announced yet.
                 began(claim, host, end: .released)
@@ -170,7 +171,7 @@ final class Notices: Checker {
         // Claiming an article that is already held changes nothing, and a released claim can be
         // announced late.
         if let place = place(of: claim.id, claim.article, host),
-            let spell = spells[host.index]?[place],
+            let spell = tenures[host.index]?[place],
             spell.end == nil || spell.end == .released, spell.since == claim.since,
             claim.id.lamport <= spell.released ?? .max
         {
@@ -179,19 +180,19 @@ final class Notices: Checker {
         let isDropped = dropped[host.index].map { claim.id.lamport < $0 } ?? false
         // The claim made at the editor's turn can be announced after the reply to a later wait
         // request.
-        let later = spells[host.index]?.firstIndex {
+        let later = tenures[host.index]?.firstIndex {
             $0.article == claim.article && $0.start > claim.id.lamport
         }
         // The reply may have been for a later claim of the same tenure.
-        if let later, spells[host.index]?[later].since == claim.since {
-            spells[host.index]?[later].start = claim.id.lamport
+        if let later, tenures[host.index]?[later].since == claim.since {
+            tenures[host.index]?[later].start = claim.id.lamport
             return
         }
-        spells[host.index, default: []].insert(
-            Spell(
+        tenures[host.index, default: []].insert(
+            EditorTenure(
                 article: claim.article, start: claim.id.lamport, since: claim.since,
                 end: end ?? (isDropped ? .forgotten : nil)),
-            at: later ?? spells[host.index]?.count ?? 0)
+            at: later ?? tenures[host.index]?.count ?? 0)
     }
 
     private func announced(
@@ -199,7 +200,7 @@ final class Notices: Checker {
     ) {
         let index = host.index
         // A flood of gifts also causes claims without a request.
-        hasLines = hasLines || simulation.hosts.contains { $0.misconduct?.kind == .shower }
+        hasLines = hasLines || simulation.hosts.contains { $0.misconduct?.kind == .floodGifts }
         switch announcement {
         case .claimed(let claim):
             if watched[index]?[claim.article] == claim.member {
@@ -241,9 +242,9 @@ final class Notices: Checker {
     private func ended(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
         guard simulation.options.hasSessions, claim.member == host.member,
             let place = place(of: claim.id, claim.article, host),
-            spells[host.index]?[place].end == nil
+            tenures[host.index]?[place].end == nil
         else { return }
-        spells[host.index]?[place].end = .released
+        tenures[host.index]?[place].end = .released
     }
 
     /// Ends tenures from the written releases. If the editor also waits in line, an article
@@ -253,17 +254,18 @@ final class Notices: Checker {
         for case .ownClaim(let claim, _) in records
         where !claim.isHeld && !noticed.contains(claim.id) {
             guard let place = place(of: claim.id, claim.article, host),
-                let spell = spells[host.index]?[place], spell.end == nil,
+                let spell = tenures[host.index]?[place], spell.end == nil,
                 spell.since == claim.since
             else { continue }
-            spells[host.index]?[place].end = .released
+            tenures[host.index]?[place].end = .released
         }
     }
 
     private func lost(_ notice: Notice, _ host: Host, _ simulation: Simulation) {
         let index = host.index
         let name = TraceText.name(notice.claim)
-        if !told.insert(notice.claim).inserted && !retold.contains(notice.claim) {
+        if !reportedLosses.insert(notice.claim).inserted && !repeatableLosses.contains(notice.claim)
+        {
             simulation.fail(.notices, "node \(index) reports the loss of \(name) twice")
         }
         if watched[index]?[notice.article] == notice.claim.member {
@@ -271,21 +273,22 @@ final class Notices: Checker {
                 winnerHeld[notice.claim] ?? notice.winner.map { isHolder($0, host) } ?? false
             watched[index]?[notice.article] = isHeld ? notice.winner?.member : nil
         }
-        if doubts[index]?.contains(notice.article) == true { return }
+        if uncertainArticles[index]?.contains(notice.article) == true { return }
         guard let place = place(of: notice.claim, notice.article, host) else {
             return simulation.fail(
                 .notices, "node \(index) reports the loss of \(name), which was never requested")
         }
         // A member whose turn it is can regain the article as it releases it, with no announcement.
-        let isLater = hasLines && spells[index]?[place].start != notice.claim.lamport
+        let isLater = hasLines && tenures[index]?[place].start != notice.claim.lamport
         // A notice can be loaded from disk after the sleep that made the claim expire.
-        if let before = spells[index]?[place].end, before != .forgotten, !isLater,
-            !retold.contains(notice.claim), doubts[index]?.contains(notice.article) != true
+        if let before = tenures[index]?[place].end, before != .forgotten, !isLater,
+            !repeatableLosses.contains(notice.claim),
+            uncertainArticles[index]?.contains(notice.article) != true
         {
             simulation.fail(
                 .notices, "node \(index) reports the loss of \(name), which was already \(before)")
         }
-        spells[index]?[place].end = .lost
+        tenures[index]?[place].end = .lost
     }
 
     /// Reconciles the tenures with the disk. A run starts from its disk, regardless of earlier
@@ -295,12 +298,12 @@ final class Notices: Checker {
         watched[index] = [:]
         let wall = host.clock.time(at: simulation.now).wall.millisecondsSinceEpoch
         let away = wall - (boot.lastAlive?.millisecondsSinceEpoch ?? wall)
-        for (place, spell) in (spells[index] ?? []).enumerated() {
+        for (place, spell) in (tenures[index] ?? []).enumerated() {
             let kept = boot.ownClaims.first { $0.article == spell.article }
             guard away <= NewsroomLimits.horizon.milliseconds, let kept,
                 place == self.place(of: kept.id, spell.article, host)
             else {
-                if spell.end == nil { spells[index]?[place].end = .forgotten }
+                if spell.end == nil { tenures[index]?[place].end = .forgotten }
                 continue
             }
             if kept.isHeld {
@@ -309,23 +312,23 @@ final class Notices: Checker {
                     began(kept, host)
                     continue
                 }
-                spells[index]?[place].end = nil
+                tenures[index]?[place].end = nil
             } else if spell.end == nil {
                 if !host.disk.holdsNotice(of: kept.id),
-                    doubts[index]?.contains(kept.article) != true
+                    uncertainArticles[index]?.contains(kept.article) != true
                 {
                     simulation.fail(
                         .notices, "node \(index) lost \(TraceText.name(kept)) without a notice")
                 }
-                spells[index]?[place].end = .lost
+                tenures[index]?[place].end = .lost
             }
         }
     }
 
-    private func judge(_ host: Host, _ simulation: Simulation) {
+    private func checkFinalState(_ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state else { return }
-        let all = spells[host.index] ?? []
-        let doubted = doubts[host.index] ?? []
+        let all = tenures[host.index] ?? []
+        let doubted = uncertainArticles[host.index] ?? []
         for article in Set(all.map(\.article)).subtracting(doubted).sorted() {
             let ofArticle = all.filter { $0.article == article && $0.end != .forgotten }
             let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
@@ -363,6 +366,6 @@ final class Notices: Checker {
     }
 
     private func place(of claim: StampID, _ article: ArticleID, _ host: Host) -> Int? {
-        spells[host.index]?.lastIndex { $0.article == article && $0.start <= claim.lamport }
+        tenures[host.index]?.lastIndex { $0.article == article && $0.start <= claim.lamport }
     }
 }

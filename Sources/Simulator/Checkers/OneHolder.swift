@@ -7,14 +7,14 @@ final class OneHolder: Checker {
         switch observation {
         case .reduced:
             guard let host = simulation.changedHost, let process = host.process else { return }
-            look(at: process, of: host, simulation)
+            checkHolders(at: process, of: host, simulation)
         case .converged, .finished:
             for host in simulation.hosts { compareViews(of: host, simulation) }
         default: return
         }
     }
 
-    private func look(at process: Process, of host: Host, _ simulation: Simulation) {
+    private func checkHolders(at process: Process, of host: Host, _ simulation: Simulation) {
         // order-free: any of them
         for contest in process.state.lockTable.contests.values {
             guard let lock = contest.lock?.claim else { continue }

@@ -3,31 +3,33 @@ internal import Replication
 
 /// I9: no node claims an orphan while a reachable peer has a fresh beacon from the holder.
 final class Orphans: Checker {
-    private struct Sight: Hashable {
+    private struct PresenceKey: Hashable {
         let of: MemberID
         let by: Int
     }
 
     /// Since when each node has shown each member as here.
-    private var here: [Sight: Instant] = [:]
+    private var here: [PresenceKey: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _), .stopped(let host):
             here = here.filter { $0.key.by != host.index }
-        case .carriesOut(let host, .notify(.memberHere(let member))):
-            here[Sight(of: member, by: host.index)] = simulation.now
-        case .carriesOut(let host, .notify(.memberGone(let member))):
-            here[Sight(of: member, by: host.index)] = nil
+        case .performs(let host, .notify(.memberHere(let member))):
+            here[PresenceKey(of: member, by: host.index)] = simulation.now
+        case .performs(let host, .notify(.memberGone(let member))):
+            here[PresenceKey(of: member, by: host.index)] = nil
         case .reduced(let host, .command(_, .claim(_, _, offline: false)), let effects):
             for effect in effects {
-                if case .answer(_, .held(let claim)) = effect { judge(claim, host, simulation) }
+                if case .answer(_, .held(let claim)) = effect {
+                    checkClaim(claim, host, simulation)
+                }
             }
         default: return
         }
     }
 
-    private func judge(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
+    private func checkClaim(_ claim: Claim, _ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state, host.isHonest,
             // The article may have been taken over and claimed again in the same millisecond.
             claim.since == state.now.wall, !claim.isTakeover
@@ -59,14 +61,14 @@ final class Orphans: Checker {
     ) -> Bool {
         let oldest = Moment(milliseconds: state.now.monotonic.milliseconds - 4_000)
         return simulation.connectivity.carriesStreams(host, peer)
-            && simulation.connectivity.hasRested(simulation.now)
+            && simulation.connectivity.isStable(simulation.now)
             && state.linkTable.links.values.contains {
                 $0.member == peer.member && $0.isGreeted && !$0.isEnding && $0.since < oldest
             }
     }
 
     private func hears(_ peer: Host, _ holder: MemberID, _ simulation: Simulation) -> Bool {
-        guard let since = here[Sight(of: holder, by: peer.index)],
+        guard let since = here[PresenceKey(of: holder, by: peer.index)],
             simulation.now - since > .seconds(4), let state = peer.process?.state,
             let known = state.detector.peers[holder], known.status == .here, let heard = known.heard
         else { return false }

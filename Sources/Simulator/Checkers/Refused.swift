@@ -27,7 +27,7 @@ final class Refused: Checker {
             }
             progress[host.index] = Progress(
                 instance: process.state.instance, version: process.state.version)
-        case .carriesOut(let host, .answer(let request, .diskRefused(isDone: false))):
+        case .performs(let host, .answer(let request, .diskRefused(isDone: false))):
             guard host.isHonest, done[host.index]?.remove(request) != nil,
                 let command = host.process?.waiting[request]
             else { return }
@@ -35,7 +35,7 @@ final class Refused: Checker {
                 .refused,
                 "node \(host.index) reported that \(TraceText.name(command)) failed, but it "
                     + "took effect")
-        case .carriesOut(let host, .answer(let request, _)): done[host.index]?.remove(request)
+        case .performs(let host, .answer(let request, _)): done[host.index]?.remove(request)
         default: return
         }
     }

@@ -21,14 +21,14 @@ final class Revisions: Checker {
             var known = known[host.index].take() ?? Known()
             // order-free: each article on its own
             for (article, contest) in process.state.lockTable.contests {
-                look(at: article, contest, event, host, process, &known, simulation)
+                checkArticle(at: article, contest, event, host, process, &known, simulation)
             }
             self.known[host.index] = known
         default: return
         }
     }
 
-    private func look(
+    private func checkArticle(
         at article: ArticleID, _ contest: Contest, _ event: Event, _ host: Host,
         _ process: Process, _ known: inout Known, _ simulation: Simulation
     ) {

@@ -10,21 +10,21 @@ internal import Replication
 final class SameState: Checker {
     private var known: [UInt64: UInt64] = [:]
     /// The fingerprint of each node's inputs and derived state at the last check.
-    private var looks = PerHost<UInt64>()
+    private var fingerprints = PerHost<UInt64>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard let host = simulation.changedHost, let process = host.process,
             host.newsroom == simulation.founded.newsroom
         else { return }
-        look(at: process, of: host, simulation)
+        checkIfChanged(at: process, of: host, simulation)
     }
 
-    private func look(
+    private func checkIfChanged(
         at process: Process, of host: Host, _ simulation: Simulation
     ) {
         // Most events change neither the inputs nor the derived state.
-        let mark = mark(of: process)
-        guard exchange(&looks[host.index], with: mark) != mark else { return }
+        let mark = fingerprint(of: process)
+        guard exchange(&fingerprints[host.index], with: mark) != mark else { return }
         for article in process.state.lockTable.contests.keys.sorted() {
             check(article, process, host, simulation)
         }
@@ -33,7 +33,7 @@ final class SameState: Checker {
     /// Returns a hash that changes with any namespace's current log and any article's deciding
     /// claim. Keeping copies of the dictionaries instead would force each node to copy them on its
     /// next write.
-    private func mark(of process: Process) -> UInt64 {
+    private func fingerprint(of process: Process) -> UInt64 {
         var sum: UInt64 = 0
         // order-free: a sum
         for (member, namespace) in process.state.replica.namespaces {
@@ -89,11 +89,11 @@ final class SameState: Checker {
             return
         }
         known[source.value] = derived
-        process.ask { ask(article, $0, host, simulation) }
+        process.ask { compareWithOracle(article, $0, host, simulation) }
     }
 
     /// Compares the state derived from new inputs with the oracle's result.
-    private func ask(
+    private func compareWithOracle(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
         let claims = state.roster.orderedIDs.compactMap { member -> Claim? in

@@ -31,13 +31,15 @@ final class SavePermission: Checker {
             // A cloned disk includes the known networks.
             if host.isTainted { knownNetworks[host.index] = Set(boot.memory.knownNetworks) }
         case .wakes(let host):
-            guard let run = runs[host.index], now - run.lastEvent > Self.nap else { return }
+            guard let run = runs[host.index], now - run.lastEvent > Self.undetectedSleep else {
+                return
+            }
             runs[host.index] = Run(awake: now, lastEvent: now)
         case .reduced(let host, let event, _):
             guard let process = host.process else { return }
             runs[host.index]?.lastEvent = now
             note(event, on: host, process, at: now)
-            if host.isHonest { judge(host, process, simulation) }
+            if host.isHonest { checkPermission(host, process, simulation) }
         default: return
         }
     }
@@ -68,7 +70,7 @@ final class SavePermission: Checker {
         }
     }
 
-    private func judge(_ host: Host, _ process: Process, _ simulation: Simulation) {
+    private func checkPermission(_ host: Host, _ process: Process, _ simulation: Simulation) {
         let now = simulation.now
         let isHeard = received[host.member].map { now - $0 <= Self.margin } ?? false
         let isQuorum = simulation.options.policy == .quorum
@@ -128,5 +130,5 @@ final class SavePermission: Checker {
     private static let arrival = Delay.milliseconds(
         NewsroomLimits.arrivalGrace.milliseconds + 1_300)
     /// The longest sleep that a daemon can fail to detect.
-    private static let nap = Delay.milliseconds(5_500)
+    private static let undetectedSleep = Delay.milliseconds(5_500)
 }

@@ -42,11 +42,12 @@ final class Sessions: Checker {
             switch event {
             case .tick:
                 forgetAbandoned(host, state)
-                judge(host, state, effects, isTick: true, simulation)
-            case .command(_, .endSession): judge(host, state, effects, isTick: false, simulation)
+                checkReleases(host, state, effects, isTick: true, simulation)
+            case .command(_, .endSession):
+                checkReleases(host, state, effects, isTick: false, simulation)
             default: break
             }
-            lookAgain(host, state)
+            recordHeldClaims(host, state)
         default: return
         }
     }
@@ -149,7 +150,7 @@ final class Sessions: Checker {
         }
     }
 
-    private func judge(
+    private func checkReleases(
         _ host: Host, _ state: NewsroomState, _ effects: [Effect], isTick: Bool,
         _ simulation: Simulation
     ) {
@@ -167,7 +168,7 @@ final class Sessions: Checker {
                     .sessions, "node \(host.index) holds \(article) after its sessions ended")
             }
             if !isHeld && !isOver && owned.wasHeld && own.since == owned.since,
-                !Sessions.tellsLoss(of: article, effects)
+                !Sessions.writesLossNotice(of: article, effects)
             {
                 simulation.fail(
                     .sessions,
@@ -180,7 +181,7 @@ final class Sessions: Checker {
 
     /// Records which articles are still held. Many other events end claims, so a tick or the end of
     /// a session is blamed only for its own releases.
-    private func lookAgain(_ host: Host, _ state: NewsroomState) {
+    private func recordHeldClaims(_ host: Host, _ state: NewsroomState) {
         for article in (runs[host.index]?.owned.keys.sorted() ?? []) {
             let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
             let since = runs[host.index]?.owned[article]?.since
@@ -198,7 +199,7 @@ final class Sessions: Checker {
         }
     }
 
-    private static func tellsLoss(of article: ArticleID, _ effects: [Effect]) -> Bool {
+    private static func writesLossNotice(of article: ArticleID, _ effects: [Effect]) -> Bool {
         effects.contains {
             guard case .write(_, let records) = $0 else { return false }
             return records.contains {

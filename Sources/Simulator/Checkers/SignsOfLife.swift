@@ -5,41 +5,43 @@ internal import Replication
 /// counter is new for its instance, and the instance was proven live by a link or by a recent echo.
 final class SignsOfLife: Checker {
     /// A node's knowledge of one member.
-    private struct Sight {
+    private struct BeaconHistory {
         /// The instances proven live, each with the highest beacon counter accepted.
         var proven: [Instance: UInt64] = [:]
         /// When the node last accepted a sign of life, by its own clock.
         var heard: Moment?
     }
 
-    private var sights = PerHost<[MemberID: Sight]>()
+    private var histories = PerHost<[MemberID: BeaconHistory]>()
     /// When each beacon was signed, by its mark. A beacon that echoes a mark was signed later.
     private var signed: [BeaconMark: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .starts(let host, _): sights[host.index] = [:]
+        case .starts(let host, _): histories[host.index] = [:]
         case .reduced(let host, let event, _):
             guard let process = host.process else { return }
             switch event {
-            case .datagram(.beacons(let beacons), _): judge(beacons, nil, process, host, simulation)
+            case .datagram(.beacons(let beacons), _):
+                checkBeacons(beacons, nil, process, host, simulation)
             case .message(let link, .beacons(let beacons)),
                 .message(let link, .heardBeacons(let beacons, _)):
-                judge(
+                checkBeacons(
                     beacons, process.state.linkTable.links[link]?.member, process, host, simulation)
             case .message(let link, .hello(let hello)):
                 guard let other = process.state.linkTable.links[link]?.member else { return }
-                sights[host.index]?[other, default: Sight()].proven[hello.instance, default: 0] += 0
+                histories[host.index]?[other, default: BeaconHistory()].proven[
+                    hello.instance, default: 0] += 0
             case .message, .linkUp, .started: break
             default: return
             }
-            var seen = sights[host.index].take() ?? [:]
+            var seen = histories[host.index].take() ?? [:]
             for (member, peer) in process.state.detector.peers {  // order-free: each on its own
-                seen[member, default: Sight()].heard = peer.heard
+                seen[member, default: BeaconHistory()].heard = peer.heard
             }
-            sights[host.index] = seen
-        case .carriesOut(let host, .multicast(.beacons(let beacons))),
-            .carriesOut(let host, .send(.beacons(let beacons), _)):
+            histories[host.index] = seen
+        case .performs(let host, .multicast(.beacons(let beacons))),
+            .performs(let host, .send(.beacons(let beacons), _)):
             for beacon in beacons where beacon.member == host.member {
                 signed[beacon.mark] = simulation.now
             }
@@ -50,14 +52,14 @@ final class SignsOfLife: Checker {
     /// Returns whether the beacon echoes a recent one, which shows that it is not much older than
     /// the network's maximum delay. The echoed beacon may itself have been relayed for as long as
     /// its member counted as here.
-    private func echoesNews(_ beacon: Beacon, _ simulation: Simulation) -> Bool {
+    private func echoesRecentBeacon(_ beacon: Beacon, _ simulation: Simulation) -> Bool {
         let most = Delay.seconds(simulation.rates.stragglers > 0 ? 80 : 20)
         return beacon.echoes.contains { mark in
             signed[mark].map { simulation.now - $0 < most } ?? false
         }
     }
 
-    private func judge(
+    private func checkBeacons(
         _ beacons: [Beacon], _ linked: MemberID?, _ process: Process, _ host: Host,
         _ simulation: Simulation
     ) {
@@ -67,8 +69,9 @@ final class SignsOfLife: Checker {
         }
         var fresh: [MemberID] = []
         for beacon in beacons {
-            let known = sights[host.index]?[beacon.member]?.proven[beacon.instance]
-            guard known != nil || linked == beacon.member || echoesNews(beacon, simulation) else {
+            let known = histories[host.index]?[beacon.member]?.proven[beacon.instance]
+            guard known != nil || linked == beacon.member || echoesRecentBeacon(beacon, simulation)
+            else {
                 continue
             }
             let highest = known ?? 0
@@ -78,12 +81,13 @@ final class SignsOfLife: Checker {
             let peer = process.state.detector.peers[beacon.member]
             let isCounted =
                 peer?.instance == beacon.instance && peer?.counter ?? 0 >= beacon.counter
-            sights[host.index]?[beacon.member, default: Sight()].proven[beacon.instance] =
+            histories[host.index]?[beacon.member, default: BeaconHistory()].proven[
+                beacon.instance] =
                 isCounted ? max(beacon.counter, highest) : highest
         }
         for beacon in beacons where !fresh.contains(beacon.member) {
             guard let now = process.state.detector.peers[beacon.member]?.heard,
-                now != sights[host.index]?[beacon.member]?.heard
+                now != histories[host.index]?[beacon.member]?.heard
             else { continue }
             simulation.fail(
                 .beacons,

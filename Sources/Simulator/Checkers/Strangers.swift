@@ -10,14 +10,14 @@ final class Strangers: Checker {
         if case .reduced(_, let event, _) = observation,
             simulation.options.faults.contains(.byzantine)
         {
-            for entry in event.said?.carried ?? [] {
+            for entry in event.receivedMessage?.carriedEntries ?? [] {
                 process.ask { verify(entry, $0, host, simulation) }
             }
         }
-        look(at: process, of: host, simulation)
+        checkNonMembers(at: process, of: host, simulation)
     }
 
-    private func look(at process: Process, of host: Host, _ simulation: Simulation) {
+    private func checkNonMembers(at process: Process, of host: Host, _ simulation: Simulation) {
         // A node that joined with an invite from an admin that it does not know yet is missing from
         // its own roster.
         func isStranger(_ member: MemberID) -> Bool {

@@ -17,7 +17,7 @@ final class Tokens: Checker {
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard simulation.options.policy == .advisory else { return }
-        let isBack = absences.endBeyondHorizon(observation)
+        let isBack = absences.endsLongAbsence(observation)
         switch observation {
         case .reduced(let host, _, _):
             // A node that was away for longer than the horizon has dropped its claims, and no peer
@@ -25,8 +25,8 @@ final class Tokens: Checker {
             if isBack { forget(host) }
             guard simulation.changedHost != nil, let process = host.process else { return }
             note(process)
-            look(at: process, simulation)
-        case .carriesOut(let host, .write(_, let records)):
+            checkEqualTokens(at: process, simulation)
+        case .performs(let host, .write(_, let records)):
             // Each simulated machine has its own clock.
             let now = host.clock.time(at: simulation.now).monotonic
             for case .ownClaim(let claim, _) in records where !claim.isHeld {
@@ -43,7 +43,7 @@ final class Tokens: Checker {
             let wall = host.clock.time(at: simulation.now).wall.millisecondsSinceEpoch
             let away = wall - (boot.lastAlive?.millisecondsSinceEpoch ?? wall)
             if away > NewsroomLimits.horizon.milliseconds { forget(host) }
-        case .finished: for host in simulation.newsroomHosts { judge(host, simulation) }
+        case .finished: for host in simulation.newsroomHosts { checkFinalState(host, simulation) }
         default: return
         }
     }
@@ -65,7 +65,7 @@ final class Tokens: Checker {
     }
 
     /// Checks that the node permits no save under another claim with the same token as the lock.
-    private func look(at process: Process, _ simulation: Simulation) {
+    private func checkEqualTokens(at process: Process, _ simulation: Simulation) {
         // order-free: any of them
         for article in ambiguous {
             guard let lock = process.state.lockTable.contests[article]?.lock?.claim,
@@ -101,7 +101,7 @@ final class Tokens: Checker {
         }
     }
 
-    private func judge(_ host: Host, _ simulation: Simulation) {
+    private func checkFinalState(_ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state, host.isHonest else { return }
         for article in state.lockTable.contests.keys.sorted() {
             guard let contest = state.lockTable.contests[article], let lock = contest.lock?.claim,

@@ -18,7 +18,7 @@ final class UnsavedLocks: Checker {
             else { return }
             for case .write(_, let records) in effects where host.isHonest {
                 for case .ownClaim(let claim, _) in records where claim.isHeld {
-                    judge(claim, host, process, simulation)
+                    checkClaim(claim, host, process, simulation)
                 }
             }
             // order-free: a dictionary comes out
@@ -32,7 +32,9 @@ final class UnsavedLocks: Checker {
         }
     }
 
-    private func judge(_ claim: Claim, _ host: Host, _ process: Process, _ simulation: Simulation) {
+    private func checkClaim(
+        _ claim: Claim, _ host: Host, _ process: Process, _ simulation: Simulation
+    ) {
         // order-free: any of them
         let isTaken = process.waiting.values.contains {
             guard case .take(claim.article, let details, _, _) = $0 else { return false }

@@ -4,49 +4,50 @@ internal import Replication
 /// The second half of I7: unseen losses and answers survive every restart, seen ones are not shown
 /// again, and no answer is reported twice.
 final class Unseen: Checker {
-    private struct Pile {
+    private struct NoticeSets {
         /// Notices that were reported and are on disk, but are not marked as seen.
         var unseen: Set<StampID> = []
         /// Notices that were marked as seen, with a confirming reply.
         var seen: Set<StampID> = []
     }
 
-    private var piles: [Int: Pile] = [:]
+    private var noticeSets: [Int: NoticeSets] = [:]
     /// Notices that are being marked as seen. The disk may have either state.
     private var asked: [Int: Set<StampID>] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
-        case .carriesOut(let host, .notify(.lost(let notice))):
+        case .performs(let host, .notify(.lost(let notice))):
             // A notice whose write failed is exempt: it is still reported, but may be lost.
             if host.disk.holdsNotice(of: notice.claim) {
-                piles[host.index, default: Pile()].unseen.insert(notice.claim)
+                noticeSets[host.index, default: NoticeSets()].unseen.insert(notice.claim)
             }
-        case .carriesOut(let host, .notify(.answered(let heard))): told(heard, host, simulation)
+        case .performs(let host, .notify(.answered(let heard))):
+            checkAnswer(heard, host, simulation)
         case .reduced(let host, .command(_, .see(let claims)), _):
             // Until the reply, the disk may have either state.
-            let unseen = piles[host.index]?.unseen.intersection(claims) ?? []
+            let unseen = noticeSets[host.index]?.unseen.intersection(claims) ?? []
             asked[host.index, default: []].formUnion(unseen)
-            piles[host.index]?.unseen.subtract(claims)
-        case .carriesOut(let host, .answer(let request, .diskRefused(isDone: false))):
+            noticeSets[host.index]?.unseen.subtract(claims)
+        case .performs(let host, .answer(let request, .diskRefused(isDone: false))):
             guard case .see(let claims) = host.process?.waiting[request] else { return }
             let unseen = asked[host.index]?.intersection(claims) ?? []
-            piles[host.index]?.unseen.formUnion(unseen)
-        case .carriesOut(let host, .answer(_, .seen(let claims))):
-            piles[host.index, default: Pile()].seen.formUnion(claims)
+            noticeSets[host.index]?.unseen.formUnion(unseen)
+        case .performs(let host, .answer(_, .seen(let claims))):
+            noticeSets[host.index, default: NoticeSets()].seen.formUnion(claims)
             asked[host.index]?.subtract(claims)
-        case .tainted(let host): piles[host.index] = nil
+        case .tainted(let host): noticeSets[host.index] = nil
         case .starts(let host, let boot): started(host, boot, simulation)
         default: return
         }
     }
 
-    private func told(
-        _ heard: HeardAnswer, _ host: Host, _ simulation: Simulation
+    private func checkAnswer(
+        _ heard: ReceivedAnswer, _ host: Host, _ simulation: Simulation
     ) {
         guard host.disk.holdsAnswer(to: heard.answer.ask) else { return }
-        let isFresh = piles[host.index, default: Pile()].unseen.insert(heard.id).inserted
-        guard !isFresh || piles[host.index]?.seen.contains(heard.id) == true,
+        let isFresh = noticeSets[host.index, default: NoticeSets()].unseen.insert(heard.id).inserted
+        guard !isFresh || noticeSets[host.index]?.seen.contains(heard.id) == true,
             !host.hasMisbehaved, !host.isTainted
         else { return }
         simulation.fail(
@@ -55,7 +56,9 @@ final class Unseen: Checker {
     }
 
     private func started(_ host: Host, _ boot: Boot, _ simulation: Simulation) {
-        guard !host.hasMisbehaved, !host.isTainted, let pile = piles[host.index] else { return }
+        guard !host.hasMisbehaved, !host.isTainted, let pile = noticeSets[host.index] else {
+            return
+        }
         let shown = Set(boot.notices.map(\.claim) + boot.answers.map(\.id))
         if let lost = pile.unseen.subtracting(shown).min(),
             pile.unseen.count < NewsroomLimits.notices

@@ -7,7 +7,7 @@ internal import Replication
 final class Unverified: Checker {
     private struct Run {
         /// When the machine went to sleep or the daemon started. Nil once the node has synced.
-        var blindSince: Instant?
+        var unsyncedSince: Instant?
         /// Whether colleagues were present then.
         var hasLeftColleagues: Bool
         /// The articles that a person has claimed since then.
@@ -22,7 +22,7 @@ final class Unverified: Checker {
     private var runs = PerHost<Run>()
     private var lastEvent = PerHost<Instant>()
     /// Since when a node has been connected.
-    private var accompanied = PerHost<Instant>()
+    private var connectedSince = PerHost<Instant>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
@@ -30,7 +30,8 @@ final class Unverified: Checker {
             // A slow or full disk may have failed to record that colleagues arrived.
             let isOnDisk = !simulation.options.faults.contains(.disk) && !host.isTainted
             runs[host.index] = Run(
-                blindSince: simulation.now, hasLeftColleagues: leavesColleagues(host) && isOnDisk)
+                unsyncedSince: simulation.now, hasLeftColleagues: leavesColleagues(host) && isOnDisk
+            )
             lastEvent[host.index] = simulation.now
         case .reduced(let host, .started, _):
             runs[host.index]?.known = host.process?.state.instance.start ?? .max
@@ -39,13 +40,14 @@ final class Unverified: Checker {
             // A sleep too short to trigger a timeout is not a suspend. The daemon can detect the
             // first of two sleeps even with no tick between them.
             let since = lastEvent[host.index] ?? simulation.now
-            guard simulation.now - since > Unverified.nap, runs[host.index] != nil else { return }
-            runs[host.index] = Run(blindSince: since, hasLeftColleagues: leavesColleagues(host))
+            guard simulation.now - since > Unverified.undetectedSleep, runs[host.index] != nil
+            else { return }
+            runs[host.index] = Run(unsyncedSince: since, hasLeftColleagues: leavesColleagues(host))
             runs[host.index]?.known = host.process?.state.clock.now ?? .max
         case .reduced(let host, let event, _):
-            hear(event, host, simulation)
-            look(at: host, simulation)
-            if runs[host.index]?.blindSince != nil {
+            recordEvent(event, host, simulation)
+            checkOwnClaims(at: host, simulation)
+            if runs[host.index]?.unsyncedSince != nil {
                 runs[host.index]?.hint = host.process?.ask { $0.digestHint }
             }
         default: return
@@ -53,18 +55,18 @@ final class Unverified: Checker {
     }
 
     private func leavesColleagues(_ host: Host) -> Bool {
-        guard let since = accompanied[host.index].take(), let left = lastEvent[host.index] else {
+        guard let since = connectedSince[host.index].take(), let left = lastEvent[host.index] else {
             return false
         }
         return left - since > .seconds(1)
     }
 
-    private func hear(_ event: Event, _ host: Host, _ simulation: Simulation) {
+    private func recordEvent(_ event: Event, _ host: Host, _ simulation: Simulation) {
         lastEvent[host.index] = simulation.now
         if host.process?.state.connectivity != .connected {
-            accompanied[host.index] = nil
-        } else if accompanied[host.index] == nil {
-            accompanied[host.index] = simulation.now
+            connectedSince[host.index] = nil
+        } else if connectedSince[host.index] == nil {
+            connectedSince[host.index] = simulation.now
         }
         switch event {
         case .command(_, .claim(let article, let details, _)),
@@ -72,13 +74,13 @@ final class Unverified: Checker {
             .command(_, .wait(let article, let details, _)):
             if details.session == nil { runs[host.index]?.confirmed.insert(article) }
         case .datagram(let message, _), .message(_, let message):
-            guard var run = runs[host.index], run.blindSince != nil else { return }
+            guard var run = runs[host.index], run.unsyncedSince != nil else { return }
             switch event {
             // A reply to a digest, or a handshake that shows that nothing is missing.
             case .message(_, .deltas), .message(_, .hello), .message(_, .digest),
                 .message(_, .facts):
-                run.blindSince = nil
-            default: seeEqual(message, &run, host)
+                run.unsyncedSince = nil
+            default: markSyncedIfEqual(message, &run, host)
             }
             runs[host.index] = run
         default: break
@@ -86,26 +88,26 @@ final class Unverified: Checker {
     }
 
     /// Marks the run as synced if a fresh beacon shows that a peer has the same state.
-    private func seeEqual(_ message: Message, _ run: inout Run, _ host: Host) {
+    private func markSyncedIfEqual(_ message: Message, _ run: inout Run, _ host: Host) {
         let beacons: [Beacon]
         switch message {
         case .beacons(let fresh), .heardBeacons(let fresh, _): beacons = fresh
         default: return
         }
         let own = [run.hint, host.process?.ask { $0.digestHint }]
-        if beacons.contains(where: { own.contains($0.digestHint) }) { run.blindSince = nil }
+        if beacons.contains(where: { own.contains($0.digestHint) }) { run.unsyncedSince = nil }
     }
 
-    private func look(at host: Host, _ simulation: Simulation) {
+    private func checkOwnClaims(at host: Host, _ simulation: Simulation) {
         guard let process = host.process, let run = runs[host.index], host.isHonest,
-            run.blindSince != nil
+            run.unsyncedSince != nil
         else { return }
         let state = process.state
         let isAlone = state.connectivity == .alone
         let decidesAlone =
             state.roster.members.count == 1
             || state.facts.voters.current?.configuration.voters == [host.member]
-        if decidesAlone { runs[host.index]?.blindSince = nil }
+        if decidesAlone { runs[host.index]?.unsyncedSince = nil }
         guard !decidesAlone, !isAlone || run.hasLeftColleagues else { return }
         // order-free: any of them
         let own = state.lockTable.contests.values.compactMap { $0.lock?.claim }.first {
@@ -119,12 +121,12 @@ final class Unverified: Checker {
 
     /// Returns whether the claim was made after the machine woke or the daemon started.
     private func isNew(_ claim: Claim, since run: Run, _ host: Host) -> Bool {
-        guard let blind = run.blindSince else { return false }
+        guard let blind = run.unsyncedSince else { return false }
         if claim.id.lamport > run.known { return true }
         let began = host.clock.time(at: blind).wall.millisecondsSinceEpoch
         return claim.since.millisecondsSinceEpoch >= began
     }
 
     /// The longest sleep that a daemon can fail to detect.
-    private static let nap = Delay.milliseconds(5_500)
+    private static let undetectedSleep = Delay.milliseconds(5_500)
 }

@@ -51,11 +51,11 @@ final class Voters: Checker {
                 !simulation.hosts.contains(where: \.isTainted)
             else { continue }
             let voters = current.configuration.voters
-            if voters != state.facts.voters.called {
+            if voters != state.facts.voters.targetVoters {
                 simulation.fail(
                     .voters,
                     "node \(host.index) has \(voters.count) voters at the end, expected "
-                        + "\(state.facts.voters.called.count)")
+                        + "\(state.facts.voters.targetVoters.count)")
             } else if state.facts.voters.isSealed(by: host.member) {
                 simulation.fail(.voters, "node \(host.index) still withholds acks at the end")
             }

@@ -11,21 +11,21 @@ extension Simulation {
     /// input.
     var incomingSabotage: MessageChange? {
         switch bug {
-        case .instanceNotCompared: Simulation.takingOldRuns
-        case .tombstoneFloorIgnored: Simulation.takingNoFloor
-        case .lamportNotMerged: Simulation.takingNoStamp
-        case .relaysRunOpened: Simulation.takingAnyRun
-        case .relaysOmissionBelieved: Simulation.takingAnyPartForAll
-        case .relayedEntriesDropped: Simulation.takingOwnEntriesOnly
-        case .orphanJudgedFromOwnHearingOnly: Simulation.takingOwnBeaconsOnly
-        case .beaconReplayAccepted: Simulation.takingOldBeacons
-        case .unprovenInstanceHeard: Simulation.takingUnprovenBeacons
-        case .twinReportIgnored: Simulation.takingNoTwinReports
+        case .instanceNotCompared: Simulation.acceptingOldInstances
+        case .tombstoneFloorIgnored: Simulation.ignoringTombstoneFloor
+        case .lamportNotMerged: Simulation.ignoringStamps
+        case .relaysRunOpened: Simulation.acceptingUnsignedInstances
+        case .relaysOmissionBelieved: Simulation.acceptingPartialDeltas
+        case .relayedEntriesDropped: Simulation.droppingRelayedEntries
+        case .orphanJudgedFromOwnHearingOnly: Simulation.droppingRelayedBeacons
+        case .beaconReplayAccepted: Simulation.acceptingReplayedBeacons
+        case .unprovenInstanceHeard: Simulation.acceptingUnprovenBeacons
+        case .twinReportIgnored: Simulation.ignoringCloneReports
         default: nil
         }
     }
 
-    static func taking(_ change: @escaping MessageChange) -> Sabotage {
+    static func transformingInput(_ change: @escaping MessageChange) -> Sabotage {
         { state, action, next in
             switch action.event {
             case .datagram(let message, let endpoint):
@@ -41,7 +41,7 @@ extension Simulation {
 
     // MARK: Entries
 
-    private static let takingOldRuns: MessageChange = { message, _, state in
+    private static let acceptingOldInstances: MessageChange = { message, _, state in
         message.changingEntries { entry in
             guard let run = state.replica.namespaces[entry.member]?.current?.instance,
                 entry.instance < run, entry.member != state.member
@@ -50,7 +50,7 @@ extension Simulation {
         }
     }
 
-    private static let takingNoFloor: MessageChange = { message, _, _ in
+    private static let ignoringTombstoneFloor: MessageChange = { message, _, _ in
         message.changingEntries { entry in
             guard case .presence(let presence) = entry.payload.body else { return entry }
             return entry.with(
@@ -58,7 +58,7 @@ extension Simulation {
         }
     }
 
-    private static let takingNoStamp: MessageChange = { message, _, _ in
+    private static let ignoringStamps: MessageChange = { message, _, _ in
         switch message {
         case .beacons(let beacons): .beacons(beacons.map { $0.with(lamport: .zero) })
         case .heardBeacons(let beacons, let ago):
@@ -75,7 +75,7 @@ extension Simulation {
 
     /// Treats an empty delta as if the member had signed an entry of the instance that the delta
     /// names.
-    private static let takingAnyRun: MessageChange = { message, _, state in
+    private static let acceptingUnsignedInstances: MessageChange = { message, _, state in
         message.changingDeltas { delta in
             guard delta.entries.isEmpty, delta.member != state.member,
                 let known = state.replica.entry(delta.member, .presence),
@@ -86,7 +86,7 @@ extension Simulation {
     }
 
     /// Treats a partial delta as if the member had signed a census of only the entries received.
-    private static let takingAnyPartForAll: MessageChange = { message, _, state in
+    private static let acceptingPartialDeltas: MessageChange = { message, _, state in
         message.changingDeltas { delta in
             guard let last = delta.entries.last, delta.member != state.member else {
                 return delta.entries
@@ -100,7 +100,7 @@ extension Simulation {
         }
     }
 
-    private static let takingOwnEntriesOnly: MessageChange = { message, link, state in
+    private static let droppingRelayedEntries: MessageChange = { message, link, state in
         guard let link, let author = state.linkTable.links[link]?.member else { return message }
         switch message {
         case .entries(let entries): return .entries(entries.filter { $0.member == author })
@@ -111,7 +111,7 @@ extension Simulation {
 
     // MARK: Beacons
 
-    private static let takingOwnBeaconsOnly: MessageChange = { message, link, state in
+    private static let droppingRelayedBeacons: MessageChange = { message, link, state in
         guard let link else { return message }
         switch message {
         case .beacons(let beacons):
@@ -121,12 +121,12 @@ extension Simulation {
         }
     }
 
-    private static let takingNoTwinReports: MessageChange = { message, _, _ in
+    private static let ignoringCloneReports: MessageChange = { message, _, _ in
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(beacons.map { $0.with(keepsTwin: false) })
     }
 
-    private static let takingOldBeacons: MessageChange = { message, _, state in
+    private static let acceptingReplayedBeacons: MessageChange = { message, _, state in
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(
             beacons.map { beacon in
@@ -138,7 +138,7 @@ extension Simulation {
             })
     }
 
-    private static let takingUnprovenBeacons: MessageChange = { message, link, state in
+    private static let acceptingUnprovenBeacons: MessageChange = { message, link, state in
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(
             beacons.map { beacon in
@@ -152,7 +152,7 @@ extension Simulation {
 
 extension Event {
     /// The received message, if the event carries one.
-    var said: Message? {
+    var receivedMessage: Message? {
         switch self {
         case .datagram(let message, _), .message(_, let message): message
         default: nil
@@ -162,7 +162,7 @@ extension Event {
 
 extension Message {
     /// The entries in the message.
-    var carried: [NewsroomEntry] {
+    var carriedEntries: [NewsroomEntry] {
         switch self {
         case .entries(let entries): entries
         case .deltas(let deltas): deltas.flatMap(\.entries)

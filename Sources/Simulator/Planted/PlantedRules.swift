@@ -25,14 +25,15 @@ extension PlantedBug {
             }
         case .ackCountsAcrossRosters:
             rules.isCurrent = { _, _ in true }
-            forgive(&rules) { voters, size in voters * 2 > size }
-        case .quorumMinorityCertifies: forgive(&rules) { voters, size in voters * 2 >= size }
+            weakenCertificates(&rules) { voters, size in voters * 2 > size }
+        case .quorumMinorityCertifies:
+            weakenCertificates(&rules) { voters, size in voters * 2 >= size }
         case .quorumAckOfAnyVoters:
             rules.isCurrent = { _, _ in true }
-            forgive(&rules) { voters, size in voters * 2 > size }
-        case .quorumUnnamedTenure: overlook(&rules, tenures: true)
-        case .quorumOpenPromiseIgnored: overlook(&rules, tenures: false)
-        case .quorumWordBeforeItsDisk: rules.isWordHeldBack = false
+            weakenCertificates(&rules) { voters, size in voters * 2 > size }
+        case .quorumUnnamedTenure: ignoreConflicts(&rules, tenures: true)
+        case .quorumOpenPromiseIgnored: ignoreConflicts(&rules, tenures: false)
+        case .quorumWordBeforeItsDisk: rules.persistsClaimsBeforeSending = false
         case .doneAnsweredAsRefused: rules.hasRoom = { _, _ in true }
         case .rosterChangedBeforeItsDisk: rules.writesFactsFirst = false
         case .removedMemberKept: rules.isForgotten = { _, _ in false }
@@ -45,7 +46,7 @@ extension PlantedBug {
         case .silenceTakenForSave: rules.takesSilenceForSave = true
         case .offerIgnored: rules.keepsOffers = false
         case .turnForgotten: rules.takesTurns = false
-        case .turnTakenTooSoon: rules.hearsBeforeItsTurn = false
+        case .turnTakenTooSoon: rules.syncsBeforeTakingTurn = false
         case .newestSessionAlone:
             let endsClaim = rules.endsClaim
             rules.endsClaim = { endsClaim($0, $1) || $1 }
@@ -61,7 +62,7 @@ extension PlantedBug {
     }
 
     /// Makes the rules accept invalid certificates for which `isEnough` returns true.
-    private func forgive(
+    private func weakenCertificates(
         _ rules: inout LockRules, _ isEnough: @escaping @Sendable (Int, Int) -> Bool
     ) {
         let establishes = rules.establishes
@@ -74,7 +75,7 @@ extension PlantedBug {
 
     /// Makes voters ignore conflicting claims: the certified held ones if `tenures` is true,
     /// otherwise all other promised ones.
-    private func overlook(_ rules: inout LockRules, tenures: Bool) {
+    private func ignoreConflicts(_ rules: inout LockRules, tenures: Bool) {
         let judge = rules.judge
         rules.judge = { state, claim, configuration in
             let judgement = judge(state, claim, configuration)

@@ -12,14 +12,14 @@ extension Simulation {
         case .ackTwiceInATerm: [Simulation.acknowledgingAll]
         case .promiseRecordedAfterItsAck: [Simulation.trustingTheDisk()]
         case .suspendUnnoticed: [Simulation.sleepingClock()]
-        case .noticeSentTwice: [Simulation.giving { $0.isLoss ? [$0, $0] : [$0] }]
-        case .doneAnsweredAsRefused: [Simulation.giving { [$0.deniedIfRefused] }]
-        case .revisionsNotStored: [Simulation.giving { [$0.withoutRevisions] }]
-        case .noticeNotSent: [Simulation.giving { $0.isLoss ? [] : [$0] }]
-        case .actionTwice: [Simulation.giving { $0.isAction ? [$0, $0] : [$0] }]
-        case .actionOutOfOrder: [Simulation.givingActionsBackwards]
-        case .digestOffByOne: [Simulation.givingDeltasWithoutTheFirst]
-        default: incomingSabotage.map { [Simulation.taking($0)] } ?? []
+        case .noticeSentTwice: [Simulation.transformingEffects { $0.isLoss ? [$0, $0] : [$0] }]
+        case .doneAnsweredAsRefused: [Simulation.transformingEffects { [$0.deniedIfRefused] }]
+        case .revisionsNotStored: [Simulation.transformingEffects { [$0.withoutRevisions] }]
+        case .noticeNotSent: [Simulation.transformingEffects { $0.isLoss ? [] : [$0] }]
+        case .actionTwice: [Simulation.transformingEffects { $0.isAction ? [$0, $0] : [$0] }]
+        case .actionOutOfOrder: [Simulation.reversingActions]
+        case .digestOffByOne: [Simulation.droppingFirstDeltaEntry]
+        default: incomingSabotage.map { [Simulation.transformingInput($0)] } ?? []
         }
     }
 
@@ -44,7 +44,7 @@ extension Simulation {
     private static var acknowledgingAll: Sabotage {
         { state, action, next in
             var effects = next(action)
-            for entry in action.event.said?.carried ?? [] {
+            for entry in action.event.receivedMessage?.carriedEntries ?? [] {
                 guard case .claim(let claim) = entry.payload.body, claim.isHeld,
                     let promised = state().lockTable.promises[claim.article]?[claim.term],
                     promised != claim.id
@@ -94,11 +94,11 @@ extension Simulation {
 
     // MARK: Outgoing effects
 
-    private static func giving(_ change: @escaping (Effect) -> [Effect]) -> Sabotage {
+    private static func transformingEffects(_ change: @escaping (Effect) -> [Effect]) -> Sabotage {
         { _, action, next in next(action).flatMap(change) }
     }
 
-    private static var givingActionsBackwards: Sabotage {
+    private static var reversingActions: Sabotage {
         { _, action, next in
             let effects = next(action)
             var actions = effects.filter(\.isAction)
@@ -106,8 +106,8 @@ extension Simulation {
         }
     }
 
-    private static var givingDeltasWithoutTheFirst: Sabotage {
-        giving { effect in
+    private static var droppingFirstDeltaEntry: Sabotage {
+        transformingEffects { effect in
             guard case .send(.deltas(let deltas), let links) = effect else { return [effect] }
             let fewer = deltas.map { delta in
                 NewsroomDelta(

@@ -140,7 +140,7 @@ private final class LossLog: Checker {
     init(of host: Host) { index = host.index }
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        guard case .carriesOut(let host, .notify(.lost(let notice))) = observation,
+        guard case .performs(let host, .notify(.lost(let notice))) = observation,
             host.index == index
         else { return }
         notices.append(notice)

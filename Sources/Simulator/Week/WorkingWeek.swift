@@ -108,7 +108,7 @@ final class WorkingWeek {
 
     private func switchOn(_ host: Host) {
         if host.isAsleep { simulation.wake(host) } else { simulation.start(host) }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     private func closeLid(_ editor: OfficeEditor) {
@@ -151,7 +151,7 @@ final class WorkingWeek {
                 simulation.connectivity.cut(from: from, to: to)
             }
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     // MARK: Scheduling and randomness

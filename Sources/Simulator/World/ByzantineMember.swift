@@ -16,16 +16,16 @@ struct ByzantineMember {
         case withhold
         case flood
         /// Sends useless facts, which peers would keep forever without a quota.
-        case babble
+        case floodFacts
         /// Gives invented articles to its colleagues.
-        case shower
+        case floodGifts
         /// Omits other members' claims when it relays, and reports the delta as complete.
         case omit
         /// Reports instances and versions of other members that never existed.
         case invent
 
         /// Whether it lies only in unsigned data, while its own signed entries stay correct.
-        var isTrueToItself: Bool { self == .omit || self == .invent }
+        var liesOnlyAsRelay: Bool { self == .omit || self == .invent }
     }
 
     let kind: Kind
@@ -37,15 +37,15 @@ extension Simulation {
         let kind = ByzantineMember.Kind.allCases.randomElement(using: &random) ?? .withhold
         host.misconduct = ByzantineMember(kind: kind, random: SplitMix64(seed: random.next()))
         // A relay's lies must be harmless even if the relay is never restarted.
-        host.hasMisbehaved = !kind.isTrueToItself
+        host.hasMisbehaved = !kind.liesOnlyAsRelay
         trace.note(now, host.index, "misbehaves: \(kind)")
         if kind == .flood { flood(host, left: 40) }
-        if kind == .shower { shower(host) }
-        if kind == .babble { babble(host) }
+        if kind == .floodGifts { floodGifts(host) }
+        if kind == .floodFacts { floodFacts(host) }
     }
 
     /// Returns the messages that a host actually sends when its store emits `message`.
-    func said(_ message: Message, by host: Host, to link: LinkID?) -> [Message] {
+    func outgoingMessages(_ message: Message, by host: Host, to link: LinkID?) -> [Message] {
         guard var misconduct = host.misconduct else { return [message] }
         defer { host.misconduct = misconduct }
         if case .history(.changes(let journal, let changes)) = message, host.hasMisbehaved {
@@ -57,7 +57,7 @@ extension Simulation {
         case .fork:
             guard Bool.random(using: &misconduct.random) else { return [message] }
             return [
-                twisted(message, host, &misconduct.random) { claim, _ in
+                tampered(message, host, &misconduct.random) { claim, _ in
                     claim.with(note: "another")
                 }
             ]
@@ -65,7 +65,7 @@ extension Simulation {
             return [inflated(message, host, &misconduct.random)]
         case .backdate:
             return [
-                twisted(message, host, &misconduct.random) { claim, random in
+                tampered(message, host, &misconduct.random) { claim, random in
                     claim.with(lamport: LamportStamp(clamping: .random(in: 0...20, using: &random)))
                 }
             ]
@@ -73,12 +73,12 @@ extension Simulation {
         case .invent:
             let lie = link.flatMap { _ in inventedHeader(by: host, using: &misconduct.random) }
             return [message] + (lie.map { [.deltas([$0])] } ?? [])
-        case .flood, .shower, .babble: return [message]
+        case .flood, .floodGifts, .floodFacts: return [message]
         }
     }
 
     /// Returns the message with the host's own claims modified and signed again.
-    func twisted(
+    func tampered(
         _ message: Message, _ host: Host, _ random: inout SplitMix64,
         _ change: (Claim, inout SplitMix64) -> Claim
     ) -> Message {
@@ -127,7 +127,7 @@ extension Simulation {
     }
 
     /// Sends more facts than an editor's quota allows.
-    private func babble(_ host: Host) {
+    private func floodFacts(_ host: Host) {
         guard let process = host.process else { return }
         let facts = (0..<3 * NewsroomLimits.factsOfEditor).map { place in
             let nobody = MemberID(host.signer.hash([UInt8(truncatingIfNeeded: place)]))

@@ -33,14 +33,14 @@ struct Connectivity {
 
     func isAtHome(_ host: Int) -> Bool { atHome.contains(host) }
 
-    mutating func mend(from: Int, to: Int) {
+    mutating func restore(from: Int, to: Int) {
         datagramsCut[from * count + to] = false
         streamsCut[from * count + to] = false
     }
 
     /// Returns whether all paths have been unchanged for long enough that pending traffic has
     /// arrived.
-    func hasRested(_ now: Instant) -> Bool { now - lastChange > .seconds(4) }
+    func isStable(_ now: Instant) -> Bool { now - lastChange > .seconds(4) }
 
     func carriesDatagrams(from: Host, to: Host) -> Bool {
         from.isReachable && to.isReachable

@@ -24,7 +24,7 @@ package struct Disk: Equatable {
     private var ownClaims: [ArticleID: Claim] = [:]
     private var waits: [ArticleID: Wait] = [:]
     private var ownAnswers: [ArticleID: [MemberID: Answer]] = [:]
-    private var answers: [LamportStamp: HeardAnswer] = [:]
+    private var answers: [LamportStamp: ReceivedAnswer] = [:]
     private var notices: [StampID: StoredNotice] = [:]
     private var peers: [Endpoint: Contact] = [:]
     private var ownActions: [LamportStamp: ApplicationAction] = [:]

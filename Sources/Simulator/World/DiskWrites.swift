@@ -10,13 +10,13 @@ extension Simulation {
         let most = rates.diskDelay.microseconds
         let least = min(rates.leastDiskDelay.microseconds, most)
         let duration = Int64.random(in: least...most, using: &random)
-        plan(.written(host, run: process.run), in: .microseconds(duration))
+        schedule(.written(host, run: process.run), in: .microseconds(duration))
     }
 
     func written(_ host: Host, _ run: Int) {
         guard let process = host.process, process.run == run else { return }
         if host.isAsleep {
-            return plan(.written(host, run: run), in: .seconds(1))
+            return schedule(.written(host, run: run), in: .seconds(1))
         }
         let records = process.transaction.filter(isKept)
         if happens(rates.writeCrashes) {

@@ -23,20 +23,20 @@ final class Editors {
     }
 
     /// Starts the editor of a machine.
-    func employ(_ host: Host) {
+    func startEditor(_ host: Host) {
         let next = Int64.random(in: 1...(2 * pause), using: &random)
         simulation.later(.milliseconds(next)) { [weak self] in
             guard let self, isWorking else { return }
             // A machine that is still joining cannot accept commands yet.
             if host.isRunning, host.process?.state.keyring.newsroomKey != nil { act(host) }
-            employ(host)
+            startEditor(host)
         }
     }
 
-    func goHome() { isWorking = false }
+    func stop() { isWorking = false }
 
     /// Schedules all remaining machines to join within `seconds`, regardless of other activity.
-    func welcomeAll(within seconds: Int64) {
+    func scheduleJoins(within seconds: Int64) {
         for _ in late {
             let next = Int64.random(in: 1...seconds * 1_000, using: &random)
             simulation.later(.milliseconds(next)) { [weak self] in
@@ -104,21 +104,23 @@ final class Editors {
         guard let state = host.process?.state, state.roster.members.count > 3,
             let other = state.roster.orderedIDs.randomElement(using: &random)
         else { return }
-        if let successor = simulation.rekey(other, by: host, using: &random) { come(successor) }
+        if let successor = simulation.rekey(other, by: host, using: &random) {
+            startLater(successor)
+        }
     }
 
     /// Simulates a leaked invite: two machines receive the same code.
     private func inviteTwo(_ host: Host) {
         let joiners = simulation.invite(2, by: host, using: &random) { .invite($0) }
-        for joiner in joiners { come(joiner) }
+        for joiner in joiners { startLater(joiner) }
     }
 
     /// Starts a new machine after a random delay.
-    private func come(_ joiner: Host) {
+    private func startLater(_ joiner: Host) {
         simulation.later(.milliseconds(.random(in: 0...20_000, using: &random))) { [weak self] in
             guard let self, isWorking else { return }
             simulation.start(joiner)
-            employ(joiner)
+            startEditor(joiner)
         }
     }
 
@@ -139,7 +141,7 @@ final class Editors {
             disk: Disk(facts: [], newsroomKey: nil), signatures: simulation.options.signatures)
         simulation.invite(host, with: founded.codes[index - 1])
         simulation.start(host)
-        employ(host)
+        startEditor(host)
     }
 
     private func ask(_ command: Command, _ host: Host) { simulation.ask(command, host) }

@@ -6,7 +6,7 @@ struct EventQueue {
     private struct Slot: Comparable {
         let at: Instant
         let sequence: UInt64
-        let occurrence: Occurrence
+        let occurrence: ScheduledEvent
 
         static func < (left: Slot, right: Slot) -> Bool {
             (left.at, left.sequence) < (right.at, right.sequence)
@@ -18,13 +18,13 @@ struct EventQueue {
     private var heap = Heap<Slot>()
     private var sequence: UInt64 = 0
 
-    mutating func plan(_ occurrence: Occurrence, at instant: Instant) {
+    mutating func schedule(_ occurrence: ScheduledEvent, at instant: Instant) {
         sequence += 1
         heap.insert(Slot(at: instant, sequence: sequence, occurrence: occurrence))
     }
 
     /// Removes and returns the next event, unless it is after `end`.
-    mutating func next(until end: Instant) -> (at: Instant, occurrence: Occurrence)? {
+    mutating func next(until end: Instant) -> (at: Instant, occurrence: ScheduledEvent)? {
         guard let first = heap.min, first.at <= end else { return nil }
         let slot = heap.removeMin()
         return (slot.at, slot.occurrence)
@@ -32,7 +32,7 @@ struct EventQueue {
 }
 
 /// An event that is scheduled for a host.
-enum Occurrence {
+enum ScheduledEvent {
     /// A running daemon's timer fires.
     case tick(Host, run: Int)
     /// A datagram reaches a network interface.

@@ -99,8 +99,8 @@ final class Process {
     func ask<Answer>(_ question: (NewsroomState) -> Answer) -> Answer { store.ask(question) }
 
     /// Updates the packet codec with the store's roster, instance and key.
-    func follow() {
-        packets.follow(
+    func updateCodec() {
+        packets.update(
             roster: state.facts.rosterDigest, state.roster.orderedIDs, instance: state.instance,
             key: state.keyring.newsroomKey,
             at: state.now.monotonic)

@@ -21,7 +21,7 @@ package struct HostJournal {
     }
 
     /// The default retention period of a real journal.
-    static let keeping = Span.days(90)
+    static let retention = Span.days(90)
 
     private let number: UInt64
     private let newsroom: NewsroomID
@@ -48,9 +48,9 @@ package struct HostJournal {
         case .note(let changes):
             for entry in changes where !holds(Change(entry)) { insert(entry) }
             return nil
-        case .answer(let question, let link): return .told(told(question), on: link)
+        case .answer(let question, let link): return .told(response(question), on: link)
         case .recall(let member):
-            return .recalled(cursors[member], date: nil, keeping: HostJournal.keeping)
+            return .recalled(cursors[member], date: nil, keeping: HostJournal.retention)
         case .compare(let page):
             return .lacking(page.filter { !knownMarks.contains($0.mark) }.map(\.place))
         case .adopt(let changes, _, let members, let policy):
@@ -68,7 +68,7 @@ package struct HostJournal {
         }
     }
 
-    private func told(_ question: HistoryMessage) -> HistoryMessage? {
+    private func response(_ question: HistoryMessage) -> HistoryMessage? {
         switch question {
         case .marksRequest(let cursor):
             let after = cursor.journal == number ? Int(clamping: cursor.after) : 0
@@ -129,15 +129,17 @@ extension Simulation {
     /// Passes a task to the machine's journal, if it has one.
     func carryOut(_ task: JournalTask, of host: Host, _ process: Process) {
         guard let answer = host.journal?.carryOut(task) else { return }
-        tell(answer, to: host, process, after: .milliseconds(2))
+        deliverJournalAnswer(answer, to: host, process, after: .milliseconds(2))
     }
 
-    private func tell(
+    private func deliverJournalAnswer(
         _ answer: JournalAnswer, to host: Host, _ process: Process, after delay: Delay
     ) {
         later(delay) { [weak self] in
             guard let self, host.process === process else { return }
-            if host.isAsleep { return tell(answer, to: host, process, after: .seconds(1)) }
+            if host.isAsleep {
+                return deliverJournalAnswer(answer, to: host, process, after: .seconds(1))
+            }
             dispatch(.journalAnswered(answer), to: host)
         }
     }

@@ -11,7 +11,7 @@ extension Simulation {
     ) -> Message {
         guard let clock = host.process?.state.clock.now else { return message }
         guard case .beacons(let beacons) = message else {
-            return twisted(message, host, &random) { claim, random in
+            return tampered(message, host, &random) { claim, random in
                 let lamport = Simulation.ahead(of: clock, &random)
                 let term = Bool.random(using: &random) ? lamport.value : claim.term.number
                 return claim.with(lamport: lamport, term: Term(clamping: term))

@@ -21,7 +21,7 @@ extension Simulation {
         }
         var state = NewsroomState(
             member: host.member, newsroom: host.newsroom, at: host.clock.time(at: now))
-        state.keep(keeping)
+        state.keep(retention)
         let recorder = recorder(host)
         let signer = recorder.map { Signer(recording: host.signer, $0.note) } ?? host.signer
         let bug = bug
@@ -44,7 +44,7 @@ extension Simulation {
         for notice in boot.notices { show(notice.claim, to: host, process) }
         for heard in boot.answers { show(heard.id, to: host, process) }
         let phase = Delay.microseconds(Int64.random(in: 1...200_000, using: &random))
-        plan(.tick(host, run: host.runs), in: phase)
+        schedule(.tick(host, run: host.runs), in: phase)
         discover(host)
     }
 
@@ -68,7 +68,7 @@ extension Simulation {
         host.process = nil
         host.isOn = false
         observe(.stopped(host))
-        roadsChanged()
+        connectivityChanged()
     }
 
     /// Stops a host's daemon gracefully, as a service manager does.
@@ -91,7 +91,7 @@ extension Simulation {
         guard host.isRunning else { return }
         trace.note(now, host.index, "falls asleep")
         host.isAsleep = true
-        roadsChanged()
+        connectivityChanged()
     }
 
     /// - Parameter leap: The extra milliseconds that the sleep lasted by the host's own clocks.
@@ -105,12 +105,13 @@ extension Simulation {
         if host.isSleepAnnounced { dispatch(.woke, to: host) }
         host.isSleepAnnounced = false
         if let process = host.process {
-            plan(.tick(host, run: process.run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
+            schedule(
+                .tick(host, run: process.run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
             for (packet, endpoint) in process.takeUnread() {
-                plan(.datagram(packet, from: endpoint, to: host), in: .microseconds(0))
+                schedule(.datagram(packet, from: endpoint, to: host), in: .microseconds(0))
             }
         }
-        roadsChanged()
+        connectivityChanged()
         breakDeadConnections(of: host)
     }
 
@@ -120,7 +121,7 @@ extension Simulation {
             connectivity.cut(from: host.index, to: other.index)
             connectivity.cut(from: other.index, to: host.index)
         }
-        roadsChanged()
+        connectivityChanged()
     }
 
     /// Notifies the daemon that its network changed, as when the carrier is lost.

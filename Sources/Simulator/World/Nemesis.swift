@@ -6,7 +6,7 @@ final class Nemesis {
     private unowned let simulation: Simulation
     private var random: SplitMix64
     private let pause: Int64
-    private var isAtWork = true
+    private var isActive = true
     private var copies: [Int: Disk] = [:]
     private var steps: [(Nemesis) -> () -> Void] = []
 
@@ -17,7 +17,7 @@ final class Nemesis {
         let faults = simulation.options.faults
         if faults.contains(.network) {
             steps += [
-                Nemesis.partition, Nemesis.partition, Nemesis.cutOneWays, Nemesis.isolate,
+                Nemesis.partition, Nemesis.partition, Nemesis.cutRandomPaths, Nemesis.isolate,
                 Nemesis.dropMulticast, Nemesis.dropStreams, Nemesis.swizzle, Nemesis.heal,
                 Nemesis.heal, Nemesis.replay, Nemesis.replay, Nemesis.reset,
                 Nemesis.toggleMulticast,
@@ -50,14 +50,14 @@ final class Nemesis {
     /// Runs `act` after `milliseconds`, unless the faults have stopped by then.
     private func later(_ milliseconds: Int64, _ act: @escaping (Nemesis) -> Void) {
         simulation.later(.milliseconds(milliseconds)) { [weak self] in
-            if let self, isAtWork { act(self) }
+            if let self, isActive { act(self) }
         }
     }
 
     /// Stops injecting faults, repairs what can be repaired, and starts every member's machine,
     /// including clones.
     func end() {
-        isAtWork = false
+        isActive = false
         simulation.rates = .calm
         // Without multicast, nodes can only find peers whose addresses they know.
         simulation.rates.isMulticastOn =
@@ -74,20 +74,20 @@ final class Nemesis {
             if host.hasMisbehaved || isStopping { simulation.crash(host) }
             simulation.start(host)
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Whether any machines share a key.
-    var hasClones: Bool { simulation.hosts.contains(where: isTwin) }
+    var hasClones: Bool { simulation.hosts.contains(where: isClone) }
 
     /// Stops all but the first machine of each key, as an admin would after the warning.
     func removeClones() {
-        for host in simulation.hosts where isTwin(host) { simulation.crash(host) }
+        for host in simulation.hosts where isClone(host) { simulation.crash(host) }
     }
 
     private func isMember(_ host: Host) -> Bool { host.newsroom == simulation.founded.newsroom }
 
-    private func isTwin(_ host: Host) -> Bool {
+    private func isClone(_ host: Host) -> Bool {
         simulation.hosts.contains { $0.index < host.index && $0.member == host.member }
     }
 
@@ -110,11 +110,11 @@ final class Nemesis {
                 simulation.connectivity.cut(from: from, to: to)
             }
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Cuts random paths, which creates one-way and non-transitive connectivity.
-    private func cutOneWays() {
+    private func cutRandomPaths() {
         note("cut random paths")
         simulation.connectivity.heal()
         for from in simulation.hosts.indices {
@@ -124,7 +124,7 @@ final class Nemesis {
                 if Bool.random(using: &random) { simulation.connectivity.cut(from: to, to: from) }
             }
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Isolates a machine. Half of the time it moves to another network and detects the change.
@@ -152,7 +152,7 @@ final class Nemesis {
                     from: from, to: to, datagrams: datagrams, streams: streams)
             }
         }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Cuts all paths one by one, then restores them in a different order (FoundationDB's swizzle).
@@ -169,9 +169,9 @@ final class Nemesis {
                     if isCut {
                         nemesis.simulation.connectivity.cut(from: way.0, to: way.1)
                     } else {
-                        nemesis.simulation.connectivity.mend(from: way.0, to: way.1)
+                        nemesis.simulation.connectivity.restore(from: way.0, to: way.1)
                     }
-                    nemesis.simulation.roadsChanged()
+                    nemesis.simulation.connectivityChanged()
                 }
             }
         }
@@ -180,7 +180,7 @@ final class Nemesis {
     private func heal() {
         note("heal")
         simulation.connectivity.heal()
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Replays recorded packets of any age to every machine.

@@ -68,7 +68,7 @@ extension Simulation {
         }
         let most = happens(rates.stragglers) ? 60_000_000 : rates.jitter.microseconds
         let delay = Int64.random(in: 100...max(most, 200), using: &random)
-        plan(.datagram(packet, from: endpoint, to: host), in: .microseconds(delay))
+        schedule(.datagram(packet, from: endpoint, to: host), in: .microseconds(delay))
     }
 
     func receive(_ packet: [UInt8], from endpoint: Endpoint, on host: Host) {
@@ -162,7 +162,7 @@ extension Simulation {
         }
         let arrival = max(connection[side.other].lastArrival, now + .microseconds(delay))
         connection[side.other].lastArrival = arrival
-        plan(.segment(connection, side.other, segment), in: arrival - now)
+        schedule(.segment(connection, side.other, segment), in: arrival - now)
     }
 
     func arrive(
@@ -253,7 +253,7 @@ extension Simulation {
 
     /// Updates the connections after a connectivity change: delivers stalled segments, or starts
     /// the TCP timeout.
-    func roadsChanged() {
+    func connectivityChanged() {
         connectivity.lastChange = now
         for host in hosts {
             guard let process = host.process else { continue }

@@ -12,7 +12,7 @@ final class Programs {
     }
 
     /// Identifies one program on one host.
-    private struct Seat: Hashable {
+    private struct ProgramSlot: Hashable {
         let host: Int
         let place: Int
     }
@@ -20,7 +20,7 @@ final class Programs {
     private unowned let simulation: Simulation
     private let articles: [ArticleID]
     private var random: SplitMix64
-    private var tabs: [Seat: Tab] = [:]
+    private var tabs: [ProgramSlot: Tab] = [:]
     private var isWorking = true
 
     /// - Parameter articles: The articles that the editors also work on.
@@ -32,27 +32,27 @@ final class Programs {
 
     /// Starts the programs of a machine.
     func begin(on host: Host) {
-        for place in 0..<2 { goOn(Seat(host: host.index, place: place), host) }
+        for place in 0..<2 { scheduleNextAction(ProgramSlot(host: host.index, place: place), host) }
     }
 
-    private func goOn(_ seat: Seat, _ host: Host) {
+    private func scheduleNextAction(_ seat: ProgramSlot, _ host: Host) {
         let pause = Int64.random(in: 200...8_000, using: &random)
         simulation.later(.milliseconds(pause)) { [weak self] in
             guard let self, isWorking else { return }
             if host.isRunning { act(seat, on: host) }
-            goOn(seat, host)
+            scheduleNextAction(seat, host)
         }
     }
 
     /// Closes all programs.
-    func goHome() {
+    func stop() {
         isWorking = false
         for host in simulation.hosts {
-            for place in 0..<2 { close(Seat(host: host.index, place: place), on: host) }
+            for place in 0..<2 { close(ProgramSlot(host: host.index, place: place), on: host) }
         }
     }
 
-    private func act(_ seat: Seat, on host: Host) {
+    private func act(_ seat: ProgramSlot, on host: Host) {
         guard let tab = tabs[seat], tab.run == host.runs else {
             return open(tabs[seat]?.id, seat, on: host)
         }
@@ -82,7 +82,7 @@ final class Programs {
     }
 
     /// Reopens the previous session or opens a new one.
-    private func open(_ last: SessionID?, _ seat: Seat, on host: Host) {
+    private func open(_ last: SessionID?, _ seat: ProgramSlot, on host: Host) {
         let isBack = Bool.random(using: &random)
         let new = SessionID(high: random.next(), low: random.next())
         let id = isBack ? last ?? new : new
@@ -90,7 +90,7 @@ final class Programs {
         simulation.ask(.openSession(id), host)
     }
 
-    private func close(_ seat: Seat, on host: Host) {
+    private func close(_ seat: ProgramSlot, on host: Host) {
         guard let tab = tabs[seat], tab.isOpen, tab.run == host.runs, host.process != nil else {
             return
         }

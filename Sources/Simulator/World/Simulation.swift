@@ -14,7 +14,7 @@ public final class Simulation {
     let founded: TestNewsroom
     var rates = FaultRates.calm
     /// The retention policy for daemons that start from now on.
-    var keeping = Keeping()
+    var retention = RetentionPolicy()
     private(set) var hosts: [Host] = []
     private(set) var hostsByEndpoint: [Endpoint: Host] = [:]
     /// The network paths that are cut.
@@ -47,7 +47,7 @@ public final class Simulation {
     /// Returns a node's own verifier. If set, nodes do not share the verification cache.
     var verifierOfHost: ((Host, any SignatureVerifier) -> any SignatureVerifier)?
     /// Whether editors mark their notices as seen.
-    var looksAtNotices = true
+    var marksNoticesSeen = true
     /// The bug that was planted, if any.
     let bug: PlantedBug?
 
@@ -83,7 +83,7 @@ public final class Simulation {
         // Growing also heals the network, so stalled links must resume.
         let wasCut = connectivity.isAnyCut
         connectivity.grow(to: hosts.count)
-        if wasCut { roadsChanged() }
+        if wasCut { connectivityChanged() }
         return host
     }
 
@@ -118,12 +118,12 @@ public final class Simulation {
 
     // MARK: Time
 
-    func plan(_ occurrence: Occurrence, in delay: Delay) {
-        queue.plan(occurrence, at: now + delay)
+    func schedule(_ occurrence: ScheduledEvent, in delay: Delay) {
+        queue.schedule(occurrence, at: now + delay)
     }
 
     func later(_ delay: Delay, _ run: @escaping () -> Void) {
-        plan(.task(run), in: delay)
+        schedule(.task(run), in: delay)
     }
 
     /// Advances simulation time by `span`, or until a violation is found.
@@ -131,12 +131,12 @@ public final class Simulation {
         let end = now + span
         while violation == nil, let next = queue.next(until: end) {
             now = next.at
-            happen(next.occurrence)
+            handle(next.occurrence)
         }
         if violation == nil { now = end }
     }
 
-    private func happen(_ occurrence: Occurrence) {
+    private func handle(_ occurrence: ScheduledEvent) {
         switch occurrence {
         case .tick(let host, let run): tick(host, run)
         case .datagram(let bytes, let endpoint, let host): receive(bytes, from: endpoint, on: host)
@@ -152,7 +152,7 @@ public final class Simulation {
         guard let process = host.process else { return }
         process.store.dispatch(action(event, on: host)) { action, effects in
             actions += 1
-            process.follow()
+            process.updateCodec()
             trace.note(now, host.index, TraceText.line(action.event, effects))
             observe(.reduced(host, action.event, effects))
             carryOut(effects, of: host, process)
@@ -190,15 +190,17 @@ public final class Simulation {
         for effect in effects {
             // The machine can lose power between two effects.
             guard host.process === process else { return }
-            observe(.carriesOut(host, effect))
+            observe(.performs(host, effect))
             switch effect {
             case .answer(let request, _): process.waiting[request] = nil
             case .write(let write, let records):
                 process.writes.add(write, records)
                 beginWrite(host, process)
-            case .notify(let announcement): tell(announcement, host, process)
+            case .notify(let announcement): notifyEditor(announcement, host, process)
             case .multicast(let message):
-                for message in said(message, by: host, to: nil) { multicast(message, from: host) }
+                for message in outgoingMessages(message, by: host, to: nil) {
+                    multicast(message, from: host)
+                }
             case .send(let message, let links):
                 if host.misconduct == nil {
                     let frames = MessageCodec.frames(for: message)
@@ -206,12 +208,12 @@ public final class Simulation {
                     continue
                 }
                 for link in links {
-                    for message in said(message, by: host, to: link) {
+                    for message in outgoingMessages(message, by: host, to: link) {
                         send(MessageCodec.frames(for: message), over: link, from: host)
                     }
                 }
             case .gather:
-                later(.milliseconds(NewsroomLimits.gathering.milliseconds)) { [weak self] in
+                later(.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds)) { [weak self] in
                     self?.endGathering(host, process)
                 }
             case .dial(let endpoint): dial(endpoint, from: host)
@@ -239,7 +241,7 @@ public final class Simulation {
         dispatch(.gathered, to: host)
     }
 
-    private func tell(_ announcement: Announcement, _ host: Host, _ process: Process) {
+    private func notifyEditor(_ announcement: Announcement, _ host: Host, _ process: Process) {
         switch announcement {
         case .lost(let notice): show(notice.claim, to: host, process)
         case .answered(let heard): show(heard.id, to: host, process)
@@ -250,7 +252,7 @@ public final class Simulation {
     /// Marks a notice as seen after a delay, which is long if the editor is away from her desk. A
     /// daemon that restarts in the meantime shows the notice again.
     func show(_ notice: StampID, to host: Host, _ process: Process) {
-        guard looksAtNotices else { return }
+        guard marksNoticesSeen else { return }
         let run = process.run
         let delays: [Delay] = [.milliseconds(5), .milliseconds(800), .seconds(20)]
         later(delays[Int(notice.lamport.value % UInt64(delays.count))]) { [weak self] in
@@ -262,7 +264,7 @@ public final class Simulation {
     private func tick(_ host: Host, _ run: Int) {
         guard host.isRunning, host.process?.run == run else { return }
         dispatch(.tick, to: host)
-        plan(.tick(host, run: run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
+        schedule(.tick(host, run: run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
     }
 
     /// Returns true with a probability of `rate` per thousand.

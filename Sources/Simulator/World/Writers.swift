@@ -35,7 +35,7 @@ final class Writers {
     }
 
     /// Closes all programs.
-    func goHome() {
+    func stop() {
         isWorking = false
         for host in simulation.hosts where host.process != nil {
             guard let program = programs[host.index], program.run == host.runs else { continue }
@@ -118,7 +118,7 @@ final class Writers {
 /// save, or hangs.
 extension Writers: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
-        guard isWorking, case .carriesOut(let host, .notify(.yield(let lock, _))) = observation
+        guard isWorking, case .performs(let host, .notify(.yield(let lock, _))) = observation
         else { return }
         let session = programs[host.index]?.session
         let (command, pause): (Command, ClosedRange<Int64>)

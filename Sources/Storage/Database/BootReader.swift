@@ -45,13 +45,13 @@ struct BootReader {
         boot.newsroomKey = try newsroomKey()
         let ceiling: Int64 = try meta.number("ceiling")
         let isWhole = try ceiling == ~meta.number("ceiling_inverse", as: Int64.self)
-        boot.ceiling = isWhole ? try meta.stamp("ceiling") : boot.reckonedCeiling
+        boot.ceiling = isWhole ? try meta.stamp("ceiling") : boot.estimatedCeiling
         return boot
     }
 
     /// Returns the `meta` row, after checking that the database belongs to this member and
     /// newsroom.
-    private func meta() throws -> Cells {
+    private func meta() throws -> CheckedRow {
         guard let cells = try rows("meta").first else {
             throw StorageError.damaged(
                 path: path, reason: "it does not record its newsroom and member")
@@ -73,7 +73,7 @@ struct BootReader {
             let id = FactID(try cells.bytes32("id"))
             let statement = SignedStatement(
                 content: try cells.bytes("content"), signature: try cells.bytes("signature"))
-            let fact = try cells.reading("content", of: "the fact \(id.digest.hex)") {
+            let fact = try cells.decoding("content", of: "the fact \(id.digest.hex)") {
                 try FactCodec.decode(statement, newsroom: newsroom)
             }
             guard fact.id == id else {
@@ -91,7 +91,7 @@ struct BootReader {
     private func ownClaims() throws -> [Claim] {
         try rows("own_claims", "ORDER BY article").map { cells in
             let article = try cells.article("article")
-            let claim = try cells.reading("claim", of: "the claim of \(article)") {
+            let claim = try cells.decoding("claim", of: "the claim of \(article)") {
                 try ClaimCodec.decode(try cells.bytes("claim"), member: member, in: newsroom)
             }
             guard claim.article == article else {
@@ -116,8 +116,8 @@ struct BootReader {
     private func waits() throws -> [Wait] {
         try rows("own_wishes", "ORDER BY article").map { cells in
             let article = try cells.article("article")
-            let wish = try cells.reading("wish", of: "the wait request for \(article)") {
-                try WishCodec.decode(try cells.bytes("wish"), member: member)
+            let wish = try cells.decoding("wish", of: "the wait request for \(article)") {
+                try WaitEntryCodec.decode(try cells.bytes("wish"), member: member)
             }
             guard wish.article == article else {
                 throw cells.damage("wish", "it is for an article other than \(article)")
@@ -142,21 +142,21 @@ struct BootReader {
     }
 
     /// Returns the unseen answers to this member's asks, oldest first.
-    private func heardAnswers() throws -> [HeardAnswer] {
+    private func heardAnswers() throws -> [ReceivedAnswer] {
         try rows("heard_answers", "ORDER BY asked").map { cells in
             let stamp = try cells.stamp("asked")
             let answer = try answer(of: cells, about: "the answer to ask \(stamp.value)")
             guard answer.ask == stamp, answer.asker == member else {
                 throw cells.damage("answer", "it answers an ask other than \(stamp.value)")
             }
-            return HeardAnswer(
+            return ReceivedAnswer(
                 answer: answer, by: MemberID(try cells.bytes32("member")),
                 at: WallTime(millisecondsSinceEpoch: try cells.number("at")))
         }
     }
 
-    private func answer(of cells: Cells, about thing: String) throws -> Answer {
-        try cells.reading("answer", of: thing) {
+    private func answer(of cells: CheckedRow, about thing: String) throws -> Answer {
+        try cells.decoding("answer", of: thing) {
             try AnswerCodec.decode(try cells.bytes("answer"))
         }
     }
@@ -165,7 +165,7 @@ struct BootReader {
     private func ownActions() throws -> [ApplicationAction] {
         try rows("own_actions", "ORDER BY lamport").map { cells in
             let stamp = try cells.stamp("lamport")
-            let action = try cells.reading("action", of: "the action \(stamp.value)") {
+            let action = try cells.decoding("action", of: "the action \(stamp.value)") {
                 try ActionCodec.decode(try cells.bytes("action"), member: member)
             }
             guard action.id.lamport == stamp else {
@@ -199,10 +199,10 @@ struct BootReader {
     }
 
     /// Returns the winning claim of a notice, if any.
-    private func winner(of cells: Cells, _ article: ArticleID) throws -> Claim? {
+    private func winner(of cells: CheckedRow, _ article: ArticleID) throws -> Claim? {
         guard !cells.isNull("winner") else { return nil }
         let member = MemberID(try cells.bytes32("winner_member"))
-        return try cells.reading("winner", of: "a notice about \(article)") {
+        return try cells.decoding("winner", of: "a notice about \(article)") {
             try ClaimCodec.decode(try cells.bytes("winner"), member: member, in: newsroom)
         }
     }
@@ -225,9 +225,9 @@ struct BootReader {
         }
     }
 
-    func rows(_ table: String, _ which: String = "") throws -> [Cells] {
+    func rows(_ table: String, _ which: String = "") throws -> [CheckedRow] {
         try Row.fetchAll(db, sql: "SELECT * FROM \(table) \(which)").map {
-            Cells(row: $0, table: table, path: path)
+            CheckedRow(row: $0, table: table, path: path)
         }
     }
 }

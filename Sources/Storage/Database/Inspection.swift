@@ -43,7 +43,7 @@ enum Inspection: Equatable {
             let queue = try DatabaseQueue(path: path, configuration: configuration)
             defer { try? queue.close() }
             return try queue.read { db in
-                let inspection = try look(into: db, path: path, thoroughly: thoroughly)
+                let inspection = try inspect(into: db, path: path, thoroughly: thoroughly)
                 // SQLite pads a truncated last page with zeros. Only the write-ahead log can hold
                 // the missing data.
                 let page = try Int.fetchOne(db, sql: "PRAGMA page_size") ?? smallestDatabase
@@ -59,7 +59,7 @@ enum Inspection: Equatable {
     /// SQLite's minimum page size. SQLite would treat a one-byte file as a new database.
     private static let smallestDatabase = 512
 
-    private static func look(
+    private static func inspect(
         into db: Database, path: String, thoroughly: Bool
     ) throws -> Inspection {
         let id = try Int64.fetchOne(db, sql: "PRAGMA application_id")
@@ -80,7 +80,7 @@ enum Inspection: Equatable {
         guard try db.tableExists("meta"),
             let row = try Row.fetchOne(db, sql: "SELECT newsroom, member FROM meta")
         else { return .vacant }
-        let cells = Cells(row: row, table: "meta", path: path)
+        let cells = CheckedRow(row: row, table: "meta", path: path)
         return .newsroom(
             try Format1Database.newsroom(in: cells), MemberID(try cells.bytes32("member")))
     }

@@ -39,11 +39,11 @@ extension RecordWriter {
     }
 
     private func store(_ entry: NewsroomEntry) throws {
-        let (statement, claim) = (entry.payload.statement, KeptEntry.certifiedClaim(of: entry))
+        let (statement, claim) = (entry.payload.statement, StoredEntry.certifiedClaim(of: entry))
         try run(
             "INSERT OR REPLACE INTO peer_entries VALUES (?, ?, ?, ?, ?, ?)",
             [
-                entry.member.key.data, Data(KeptEntry.key(of: entry)), Data(statement.content),
+                entry.member.key.data, Data(StoredEntry.key(of: entry)), Data(statement.content),
                 Data(statement.signature), Data(claim), Data(checksum(statement, claim)),
             ])
     }
@@ -69,7 +69,7 @@ extension RecordWriter {
 extension BootReader {
     /// Reads the persisted `Memory`. A damaged row whose data peers can resend is skipped, and does
     /// not stop the daemon.
-    func memory(_ meta: Cells) throws -> Memory {
+    func memory(_ meta: CheckedRow) throws -> Memory {
         var memory = Memory()
         memory.peerEntries = try rows("peer_entries").compactMap { try? peerEntry($0) }
             .sorted { ($0.member, $0.version) < ($1.member, $1.version) }
@@ -97,17 +97,17 @@ extension BootReader {
         return memory
     }
 
-    private func peerEntry(_ cells: Cells) throws -> NewsroomEntry {
+    private func peerEntry(_ cells: CheckedRow) throws -> NewsroomEntry {
         let statement = SignedStatement(
             content: try cells.bytes("content"), signature: try cells.bytes("signature"))
         let claim = try cells.bytes("certified_claim")
         guard try cells.bytes("checksum") == checksum(statement, claim) else {
             throw cells.damage("checksum")
         }
-        return try KeptEntry.read(statement, certifiedClaim: claim, in: newsroom)
+        return try StoredEntry.read(statement, certifiedClaim: claim, in: newsroom)
     }
 
-    private func save(_ cells: Cells) throws -> Save {
+    private func save(_ cells: CheckedRow) throws -> Save {
         var save = Save(
             article: try cells.article("article"),
             revision: try RevisionCodec.decode(cells.bytes("revision")),

@@ -11,7 +11,7 @@ struct RecordWriter {
     let path: String
 
     /// Inserts the single, permanent `meta` row, which identifies the newsroom and the member.
-    func found(newsroom: NewsroomID, member: MemberID) throws {
+    func initialize(newsroom: NewsroomID, member: MemberID) throws {
         try run(
             "INSERT INTO meta (only_row, newsroom, member, ceiling) VALUES (1, ?, ?, 0)",
             [Data(newsroom.bytes), member.key.data])
@@ -41,7 +41,7 @@ struct RecordWriter {
                 [fact.id.digest.data, Data(fact.statement.content), Data(fact.statement.signature)])
         case .forgetFact(let id): try run("DELETE FROM facts WHERE id = ?", [id.digest.data])
         case .ownClaim(let claim, let written):
-            try keep(claim, written: written)
+            try persist(claim, written: written)
         case .forgetOwnClaim(let article):
             try run("DELETE FROM own_claims WHERE article = ?", [article.data])
         case .forgotten(let stamp):
@@ -53,10 +53,10 @@ struct RecordWriter {
             try run(
                 "UPDATE own_claims SET sessions = ?, lasting = ? WHERE article = ?",
                 [sessions, owners.isLasting, article.data])
-        case .ownWish(let wait): try keep(wait)
+        case .ownWish(let wait): try persist(wait)
         case .forgetOwnWish(let article):
             try run("DELETE FROM own_wishes WHERE article = ?", [article.data])
-        case .ownAnswer(let answer): try keep(answer)
+        case .ownAnswer(let answer): try persist(answer)
         case .forgetOwnAnswer(let article, let asker):
             try run(
                 "DELETE FROM own_answers WHERE article = ? AND asker = ?",
@@ -74,14 +74,14 @@ struct RecordWriter {
             try pruneNotices()
         case .factSeen(let fact):
             try run("UPDATE facts SET seen = 1 WHERE id = ?", [fact.digest.data])
-        case .ownDevices(let members): try keepDevices(members)
+        case .ownDevices(let members): try persistDevices(members)
         case .ownAction(let action):
-            try keep(action)
+            try persist(action)
         case .forgetOwnActions(let stamp):
             try run("DELETE FROM own_actions WHERE lamport <= ?", [Int64(stamp.value)])
         case .peer(let member, let endpoint):
-            try reached(member, at: endpoint)
-        case .newsroomKey(let key): try keep(key)
+            try persistPeer(member, at: endpoint)
+        case .newsroomKey(let key): try persist(key)
         case .memory(let change): try write(change)
         }
     }
@@ -94,7 +94,7 @@ struct RecordWriter {
             [Int64(stamp.value)])
     }
 
-    private func keep(_ key: NewsroomKey) throws {
+    private func persist(_ key: NewsroomKey) throws {
         try run(
             "INSERT OR REPLACE INTO newsroom_keys (generation, secret) VALUES (?, ?)",
             [Int64(key.generation), key.secret.data])
@@ -116,7 +116,7 @@ struct RecordWriter {
                 claim.member.key.data,
             ])
         if db.changesCount == 0 {
-            try requireKept(article, term, claim)
+            try requireSamePromise(article, term, claim)
         }
         try run(
             """
@@ -128,12 +128,12 @@ struct RecordWriter {
             [article.data, NewsroomLimits.promisedTerms])
     }
 
-    private func requireKept(_ article: ArticleID, _ term: Term, _ claim: StampID) throws {
+    private func requireSamePromise(_ article: ArticleID, _ term: Term, _ claim: StampID) throws {
         let row = try Row.fetchOne(
             db, sql: "SELECT lamport, member FROM promises WHERE article = ? AND term = ?",
             arguments: [article.data, Int64(term.number)])
         guard let row else { return }
-        let first = try Cells(row: row, table: "promises", path: path).claimID()
+        let first = try CheckedRow(row: row, table: "promises", path: path).claimID()
         guard first == claim else { throw StorageError.promiseBroken(article, term, first: first) }
     }
 
@@ -162,7 +162,7 @@ struct RecordWriter {
             DELETE FROM notices WHERE seen = 1
                 AND at < (SELECT coalesce(last_alive, 0) FROM meta) - ?
             """,
-            [StorageLimits.seenNotices.milliseconds])
+            [StorageLimits.seenNoticeRetention.milliseconds])
         for seen in [0, 1] {
             try run(
                 """
@@ -175,7 +175,7 @@ struct RecordWriter {
     }
 
     /// Stores one of this member's claims. Storing a released claim clears its owners.
-    private func keep(_ claim: Claim, written: WallTime) throws {
+    private func persist(_ claim: Claim, written: WallTime) throws {
         try run(
             """
             INSERT INTO own_claims (article, claim, written) VALUES (?1, ?2, ?3)
@@ -189,13 +189,13 @@ struct RecordWriter {
             ])
     }
 
-    private func keep(_ answer: Answer) throws {
+    private func persist(_ answer: Answer) throws {
         try run(
             "INSERT OR REPLACE INTO own_answers (article, asker, answer) VALUES (?, ?, ?)",
             [answer.article.data, answer.asker.key.data, Data(AnswerCodec.encode(answer))])
     }
 
-    private func add(_ heard: HeardAnswer) throws {
+    private func add(_ heard: ReceivedAnswer) throws {
         try run(
             """
             INSERT INTO heard_answers (asked, answer, member, at) VALUES (?, ?, ?, ?)
@@ -208,7 +208,7 @@ struct RecordWriter {
         try db.keepNewest(NewsroomLimits.notices, of: "heard_answers", by: "asked")
     }
 
-    private func keep(_ wait: Wait) throws {
+    private func persist(_ wait: Wait) throws {
         try run(
             """
             INSERT OR REPLACE INTO own_wishes
@@ -216,13 +216,13 @@ struct RecordWriter {
             VALUES (?, ?, ?, ?, ?, ?)
             """,
             [
-                wait.wish.article.data, Data(WishCodec.encode(wait.wish)),
+                wait.wish.article.data, Data(WaitEntryCodec.encode(wait.wish)),
                 wait.session?.description, wait.isLasting, wait.deadline?.millisecondsSinceEpoch,
                 wait.askDeadline?.millisecondsSinceEpoch,
             ])
     }
 
-    private func keepDevices(_ members: [MemberID]) throws {
+    private func persistDevices(_ members: [MemberID]) throws {
         try run("DELETE FROM own_devices", [])
         for member in members {
             try run("INSERT INTO own_devices (member) VALUES (?)", [member.key.data])
@@ -230,7 +230,7 @@ struct RecordWriter {
     }
 
     /// Stores one of this member's actions, and deletes those outside the action window.
-    private func keep(_ action: ApplicationAction) throws {
+    private func persist(_ action: ApplicationAction) throws {
         try run(
             "INSERT OR REPLACE INTO own_actions (lamport, action) VALUES (?, ?)",
             [Int64(action.id.lamport.value), Data(ActionCodec.encode(action))])
@@ -239,7 +239,7 @@ struct RecordWriter {
 
     /// Stores a peer's address as the most recent, and deletes the oldest addresses beyond the
     /// limit.
-    private func reached(_ member: MemberID, at endpoint: Endpoint) throws {
+    private func persistPeer(_ member: MemberID, at endpoint: Endpoint) throws {
         try run(
             "INSERT OR REPLACE INTO peers (host, port, member) VALUES (?, ?, ?)",
             [endpoint.host, Int64(endpoint.port), member.key.data])

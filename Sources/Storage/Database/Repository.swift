@@ -41,11 +41,11 @@ public final class Repository: Sendable {
     }
 
     /// Stores the newsroom, the member and the first records in one transaction.
-    func found(
+    func initialize(
         newsroom: NewsroomID, member: MemberID, records: [Newsroom.Record]
     ) throws(StorageError) {
         try write {
-            try $0.found(newsroom: newsroom, member: member)
+            try $0.initialize(newsroom: newsroom, member: member)
             try $0.write(records)
         }
     }

@@ -13,7 +13,7 @@ struct Upgrade {
     let path: String
     let migrator: DatabaseMigrator
     /// Converts a format 1 database so that `migrator` can continue. Does nothing to other formats.
-    let leaveFormat1: (Database) throws -> Void
+    let convertFormat1: (Database) throws -> Void
 
     /// Creates or upgrades the schema. Returns the backup directory if it made a backup.
     ///
@@ -31,7 +31,7 @@ struct Upgrade {
         }
         let copy = try DatabaseQueue()
         try queue.backup(to: copy)
-        try copy.write(leaveFormat1)
+        try copy.write(convertFormat1)
         try migrator.migrate(copy)
         try copy.read(verify)
         let directory = try backUp(queue)

@@ -13,7 +13,7 @@ struct Format1Database {
 
     /// Returns the newsroom id in `meta`, in any format. Format 1 stores all 32 bytes of the
     /// genesis digest.
-    static func newsroom(in meta: Cells) throws(StorageError) -> NewsroomID {
+    static func newsroom(in meta: CheckedRow) throws(StorageError) -> NewsroomID {
         guard let digest = Bytes32(try meta.bytes("newsroom")) else {
             return try meta.newsroom("newsroom")
         }
@@ -63,7 +63,7 @@ struct Format1Database {
                 WHERE \(column) IS NOT NULL
                 """
             for cells in try rows(table, query) {
-                let bytes = try cells.reading(column, of: "a claim of format 1") {
+                let bytes = try cells.decoding(column, of: "a claim of format 1") {
                     try ClaimCodec.upgradingFormat1(
                         try cells.bytes(column), member: MemberID(try cells.bytes32("claimant")),
                         policy: policy)
@@ -79,7 +79,7 @@ struct Format1Database {
         for cells in try rows("facts", "SELECT * FROM facts WHERE id = x'\(newsroom.hex)'") {
             let statement = SignedStatement(
                 content: try cells.bytes("content"), signature: try cells.bytes("signature"))
-            let fact = try cells.reading("content", of: "the fact that founded the newsroom") {
+            let fact = try cells.decoding("content", of: "the fact that founded the newsroom") {
                 try FactCodec.decode(statement, newsroom: nil)
             }
             if case .genesis(let genesis) = fact.body { return genesis.policy }
@@ -88,7 +88,7 @@ struct Format1Database {
             path: path, reason: "the fact that founded the newsroom is missing")
     }
 
-    private func rows(_ table: String, _ query: String) throws -> [Cells] {
-        try Row.fetchAll(db, sql: query).map { Cells(row: $0, table: table, path: path) }
+    private func rows(_ table: String, _ query: String) throws -> [CheckedRow] {
+        try Row.fetchAll(db, sql: query).map { CheckedRow(row: $0, table: table, path: path) }
     }
 }

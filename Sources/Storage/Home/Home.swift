@@ -38,9 +38,9 @@ public struct Home: Sendable {
     /// key. A retry after an interruption reuses the same key.
     ///
     /// - Throws: The same errors as `create`.
-    public static func begin(at path: String) throws(StorageError) -> Identity {
+    public static func prepareIdentity(at path: String) throws(StorageError) -> Identity {
         let path = Files.absolute(path)
-        let lock = try takeVacant(path)
+        let lock = try lockVacant(path)
         let file = IdentityFile(path: keyPath(in: path))
         let identity = try Files.exists(file.path) ? file.read() : Identity()
         try file.write(identity)
@@ -58,18 +58,18 @@ public struct Home: Sendable {
         at path: String, identity: Identity, newsroom: NewsroomID, records: [Record]
     ) throws(StorageError) {
         let path = Files.absolute(path)
-        let lock = try takeVacant(path)
+        let lock = try lockVacant(path)
         let database = databasePath(in: path)
         try IdentityFile(path: keyPath(in: path)).write(identity)
         try Files.makePrivate(database)
         let repository = try Repository(path: database)
-        try repository.found(newsroom: newsroom, member: identity.member, records: records)
+        try repository.initialize(newsroom: newsroom, member: identity.member, records: records)
         try repository.close()
         lock.release()
     }
 
     /// Locks a home that has no newsroom yet, and creates its directory if needed.
-    private static func takeVacant(_ path: String) throws(StorageError) -> HomeLock {
+    private static func lockVacant(_ path: String) throws(StorageError) -> HomeLock {
         try Files.makeDirectory(path)
         try Files.requireOwnDirectory(path)
         try Files.requireWritable(path)

@@ -12,10 +12,10 @@ extension Journal {
     ///
     /// - Parameter answered: Receives the result on that queue. Not called for tasks without a
     ///   result.
-    public func carryOut(
+    public func perform(
         _ task: JournalTask, at now: Time, answered: @escaping @Sendable (JournalAnswer) -> Void
     ) {
-        if case .note(let changes) = task { return note(changes, at: now) }
+        if case .note(let changes) = task { return append(changes, at: now) }
         tasks.async {
             if let answer = self.answer(to: task) { answered(answer) }
         }
@@ -25,17 +25,17 @@ extension Journal {
     func answer(to task: JournalTask) -> JournalAnswer? {
         do {
             guard !isClosed else { throw StorageError.closed(path: path) }
-            write()
+            flush()
             switch task {
             case .note: return nil
-            case .answer(let question, let link): return .told(try told(question), on: link)
-            case .recall(let member): return try recall(member)
-            case .compare(let marks): return .lacking(try lacking(marks))
+            case .answer(let question, let link): return .told(try response(question), on: link)
+            case .recall(let member): return try loadCursor(member)
+            case .compare(let marks): return .lacking(try missingPlaces(marks))
             case .adopt(let changes, let witness, let members, let policy):
-                return try adopt(changes, from: witness, of: members, under: policy)
+                return try importChanges(changes, from: witness, of: members, under: policy)
             case .listSaves: return .saves(try saves())
             case .conclude(let outcome):
-                try conclude(outcome)
+                try storeCursor(outcome)
                 return nil
             }
         } catch {
@@ -47,7 +47,7 @@ extension Journal {
 
     // MARK: Answering peers
 
-    private func told(_ question: HistoryMessage) throws -> HistoryMessage? {
+    private func response(_ question: HistoryMessage) throws -> HistoryMessage? {
         switch question {
         case .marksRequest(let cursor): .marks(try queue.read { try marks(after: cursor, in: $0) })
         case .changesRequest(let number, let places):
@@ -72,7 +72,7 @@ extension Journal {
             sql: "SELECT id, mark FROM changes WHERE id > ? AND learned >= ? ORDER BY id LIMIT ?",
             arguments: [after, cursor.since.millisecondsSinceEpoch, limit])
         let marks = try rows.map { row in
-            let cells = Cells(row: row, table: "changes", path: path)
+            let cells = CheckedRow(row: row, table: "changes", path: path)
             return HistoryMarks.Mark(
                 place: try cells.number("id"),
                 mark: UInt64(bitPattern: try cells.number("mark")))
@@ -88,7 +88,7 @@ extension Journal {
             db, sql: "SELECT learned, content, signature FROM changes WHERE id = ?",
             arguments: [Int64(clamping: place)])
         guard let row else { return nil }
-        let cells = Cells(row: row, table: "changes", path: path)
+        let cells = CheckedRow(row: row, table: "changes", path: path)
         return HistoryChange(
             place: place, learned: WallTime(millisecondsSinceEpoch: try cells.number("learned")),
             statement: SignedStatement(
@@ -115,13 +115,13 @@ extension Journal {
 
     // MARK: Comparing
 
-    private func recall(_ member: MemberID) throws -> JournalAnswer {
+    private func loadCursor(_ member: MemberID) throws -> JournalAnswer {
         try queue.read { db in
             let row = try Row.fetchOne(
                 db, sql: "SELECT number, place, since FROM compared WHERE member = ?",
                 arguments: [member.key.data])
             let cursor = try row.map { row in
-                let cells = Cells(row: row, table: "compared", path: path)
+                let cells = CheckedRow(row: row, table: "compared", path: path)
                 return JournalCursor(
                     journal: UInt64(bitPattern: try cells.number("number")),
                     after: try cells.number("place"),
@@ -134,7 +134,7 @@ extension Journal {
         }
     }
 
-    private func lacking(_ marks: [HistoryMarks.Mark]) throws -> [UInt64] {
+    private func missingPlaces(_ marks: [HistoryMarks.Mark]) throws -> [UInt64] {
         try queue.read { db in
             let statement = try db.cachedStatement(sql: "SELECT 1 FROM changes WHERE mark = ?")
             return try marks.filter {
@@ -143,7 +143,7 @@ extension Journal {
         }
     }
 
-    private func conclude(_ outcome: ComparedJournal) throws {
+    private func storeCursor(_ outcome: ComparedJournal) throws {
         guard let cursor = outcome.cursor else { return }
         try queue.write { db in
             try db.execute(
@@ -157,7 +157,7 @@ extension Journal {
 
     // MARK: Importing
 
-    private func adopt(
+    private func importChanges(
         _ changes: [HistoryChange], from witness: MemberID, of members: Set<MemberID>,
         under policy: LockPolicy
     ) throws -> JournalAnswer {

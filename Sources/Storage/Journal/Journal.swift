@@ -30,9 +30,9 @@ public final class Journal: Sendable {
         /// The number of changes dropped because the write queue was full.
         var dropped: UInt64 = 0
         /// Whether the last write failed and a retry is scheduled.
-        var isRefused = false
+        var isRetryPending = false
         /// Whether a write failure has been reported. Stays set until a write succeeds.
-        var isTold = false
+        var isFailureReported = false
         var isClosed = false
         /// The time of the newest change.
         var now = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)
@@ -64,9 +64,9 @@ public final class Journal: Sendable {
             guard isDiskFull(path) || StorageError(error, path: path) == .full(path: path) else {
                 throw .journal(path: path, reason: Journal.reason(of: error))
             }
-            state.withLock { ($0.isRefused, $0.isTold) = (true, true) }
+            state.withLock { ($0.isRetryPending, $0.isFailureReported) = (true, true) }
             onFailure(.journalFull(path: path))
-            tryAgain()
+            scheduleRetry()
         }
     }
 
@@ -79,7 +79,7 @@ public final class Journal: Sendable {
         let queue = try DatabaseQueue(path: path, configuration: configuration)
         let migrator = JournalSchema.migrator
         try queue.writeWithoutTransaction { db in try Journal.setUp(db, migrator) }
-        try Upgrade(path: path, migrator: migrator, leaveFormat1: Format1Journal.upgrade).run(
+        try Upgrade(path: path, migrator: migrator, convertFormat1: Format1Journal.upgrade).run(
             on: queue)
         file.withLock { $0 = queue }
     }
@@ -93,9 +93,9 @@ public final class Journal: Sendable {
 
     /// Queues changes and returns immediately. They are written in call order, in one batch after a
     /// short delay. If the write fails, they stay queued and are retried.
-    public func note(_ entries: [JournalEntry], at now: Time) {
+    public func append(_ entries: [JournalEntry], at now: Time) {
         let isFirst = state.withLock { state in
-            let isFirst = state.waiting.isEmpty && !state.isRefused
+            let isFirst = state.waiting.isEmpty && !state.isRetryPending
             let room = max(0, StorageLimits.journalQueued - state.waiting.count)
             state.waiting += entries.prefix(room)
             state.dropped += UInt64(max(0, entries.count - room))
@@ -104,13 +104,13 @@ public final class Journal: Sendable {
         }
         guard isFirst else { return }
         DispatchQueue.global(qos: .utility).asyncAfter(
-            deadline: .now() + StorageLimits.journalGatheringSeconds
-        ) { self.write() }
+            deadline: .now() + StorageLimits.journalBatchSeconds
+        ) { self.flush() }
     }
 
     /// Schedules a write of the queued changes, ahead of any later database access.
-    func write() {
-        guard state.withLock({ !$0.waiting.isEmpty && !$0.isRefused }), let queue = try? queue
+    func flush() {
+        guard state.withLock({ !$0.waiting.isEmpty && !$0.isRetryPending }), let queue = try? queue
         else { return }
         let batch = Mutex<[JournalEntry]>([])
         queue.asyncWrite { db in
@@ -123,21 +123,21 @@ public final class Journal: Sendable {
             try self.pruneIfDue(db, written: entries.count, now: now)
         } completion: { _, result in
             switch result {
-            case .success: self.state.withLock { $0.isTold = false }
-            case .failure(let error): self.keep(batch.withLock { $0 }, refused: error)
+            case .success: self.state.withLock { $0.isFailureReported = false }
+            case .failure(let error): self.requeue(batch.withLock { $0 }, refused: error)
             }
         }
     }
 
     /// Requeues a failed batch for a retry. If the queue overflows, the newest changes are dropped.
-    private func keep(_ batch: [JournalEntry], refused error: any Error) {
+    private func requeue(_ batch: [JournalEntry], refused error: any Error) {
         let isNew = state.withLock { state in
             let all = batch + state.waiting
             state.waiting = Array(all.prefix(StorageLimits.journalQueued))
             state.dropped += UInt64(all.count - state.waiting.count)
-            state.isRefused = !state.isClosed
-            defer { state.isTold = true }
-            return !state.isTold
+            state.isRetryPending = !state.isClosed
+            defer { state.isFailureReported = true }
+            return !state.isFailureReported
         }
         if isNew {
             let isFull = StorageError(error, path: path) == .full(path: path)
@@ -146,34 +146,34 @@ public final class Journal: Sendable {
                     ? .journalFull(path: path)
                     : .journal(path: path, reason: Journal.reason(of: error)))
         }
-        tryAgain()
+        scheduleRetry()
     }
 
     /// Retries the queued changes after a delay, opening the database first if needed.
-    private func tryAgain() {
+    private func scheduleRetry() {
         DispatchQueue.global().asyncAfter(deadline: .now() + retrySeconds) {
             guard !self.state.withLock({ $0.isClosed }) else { return }
             if (try? self.queue) == nil {
-                guard (try? self.open()) != nil else { return self.tryAgain() }
-                self.state.withLock { $0.isTold = !$0.waiting.isEmpty }
+                guard (try? self.open()) != nil else { return self.scheduleRetry() }
+                self.state.withLock { $0.isFailureReported = !$0.waiting.isEmpty }
             }
             let goesOn = self.state.withLock { state in
-                state.isRefused = false
+                state.isRetryPending = false
                 return !state.waiting.isEmpty && !state.isClosed
             }
-            if goesOn { self.write() }
+            if goesOn { self.flush() }
         }
     }
 
     /// Reports a failed task, unless a write failure was already reported or the journal is closed.
     func report(_ error: any Error) {
-        guard !state.withLock({ $0.isTold || $0.isClosed }) else { return }
+        guard !state.withLock({ $0.isFailureReported || $0.isClosed }) else { return }
         onFailure(.journal(path: path, reason: Journal.reason(of: error)))
     }
 
     /// The number of changes that are queued because writes fail, or nil while writes succeed.
-    public var refused: Int? {
-        state.withLock { $0.isTold ? $0.waiting.count : nil }
+    public var blockedChanges: Int? {
+        state.withLock { $0.isFailureReported ? $0.waiting.count : nil }
     }
 
     /// The number of changes dropped because the disk did not keep up.
@@ -183,7 +183,7 @@ public final class Journal: Sendable {
     /// node learned of them. A nil `article` selects all articles. Includes changes that were
     /// queued before the call.
     public func changes(of article: ArticleID?) async throws(StorageError) -> JournalPage {
-        write()
+        flush()
         do {
             return try await queue.read { db in
                 let rows = try Row.fetchAll(
@@ -196,7 +196,7 @@ public final class Journal: Sendable {
                 let page = rows.prefix(StorageLimits.journalRead)
                 return JournalPage(
                     entries: try page.reversed().map { try self.entry(of: $0) },
-                    isCut: rows.count > page.count,
+                    isTruncated: rows.count > page.count,
                     begins: try Int64.fetchOne(db, sql: "SELECT min(learned) FROM changes")
                         .map { WallTime(millisecondsSinceEpoch: $0) })
             }
@@ -207,7 +207,7 @@ public final class Journal: Sendable {
 
     /// Writes the queued changes, waits for a running task, and closes the database.
     public func close() {
-        write()
+        flush()
         state.withLock { $0.isClosed = true }
         // Reading from a closed SQLite connection is unsafe.
         tasks.sync {}
@@ -218,13 +218,13 @@ public final class Journal: Sendable {
     var isClosed: Bool { state.withLock { $0.isClosed } }
 
     func entry(of row: Row) throws -> JournalEntry {
-        let cells = Cells(row: row, table: "changes", path: path)
+        let cells = CheckedRow(row: row, table: "changes", path: path)
         let statement = SignedStatement(
             content: try cells.bytes("content"), signature: try cells.bytes("signature"))
         // The signature was verified before the entry was stored, and only the owner can write the
         // file.
-        let kept = try cells.reading("content", of: "a change") {
-            try KeptEntry.read(statement, in: newsroom)
+        let kept = try cells.decoding("content", of: "a change") {
+            try StoredEntry.read(statement, in: newsroom)
         }
         let entry = JournalEntry(
             kept, isCertified: try cells.number("certified", as: Int.self) == 1,
@@ -298,7 +298,7 @@ public struct JournalPage: Sendable {
     /// The changes, in the order in which this node learned of them.
     public let entries: [JournalEntry]
     /// Whether older changes were omitted.
-    public let isCut: Bool
+    public let isTruncated: Bool
     /// When the oldest change in the journal was learned, or nil if the journal is empty.
     public let begins: WallTime?
 }

@@ -18,15 +18,15 @@ struct JournalPruning {
     /// Prunes the journal if enough time has passed or enough changes were written.
     mutating func run(in db: Database, written: Int, at now: Time, keeping days: Int) throws {
         let count = unpruned.map { $0 + written } ?? .max
-        let isTime = last.map { now.monotonic - $0 >= StorageLimits.journalPrunePause } ?? true
+        let isTime = last.map { now.monotonic - $0 >= StorageLimits.journalPruneInterval } ?? true
         guard isTime || count >= StorageLimits.journalUnpruned else {
             unpruned = count
             return
         }
         let date = try followed(now, in: db)
-        try Self.forget(
+        try Self.deleteExpired(
             before: date.millisecondsSinceEpoch - Span.days(Int64(days)).milliseconds, db)
-        try Self.keepCaps(db)
+        try Self.enforceLimits(db)
         unpruned = 0
         last = now.monotonic
     }
@@ -36,7 +36,8 @@ struct JournalPruning {
     private mutating func followed(_ now: Time, in db: Database) throws -> WallTime {
         let wall = now.wall.millisecondsSinceEpoch
         let stored = try Int64.fetchOne(db, sql: "SELECT date FROM journal")
-        let isTime = followed.map { now.monotonic - $0 >= StorageLimits.journalPrunePause } ?? true
+        let isTime =
+            followed.map { now.monotonic - $0 >= StorageLimits.journalPruneInterval } ?? true
         var date = stored ?? wall
         if isTime && wall > date {
             date = min(wall, date + StorageLimits.journalStep.milliseconds)
@@ -51,7 +52,7 @@ struct JournalPruning {
     /// Deletes changes older than `oldest`. A change recorded under a slow clock looks older than
     /// it is, so a local change is deleted only together with all earlier local changes. A change
     /// imported from a peer expires by its own time.
-    private static func forget(before oldest: Int64, _ db: Database) throws {
+    private static func deleteExpired(before oldest: Int64, _ db: Database) throws {
         try db.execute(
             sql: """
                 DELETE FROM changes WHERE learned < ?1 AND (witness IS NOT NULL OR id < ifnull(
@@ -62,7 +63,7 @@ struct JournalPruning {
 
     /// Enforces the size limits. The member with the most changes loses its oldest ones first, so
     /// one member's flood cannot evict another's history.
-    private static func keepCaps(_ db: Database) throws {
+    private static func enforceLimits(_ db: Database) throws {
         let rows = try Row.fetchAll(
             db, sql: "SELECT member, count(*) AS changes FROM changes GROUP BY member")
         let share = share(of: rows.map { $0["changes"] })
@@ -92,9 +93,9 @@ struct JournalPruning {
         var room = StorageLimits.journalChanges
         for (place, count) in counts.sorted().enumerated() {
             let even = room / (counts.count - place)
-            guard count <= even else { return min(even, StorageLimits.journalChangesOfOne) }
+            guard count <= even else { return min(even, StorageLimits.journalChangesPerMember) }
             room -= count
         }
-        return StorageLimits.journalChangesOfOne
+        return StorageLimits.journalChangesPerMember
     }
 }

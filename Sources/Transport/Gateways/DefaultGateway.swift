@@ -11,7 +11,7 @@ struct DefaultGateway: Hashable {
         on interfaces: [NetworkInterface], routes: [KernelRoute] = KernelRoute.all()
     ) -> [DefaultGateway] {
         var gateways: [DefaultGateway] = []
-        for interface in interfaces where interface.reach < .nobody {
+        for interface in interfaces where interface.reach < .noCarrier {
             let routes = routes.filter { $0.interface == interface.index }
             let addresses = routes.filter { $0.prefixLength == 0 }.compactMap(\.gateway)
             let ipv4 = addresses.filter { $0.count == 4 }

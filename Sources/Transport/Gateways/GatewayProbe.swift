@@ -22,7 +22,7 @@ public final class GatewayProbe: Sendable {
     public init(interfaces: [String]) { wanted = interfaces }
 
     /// The names of the probed interfaces that currently have a carrier.
-    public var interfaceNames: [String] { interfaces.filter { $0.reach < .nobody }.map(\.name) }
+    public var interfaceNames: [String] { interfaces.filter { $0.reach < .noCarrier }.map(\.name) }
 
     /// Probes each default gateway, and blocks until all have answered or
     /// `TransportLimits.probeTimeout` expires.
@@ -31,7 +31,7 @@ public final class GatewayProbe: Sendable {
     public func survey(meanwhile: () -> Void = {}) -> [Answer] {
         let sent = SuspendingClock.now
         let deadline = ContinuousClock.now + TransportLimits.probeTimeout
-        history.withLock { $0.note(slept: Self.timeAsleep, at: sent) }
+        history.withLock { $0.recordSleep(slept: Self.timeAsleep, at: sent) }
         let probes = DefaultGateway.all(on: interfaces).map { ($0, try? ProbeDatagram(to: $0)) }
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
@@ -39,7 +39,7 @@ public final class GatewayProbe: Sendable {
         let (gateways, neighbours) = (DefaultGateway.all(on: interfaces), Neighbour.all())
         let now = SuspendingClock.now
         return history.withLock { history in
-            history.note(slept: Self.timeAsleep, at: now)
+            history.recordSleep(slept: Self.timeAsleep, at: now)
             var answers: [Answer] = []
             for gateway in gateways {
                 guard let entry = gateway.entry(among: neighbours) else { continue }

@@ -18,7 +18,7 @@ struct ProbeHistory {
     private var woke: Instant?
 
     /// Records the total time that the machine has slept since boot, to detect a wake.
-    mutating func note(slept total: Duration, at now: Instant) {
+    mutating func recordSleep(slept total: Duration, at now: Instant) {
         if let slept, total - slept > TransportLimits.shortestSleep { woke = now }
         slept = total
     }

@@ -51,9 +51,9 @@ extension NetworkInterface {
                 canMulticast: flags & IFF_MULTICAST != 0, reach: Reach(name: name, flags: flags),
                 gateway: gateways[name])
         if let address = entry.ifa_addr {
-            if interface.reach == .linkLocal, Reach.canBeShared(address) {
+            if interface.reach == .linkLocal, Reach.isRoutable(address) {
                 let isUplink = interface.gateway != nil || Reach.isHardware(name)
-                interface.reach = isUplink ? .uplink : .shared
+                interface.reach = isUplink ? .uplink : .routable
             }
             switch CInt(address.pointee.sa_family) {
             case AF_INET where interface.ipv4 == nil:

@@ -18,7 +18,7 @@ struct NetworkLocation: Equatable {
     private let connections: [Connection]
 
     init(of interfaces: [NetworkInterface]) {
-        let connected = interfaces.filter { !$0.isLoopback && $0.reach < .nobody }
+        let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
         let uplinks = connected.filter { $0.reach == .uplink }
         connections = (uplinks.isEmpty ? connected : uplinks).map {
             let counter = "/sys/class/net/\($0.name)/carrier_down_count"

@@ -7,13 +7,13 @@ enum Reach: Int, Comparable {
     /// It has a routable address, and is a hardware device or has a default gateway.
     case uplink
     /// It has a routable address.
-    case shared
+    case routable
     /// Its addresses are link-local, or it has none.
     case linkLocal
     /// It connects to a single machine, like a tunnel.
     case pointToPoint
     /// It has no carrier.
-    case nobody
+    case noCarrier
     /// It is a port of a bridge. Traffic uses the bridge's own interface.
     case bridged
 
@@ -27,7 +27,7 @@ extension Reach {
         if access("/sys/class/net/\(name)/brport", F_OK) == 0 {
             self = .bridged
         } else if flags & IFF_RUNNING == 0 {
-            self = .nobody
+            self = .noCarrier
         } else {
             self = flags & IFF_POINTOPOINT == 0 ? .linkLocal : .pointToPoint
         }
@@ -48,7 +48,7 @@ extension Reach {
     }
 
     /// Returns whether the address is an IP address that is not link-local (RFC 3927, RFC 4291).
-    static func canBeShared(_ address: UnsafePointer<sockaddr>) -> Bool {
+    static func isRoutable(_ address: UnsafePointer<sockaddr>) -> Bool {
         guard let host = numericHost(of: address) else { return false }
         return !host.hasPrefix("169.254.") && !host.hasPrefix("fe80:")
     }

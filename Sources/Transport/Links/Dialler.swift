@@ -21,7 +21,7 @@ final class Dialler {
         } else if waiting.count < TransportLimits.dialsQueued {
             waiting.append(endpoint)
         } else {
-            links.sink.pass(
+            links.sink.enqueue(
                 .dialFailed(
                     endpoint,
                     .failed("\(TransportLimits.dialsQueued) dials are queued: try again later")))
@@ -72,7 +72,7 @@ final class Dialler {
     private func connected(_ endpoint: Endpoint, _ result: Result<any Channel, any Error>) {
         switch result {
         case .failure(let error):
-            links.sink.pass(.dialFailed(endpoint, DialFailure(error)))
+            links.sink.enqueue(.dialFailed(endpoint, DialFailure(error)))
             settled()
         case .success(let channel):
             connecting[ObjectIdentifier(channel)] = nil

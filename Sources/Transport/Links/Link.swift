@@ -30,14 +30,14 @@ final class Link {
     /// the previous event, and one for every other reason to wait.
     var holds = 0
     /// Whether `linkUp` has been delivered to the owner.
-    private(set) var isTold = false
+    private(set) var isUpDelivered = false
 
     /// The memory overhead of a queued event, excluding its frame.
     private static let eventBytes = 64
 
-    private var untold = CircularBuffer<TransportEvent>()
-    private var untoldBytes = 0
-    private var framesTold = 0
+    private var pendingEvents = CircularBuffer<TransportEvent>()
+    private var pendingBytes = 0
+    private var deliveredFrames = 0
     private var isReading = true
     /// Called once, when the handshake has succeeded or failed.
     private var settled: (() -> Void)?
@@ -76,7 +76,7 @@ final class Link {
     }
 
     /// Closes the connection without the TLS shutdown exchange, which would wait for the peer.
-    func cut() {
+    func closeAbruptly() {
         // Defer to the loop's next iteration, because the channel's handlers may be running.
         channel.eventLoop.assumeIsolated().execute { [channel] in
             let tls = try? channel.pipeline.syncOperations.context(handlerType: NIOSSLHandler.self)
@@ -88,43 +88,43 @@ final class Link {
 // The queue of events that have not been delivered to the owner.
 extension Link {
     func append(_ event: TransportEvent) {
-        untold.append(event)
-        if case .frame(_, let bytes) = event { untoldBytes += bytes.count + Self.eventBytes }
-        followReading()
+        pendingEvents.append(event)
+        if case .frame(_, let bytes) = event { pendingBytes += bytes.count + Self.eventBytes }
+        updateBackpressure()
     }
 
     /// Dequeues the next event for the owner. At most `TransportLimits.strangersFrames` frames of a
     /// stranger are delivered. The rest wait until it is a member, or are dropped when the link
     /// ends.
     func next(ofStranger isStranger: Bool) -> TransportEvent? {
-        while let event = untold.first {
+        while let event = pendingEvents.first {
             guard case .frame(_, let bytes) = event else {
-                isTold = true
-                return untold.removeFirst()
+                isUpDelivered = true
+                return pendingEvents.removeFirst()
             }
-            let isTooMuch = isStranger && framesTold >= TransportLimits.strangersFrames
+            let isTooMuch = isStranger && deliveredFrames >= TransportLimits.strangersFrames
             if isTooMuch && isUp { return nil }
-            untold.removeFirst()
-            untoldBytes -= bytes.count + Self.eventBytes
-            followReading()
+            pendingEvents.removeFirst()
+            pendingBytes -= bytes.count + Self.eventBytes
+            updateBackpressure()
             guard isTooMuch else {
-                framesTold += 1
+                deliveredFrames += 1
                 return event
             }
         }
         return nil
     }
 
-    var hasNews: Bool { !untold.isEmpty }
+    var hasPendingEvents: Bool { !pendingEvents.isEmpty }
 
-    func forgetUntold() {
-        untold.removeAll()
-        untoldBytes = 0
+    func discardPendingEvents() {
+        pendingEvents.removeAll()
+        pendingBytes = 0
     }
 
     /// Applies backpressure: stops reading from the socket while too many bytes await delivery.
-    private func followReading() {
-        let hasRoom = untoldBytes <= TransportLimits.untoldBytesPerLink
+    private func updateBackpressure() {
+        let hasRoom = pendingBytes <= TransportLimits.pendingBytesPerLink
         guard hasRoom != isReading else { return }
         isReading = hasRoom
         // Fails if the connection has just closed, when the option no longer matters.

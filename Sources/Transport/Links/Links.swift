@@ -18,7 +18,7 @@ final class Links {
     private var lastNumber: UInt64 = 0
     /// The keys in the roster.
     private var members: Set<MemberID> = []
-    private var budget = StrangersBudget()
+    private var budget = StrangerRateLimiter()
     /// The strangers' links that are waiting for the rate limit.
     private var waiting: [Link] = []
     private var isServing = false
@@ -32,12 +32,12 @@ final class Links {
 
     /// Updates the set of members, and resumes the waiting links of peers that have just become
     /// members.
-    func follow(_ members: Set<MemberID>) {
+    func updateMembers(_ members: Set<MemberID>) {
         self.members = members
         let admitted = waiting.filter { !isStranger($0) }
         waiting.removeAll { !isStranger($0) }
         for link in admitted { release(link) }
-        for link in open.values { tellNext(of: link) }
+        for link in open.values { deliverNext(of: link) }
     }
 
     /// Starts the handshake on an inbound connection. A connection over the limits is counted as a
@@ -72,7 +72,7 @@ final class Links {
             in: TransportLimits.handshakeTimeout
         ) { [weak self] in
             guard let self, let link = open[id] else { return }
-            takeDown(link, reason: "the TLS handshake timed out")
+            tearDown(link, reason: "the TLS handshake timed out")
         }
         let link = Link(
             id: id, channel: channel, endpoint: endpoint, isDialled: isDialled, deadline: deadline,
@@ -84,7 +84,7 @@ final class Links {
             try pipeline.addHandler(ByteToMessageHandler(FrameDecoder()))
             try pipeline.addHandler(LinkHandler(link: link, links: self))
         } catch {
-            takeDown(link, reason: "\(error)")
+            tearDown(link, reason: "\(error)")
             open[id] = nil
             throw error
         }
@@ -99,7 +99,7 @@ final class Links {
         let size = FrameDecoder.headerBytes + payload.count
         guard link.unsentBytes + size <= TransportLimits.unsentBytesPerLink else {
             sink.drop(.slowReader)
-            return takeDown(
+            return tearDown(
                 link, reason: "the peer reads too slowly: \(link.unsentBytes) bytes unsent")
         }
         link.unsentBytes += size
@@ -112,13 +112,13 @@ final class Links {
 
     func close(_ id: LinkID, reason: String) {
         guard let link = open[id], link.isUp else { return }
-        takeDown(link, reason: reason)
+        tearDown(link, reason: reason)
     }
 
     /// Closes all links. Each future completes when its connection has closed.
     func closeAll() -> [EventLoopFuture<Void>] {
         open.values.map { link in
-            takeDown(link, reason: "the transport is stopping")
+            tearDown(link, reason: "the transport is stopping")
             return link.channel.closeFuture
         }
     }
@@ -164,7 +164,7 @@ extension Links {
                 let oldest = others.min(by: { $0.id < $1.id })
             {
                 sink.drop(.tooManyLinksOfMember)
-                takeDown(oldest, reason: "the same member has opened newer links")
+                tearDown(oldest, reason: "the same member has opened newer links")
             }
             return true
         }
@@ -183,7 +183,7 @@ extension Links {
         let oldestFirst = links.sorted { $0.id < $1.id }
         let hosts = oldestFirst.map(\.endpoint.host)
         guard let place = FairShare.displaced(by: host, among: hosts) else { return false }
-        takeDown(oldestFirst[place], reason: "evicted to make room for another host", .abrupt)
+        tearDown(oldestFirst[place], reason: "evicted to make room for another host", .abrupt)
         return true
     }
 }
@@ -196,16 +196,16 @@ extension Links {
         guard let peer = link.claimedPeer,
             applicationProtocol == TLSIdentity.applicationProtocol
         else {
-            return takeDown(link, reason: "the other side does not speak byline/1")
+            return tearDown(link, reason: "the other side does not speak byline/1")
         }
         if isStranger(link), !link.isDialled {
             budget.spendHandshake(on: link.endpoint.host, at: .now())
         }
         guard admits(link, of: peer) else {
-            return takeDown(link, reason: "too many links to non-members", .abrupt)
+            return tearDown(link, reason: "too many links to non-members", .abrupt)
         }
         link.settle(into: .up)
-        tell(
+        deliver(
             .linkUp(link.id, peer: peer, endpoint: link.endpoint, dialled: link.isDialled),
             of: link)
     }
@@ -215,35 +215,35 @@ extension Links {
         sink.count { $0.tcpReceived.count(bytes: FrameDecoder.headerBytes + payload.readableBytes) }
         guard payload.readableBytes > 0 else {
             sink.drop(.emptyFrame)
-            return takeDown(link, reason: "the peer sent an empty frame", .afterNews)
+            return tearDown(link, reason: "the peer sent an empty frame", .afterPendingEvents)
         }
-        tell(.frame(link.id, Array(payload.readableBytesView)), of: link)
+        deliver(.frame(link.id, Array(payload.readableBytesView)), of: link)
     }
 
     func failed(_ link: Link, error: any Error) {
         if error is FrameDecoder.OversizedFrame, link.isUp { sink.drop(.oversizedFrame) }
-        takeDown(link, reason: Self.describe(error), .afterNews)
+        tearDown(link, reason: Self.describe(error), .afterPendingEvents)
     }
 
     func closed(_ link: Link) {
-        takeDown(link, reason: "the other side closed it", .afterNews)
+        tearDown(link, reason: "the other side closed it", .afterPendingEvents)
         link.isClosed = true
-        tellNext(of: link)
+        deliverNext(of: link)
     }
 }
 
 /// Delivery of events to the owner.
 extension Links {
-    private func tell(_ event: TransportEvent, of link: Link) {
+    private func deliver(_ event: TransportEvent, of link: Link) {
         link.append(event)
-        tellNext(of: link)
+        deliverNext(of: link)
     }
 
     /// Delivers a link's next event, unless the owner is still handling the previous one. A
     /// stranger's event also waits for the rate limit.
-    private func tellNext(of link: Link) {
+    private func deliverNext(of link: Link) {
         guard link.holds == 0 else { return }
-        guard link.hasNews else {
+        guard link.hasPendingEvents else {
             if link.isClosed { open[link.id] = nil }
             return
         }
@@ -251,14 +251,14 @@ extension Links {
         if isStranger, let wait = budget.wait(at: .now()) {
             link.holds += 1
             waiting.append(link)
-            if !isServing { serveStrangers(in: wait) }
+            if !isServing { resumeStrangers(in: wait) }
             return
         }
         guard let event = link.next(ofStranger: isStranger) else { return }
         if isStranger { budget.spend(1, on: link.endpoint.host, at: .now()) }
         link.holds += 1
         let bound = NIOLoopBound((self, link), eventLoop: eventLoop)
-        sink.pass(event) {
+        sink.enqueue(event) {
             bound.eventLoop.execute {
                 let (links, link) = bound.value
                 links.release(link)
@@ -267,47 +267,47 @@ extension Links {
     }
 
     /// Resumes the waiting strangers' links one at a time, as the rate limit allows.
-    private func serveStrangers(in time: TimeAmount) {
+    private func resumeStrangers(in time: TimeAmount) {
         isServing = true
         eventLoop.assumeIsolated().scheduleTask(in: time) {
-            if let wait = self.budget.wait(at: .now()) { return self.serveStrangers(in: wait) }
+            if let wait = self.budget.wait(at: .now()) { return self.resumeStrangers(in: wait) }
             let hosts = self.waiting.map(\.endpoint.host)
             guard let place = self.budget.leastCostly(of: hosts) else {
                 self.isServing = false
                 return
             }
             self.release(self.waiting.remove(at: place))
-            self.serveStrangers(in: .zero)
+            self.resumeStrangers(in: .zero)
         }
     }
 
     private func release(_ link: Link) {
         link.holds -= 1
-        tellNext(of: link)
+        deliverNext(of: link)
     }
 
     /// How a link ends.
-    private enum Ending {
+    private enum CloseMode {
         /// This node closes the link, and discards undelivered events.
-        case decided
+        case local
         /// Like `local`, but without waiting for the peer's TLS shutdown.
         case abrupt
         /// Pending events are delivered before `linkDown`.
-        case afterNews
+        case afterPendingEvents
     }
 
     /// Reports the end of the link once, and starts closing its connection.
-    private func takeDown(_ link: Link, reason: String, _ ending: Ending = .decided) {
+    private func tearDown(_ link: Link, reason: String, _ ending: CloseMode = .local) {
         guard !link.isOver else { return }
-        let wasHeardOf = link.isTold
-        if !wasHeardOf || ending != .afterNews { link.forgetUntold() }
+        let wasHeardOf = link.isUpDelivered
+        if !wasHeardOf || ending != .afterPendingEvents { link.discardPendingEvents() }
         link.settle(into: .over)
-        if ending == .abrupt { link.cut() } else { link.channel.close(promise: nil) }
+        if ending == .abrupt { link.closeAbruptly() } else { link.channel.close(promise: nil) }
         if wasHeardOf {
             let end = TransportEvent.linkDown(link.id, reason: reason)
-            if ending == .afterNews { tell(end, of: link) } else { sink.pass(end) }
+            if ending == .afterPendingEvents { deliver(end, of: link) } else { sink.enqueue(end) }
         } else if link.isDialled {
-            sink.pass(.dialFailed(link.endpoint, .failed(reason)))
+            sink.enqueue(.dialFailed(link.endpoint, .failed(reason)))
         } else {
             budget.spendHandshake(on: link.endpoint.host, at: .now())
             logger.debug("handshake with \(link.endpoint) failed: \(reason)")

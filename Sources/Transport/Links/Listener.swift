@@ -42,7 +42,7 @@ final class Listener {
 
     /// Listens on exactly these interfaces and the loopback. Does nothing unless interfaces are
     /// configured.
-    func follow(_ interfaces: [NetworkInterface]) {
+    func updateInterfaces(_ interfaces: [NetworkInterface]) {
         guard isLimited, !stopped, let port else { return }
         let wanted = Set(interfaces.map(\.index) + [if_nametoindex("lo")])
         for (index, channel) in channels where !wanted.contains(index) {
@@ -67,7 +67,7 @@ final class Listener {
 
     private func listen(on interface: UInt32, port: UInt16) -> EventLoopFuture<UInt16> {
         bind(host: Self.anyIPv6, port: port, on: interface).assumeIsolated().flatMapError { error in
-            guard Self.saysNoIPv6(error) else {
+            guard Self.isIPv6Unavailable(error) else {
                 return self.links.eventLoop.makeFailedFuture(error)
             }
             return self.bind(host: Self.anyIPv4, port: port, on: interface)
@@ -118,7 +118,7 @@ final class Listener {
         }
     }
 
-    private static func saysNoIPv6(_ error: any Error) -> Bool {
+    private static func isIPv6Unavailable(_ error: any Error) -> Bool {
         guard let code = (error as? IOError)?.errnoCode else { return false }
         return [EAFNOSUPPORT, EADDRNOTAVAIL, EPROTONOSUPPORT].contains(code)
     }

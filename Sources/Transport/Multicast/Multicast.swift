@@ -49,12 +49,12 @@ final class Multicast {
     /// Joins the group on the current interfaces, and starts monitoring them.
     func start() {
         listenForChanges()
-        follow()
+        rescan()
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         let period = TransportLimits.interfaceScanPeriod
         scans = eventLoop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
             bound.value.listenForChanges()
-            bound.value.follow()
+            bound.value.rescan()
         }
     }
 
@@ -66,10 +66,10 @@ final class Multicast {
         do {
             let changes = try NetworkChanges.listen(on: eventLoop) { [eventLoop] in
                 guard bound.value.nextScan == nil else { return }
-                let pause = TransportLimits.interfaceScanPause
+                let pause = TransportLimits.interfaceScanDelay
                 bound.value.nextScan = eventLoop.scheduleTask(in: pause) {
                     bound.value.nextScan = nil
-                    bound.value.follow()
+                    bound.value.rescan()
                 }
             }
             self.changes = changes
@@ -84,7 +84,7 @@ final class Multicast {
         guard bytes.count <= NewsroomLimits.datagramBytes else {
             return sink.drop(.unsendableDatagram)
         }
-        for member in members.values where member.socket.path.isSpoken {
+        for member in members.values where member.socket.path.isSending {
             let before = member.socket.lastSendError
             if member.socket.send(bytes) {
                 sink.count { $0.multicastSent.count(bytes: bytes.count) }
@@ -107,7 +107,7 @@ final class Multicast {
     }
 
     /// Scans the interfaces and their gateways, and reports any changes.
-    func follow() {
+    func rescan() {
         guard scans != nil || location == nil else { return }
         let scanned: [NetworkInterface]
         do {

@@ -15,7 +15,7 @@ struct MulticastPath: Hashable {
     /// Whether the path sends as well as receives. A dual-stack interface sends only over IPv4,
     /// because duplicates would double every receiver's work. An IPv6-only peer's datagrams are
     /// still received, and it gets the others' messages over links.
-    var isSpoken = true
+    var isSending = true
 
     static func paths(on interfaces: [NetworkInterface]) -> Set<MulticastPath> {
         var paths: Set<MulticastPath> = []
@@ -24,7 +24,7 @@ struct MulticastPath: Hashable {
                 paths.insert(
                     MulticastPath(
                         interface: interface.name, index: interface.index, family: family,
-                        isSpoken: isSpoken))
+                        isSending: isSpoken))
             }
             if let source = interface.ipv4 { add(.ipv4(source: source)) }
             // Linux neither routes IPv6 multicast over the loopback nor loops back a datagram that

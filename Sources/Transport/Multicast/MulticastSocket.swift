@@ -32,7 +32,7 @@ final class MulticastSocket {
         case .ipv4(let source): try Self.joinIPv4(descriptor, path: path, source: source)
         case .ipv6: try Self.joinIPv6(descriptor, path: path)
         }
-        try Self.checkSumsFirst(descriptor)
+        try Self.verifyChecksumsEarly(descriptor)
         let bound = group.withSockAddr { address, size in
             bind(descriptor.number, address, socklen_t(size))
         }
@@ -90,7 +90,7 @@ final class MulticastSocket {
     /// Attaches an accept-all filter, which makes the kernel verify a datagram's checksum before it
     /// marks the socket readable. Otherwise a corrupt datagram wakes NIO with nothing to read,
     /// which crashes a debug build.
-    private static func checkSumsFirst(
+    private static func verifyChecksumsEarly(
         _ descriptor: borrowing Descriptor
     ) throws(TransportError) {
         // struct sock_filter and struct sock_fprog (linux/filter.h): BPF_RET, accepting any length.

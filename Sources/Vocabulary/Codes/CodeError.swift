@@ -5,7 +5,7 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
     case length(Int, of: Int, oddGroup: String?)
     /// The code has typing mistakes in these groups. The list is empty if there are too many to
     /// locate.
-    case slip(in: [String])
+    case typo(in: [String])
     /// The code is a Byline 0.1 recovery code with a typing mistake, which its checksum cannot
     /// locate.
     case checksum
@@ -33,7 +33,7 @@ public enum CodeError: Error, Hashable, Sendable, CustomStringConvertible {
         case .length(let count, let needed, let group):
             "the code has \(count) letters and digits instead of \(needed); "
                 + (group.map { "check \($0), or copy it again" } ?? "copy the whole code again")
-        case .slip(let groups):
+        case .typo(let groups):
             groups.isEmpty
                 ? "the code has several typing mistakes; copy it again"
                 : "the code has a typing mistake; check \(groups.joined(separator: " and "))"

@@ -14,7 +14,9 @@ public enum CodeText {
 
     private static let letters = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
     /// Look-alike characters that are accepted in place of those in the alphabet.
-    private static let alike: [Character: Character] = ["O": "0", "I": "1", "L": "1", "U": "V"]
+    private static let lookAlikes: [Character: Character] = [
+        "O": "0", "I": "1", "L": "1", "U": "V",
+    ]
     static let groupSize = 7
     static let groupCount = 8
     private static let dataCount = 52
@@ -41,7 +43,7 @@ public enum CodeText {
             throw .length(marks.count, of: groupSize * groupCount, oddGroup: odd.map(String.init))
         }
         let groups = grouped(Array(marks))
-        let digits = marks.map { letters.firstIndex(of: alike[$0] ?? $0) }
+        let digits = marks.map { letters.firstIndex(of: lookAlikes[$0] ?? $0) }
         var slips = digits.indices.filter { digits[$0] == nil }
         if slips.isEmpty {
             let words = words(of: digits.compactMap(\.self))
@@ -52,10 +54,10 @@ public enum CodeText {
             guard wrong.isEmpty else {
                 // Several errors in one codeword may be mislocated, or not located at all.
                 let isFound = slips.count == wrong.count
-                throw .slip(in: isFound ? names(of: slips, in: groups) : [])
+                throw .typo(in: isFound ? names(of: slips, in: groups) : [])
             }
         }
-        guard slips.isEmpty else { throw .slip(in: names(of: slips, in: groups)) }
+        guard slips.isEmpty else { throw .typo(in: names(of: slips, in: groups)) }
         let halves = regrouped(digits.prefix(dataCount).compactMap(\.self), of: 5, into: 4)
         guard halves[0] == kind.rawValue else { throw error(for: halves[0]) }
         return stride(from: 1, to: halves.count, by: 2).map {

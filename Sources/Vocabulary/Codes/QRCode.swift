@@ -4,7 +4,7 @@ public struct QRCode: Sendable {
     /// The number of modules per side.
     public static let size = 29
 
-    private static let mostLetters = 61
+    private static let maxCharacters = 61
     private static let dataBytes = 44
     private static let corrections = ReedSolomon(polynomial: 0x11d, checks: 26)
     /// The format information: level M and mask 0, with their check bits. The content is
@@ -20,7 +20,7 @@ public struct QRCode: Sendable {
         let values = text.compactMap {
             $0.isASCII && !$0.isLowercase ? Int(String($0), radix: 36) : nil
         }
-        guard values.count == text.count, values.count <= QRCode.mostLetters else { return nil }
+        guard values.count == text.count, values.count <= QRCode.maxCharacters else { return nil }
         drawPatterns()
         let data = QRCode.data(of: values)
         draw(data + QRCode.corrections.checks(of: data))

@@ -33,7 +33,7 @@ public enum AnswerCodec {
     }
 
     static func value(of field: Byline_V1_Answer) throws(WireError) -> Answer {
-        let word: Answer.Word
+        let word: Answer.AnswerKind
         switch field.word {
         case .declined: word = .declined
         case .busy: word = .busy

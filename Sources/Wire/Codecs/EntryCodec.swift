@@ -42,7 +42,7 @@ enum EntryCodec {
             case .status(let status):
                 $0.status = status.field
             case .wish(let wish):
-                $0.wish = WishCodec.field(wish)
+                $0.wish = WaitEntryCodec.field(wish)
             case .withdrawnWish:
                 $0.wish = Byline_V1_Wish()
             case .answer(let answer):
@@ -183,7 +183,7 @@ enum EntryCodec {
         of wish: Byline_V1_Wish, _ field: Byline_V1_Entry, _ article: ArticleID, _ member: MemberID
     ) throws(WireError) -> EntryBody {
         guard !wish.isBlank else { return .withdrawnWish }
-        let wish = try WishCodec.value(of: wish, member: member)
+        let wish = try WaitEntryCodec.value(of: wish, member: member)
         let stamp = wish.ask.map { max($0.lamport, wish.lamport) } ?? wish.lamport
         guard wish.article == article, stamp.value <= field.lamport else { throw .malformed }
         return .wish(wish)

@@ -148,7 +148,7 @@ extension InviteProof {
         self.init(
             inviteKey: try Bytes32(keyField: field.inviteKey), signature: Array(field.signature))
         try Ed25519Verifier().verify(
-            signature, over: InviteSecret.proven(by: Array(tag)), by: MemberID(inviteKey))
+            signature, over: InviteSecret.proofContent(by: Array(tag)), by: MemberID(inviteKey))
     }
 }
 

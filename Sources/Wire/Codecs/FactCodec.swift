@@ -33,7 +33,7 @@ public enum FactCodec {
         let body: FactBody
         let format1ID = field.isKindOfFormat1 ? newsroom.flatMap(parsed.format1ID) : nil
         if case .genesis(let genesis) = field.body {
-            guard parsed.isOutsideNewsrooms else { throw .malformed }
+            guard parsed.hasNoNewsroomID else { throw .malformed }
             let founded = NewsroomID(of: FactID(Bytes32(sha256: parsed.statement.content)))
             guard newsroom == nil || newsroom == founded else { throw .otherNewsroom }
             body = .genesis(try Genesis(field: genesis))
@@ -73,7 +73,7 @@ public enum FactCodec {
     }
 
     /// Returns the bytes that the invite key signs to bind a redemption to the joining member.
-    static func countersigned(
+    static func redemptionContent(
         newsroom: [UInt8], invite: FactID, member: MemberID
     ) -> [UInt8] {
         Array("byline redemption".utf8) + newsroom + invite.digest.bytes
@@ -81,7 +81,7 @@ public enum FactCodec {
     }
 
     /// Returns the bytes that the invite key signs to bind an invite to the admin who creates it.
-    static func inviter(_ author: MemberID, in newsroom: NewsroomID) -> [UInt8] {
+    static func inviterContent(_ author: MemberID, in newsroom: NewsroomID) -> [UInt8] {
         Array("byline inviter".utf8) + newsroom.bytes + author.key.bytes
     }
 
@@ -93,7 +93,8 @@ public enum FactCodec {
         case .invite(let invite):
             // In format 1, the invite key did not countersign the invite.
             try Invite(
-                field: invite, signing: format1ID == nil ? inviter(author, in: newsroom) : nil
+                field: invite,
+                signing: format1ID == nil ? inviterContent(author, in: newsroom) : nil
             )
             .map { .invite($0) } ?? .unknown
         case .member(let redemption):
@@ -233,7 +234,7 @@ extension Redemption {
             sealingKey: try HPKESealing.key(field: field.sealingKey))
         try Ed25519Verifier().verify(
             Array(field.inviteSignature),
-            over: FactCodec.countersigned(newsroom: newsroom, invite: invite, member: joiner),
+            over: FactCodec.redemptionContent(newsroom: newsroom, invite: invite, member: joiner),
             by: MemberID(inviteKey))
     }
 }

@@ -155,7 +155,7 @@ extension Names {
     }
 }
 
-extension TwinReport {
+extension DuplicateIdentityReport {
     var field: Byline_V1_Twin {
         .filled {
             $0.run = run.field

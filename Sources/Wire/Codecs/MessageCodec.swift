@@ -42,7 +42,7 @@ public struct MessageCodec: Sendable {
 
     /// Encodes a message as an envelope. Statements are sent exactly as they were signed.
     public static func encode(_ message: Message) -> [UInt8] {
-        LoneStatement(message)?.envelope ?? envelope(message).wireBytes
+        SingleStatementEnvelope(message)?.envelope ?? envelope(message).wireBytes
     }
 
     /// Returns whether a statement is already known, so that it can be dropped without verifying
@@ -62,7 +62,7 @@ public struct MessageCodec: Sendable {
         _ bytes: [UInt8], from sender: Sender, _ isKnown: IsKnown
     ) throws(WireError) -> Message {
         guard bytes.count <= NewsroomLimits.frameBytes else { throw .tooLarge }
-        if sender == .member, let lone = LoneStatement(envelope: bytes) {
+        if sender == .member, let lone = SingleStatementEnvelope(envelope: bytes) {
             return try message(lone, isKnown)
         }
         let envelope = try Byline_V1_Envelope(wireBytes: bytes)
@@ -136,7 +136,7 @@ extension MessageCodec {
     }
 
     private mutating func message(
-        _ lone: LoneStatement, _ isKnown: IsKnown
+        _ lone: SingleStatementEnvelope, _ isKnown: IsKnown
     ) throws(WireError) -> Message {
         switch lone.kind {
         case .entry: .entries(try entry(lone.statement, isKnown).fresh.map { [$0] } ?? [])
@@ -157,40 +157,40 @@ extension MessageCodec {
     private mutating func entry(
         _ statement: SignedStatement, _ isKnown: IsKnown
     ) throws(WireError) -> (said: NewsroomEntry, fresh: NewsroomEntry?) {
-        if case .entry(let entry) = memory.recall(statement) {
+        if case .entry(let entry) = memory.lookUp(statement) {
             return (entry, isKnown(.entry(entry)) ? nil : entry)
         }
         let parsed = try ParsedStatement(statement, in: newsroom)
         let entry = try EntryCodec.value(of: parsed)
         guard !isKnown(.entry(entry)) else { return (entry, nil) }
         let fresh = try verified(entry, parsed)
-        memory.remember(.entry(fresh), statement)
+        memory.insert(.entry(fresh), statement)
         return (entry, fresh)
     }
 
     private func beacon(
         _ statement: SignedStatement, _ isKnown: IsKnown
     ) throws(WireError) -> Beacon? {
-        if case .beacon(let beacon) = memory.recall(statement) {
+        if case .beacon(let beacon) = memory.lookUp(statement) {
             return isKnown(.beacon(beacon)) ? nil : beacon
         }
         let parsed = try ParsedStatement(statement, in: newsroom)
         let beacon = try BeaconCodec.value(of: parsed)
         guard !isKnown(.beacon(beacon)) else { return nil }
         try parsed.verify(by: verifier)
-        memory.remember(.beacon(beacon), statement)
+        memory.insert(.beacon(beacon), statement)
         return beacon
     }
 
     private mutating func ack(
         _ statement: SignedStatement, _ isKnown: IsKnown
     ) throws(WireError) -> Ack? {
-        if case .ack(let ack) = memory.recall(statement) { return isKnown(.ack(ack)) ? nil : ack }
+        if case .ack(let ack) = memory.lookUp(statement) { return isKnown(.ack(ack)) ? nil : ack }
         let parsed = try ParsedStatement(statement, in: newsroom)
         let ack = try AckCodec.value(of: parsed, in: newsroom)
         guard !isKnown(.ack(ack)) else { return nil }
         try certificates.verify(ack)
-        memory.remember(.ack(ack), statement)
+        memory.insert(.ack(ack), statement)
         return ack
     }
 
@@ -198,12 +198,12 @@ extension MessageCodec {
         _ fields: [Byline_V1_Signed], _ isKnown: IsKnown
     ) throws(WireError) -> [Fact] {
         try each(of: fields) { [memory, newsroom] _, statement throws(WireError) in
-            if case .fact(let fact) = memory.recall(statement) {
+            if case .fact(let fact) = memory.lookUp(statement) {
                 return isKnown(.fact(fact.id)) ? nil : fact
             }
             if isKnown(.fact(FactID(Bytes32(sha256: statement.content)))) { return nil }
             let fact = try FactCodec.decode(statement, newsroom: newsroom)
-            memory.remember(.fact(fact), statement)
+            memory.insert(.fact(fact), statement)
             return fact
         }
     }

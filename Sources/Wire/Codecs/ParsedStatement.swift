@@ -43,7 +43,7 @@ struct ParsedStatement {
     }
 
     /// Whether the statement has no newsroom id, which is valid only for a genesis.
-    var isOutsideNewsrooms: Bool { newsroom.isEmpty }
+    var hasNoNewsroomID: Bool { newsroom.isEmpty }
 
     /// Throws `tooLarge` if the content, excluding a certificate's votes, exceeds the size limit.
     func requirePlainSize(besides voteBytes: Int = 0) throws(WireError) {

@@ -19,11 +19,11 @@ package final class VerifiedStatements: Sendable {
     package init() {}
 
     /// Returns the decoded value of a verified statement, or nil if it is not cached.
-    func recall(_ statement: SignedStatement) -> Value? {
+    func lookUp(_ statement: SignedStatement) -> Value? {
         recent.withLock { $0.value(for: statement) }
     }
 
-    func remember(_ value: Value, _ statement: SignedStatement) {
+    func insert(_ value: Value, _ statement: SignedStatement) {
         recent.withLock { $0.insert(value, for: statement) }
     }
 }

@@ -17,7 +17,7 @@ extension Configuration {
     init(field: Byline_V1_Configuration) throws(WireError) {
         guard field.voters.count <= NewsroomLimits.members else { throw .tooMany }
         let voters = try field.voters.map(MemberID.init(field:))
-        guard !voters.isEmpty, isRising(voters) else { throw .malformed }
+        guard !voters.isEmpty, isStrictlyAscending(voters) else { throw .malformed }
         self.init(
             previous: FactID(try Bytes32(field: field.previous)), voters: voters,
             open: try openClaims(field.open), floor: try LamportStamp(field: field.floor))
@@ -76,10 +76,10 @@ private func openClaims(_ fields: [Byline_V1_OpenClaim]) throws(WireError) -> [O
         return OpenClaim(
             article: try ArticleID(field: field.article), claim: try StampID(field: field.claim))
     }
-    guard isRising(open) else { throw .malformed }
+    guard isStrictlyAscending(open) else { throw .malformed }
     return open
 }
 
-private func isRising<Value: Comparable>(_ values: [Value]) -> Bool {
+private func isStrictlyAscending<Value: Comparable>(_ values: [Value]) -> Bool {
     zip(values, values.dropFirst()).allSatisfy { $0 < $1 }
 }

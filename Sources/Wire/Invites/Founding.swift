@@ -3,7 +3,7 @@ public import Newsroom
 public import Replication
 
 /// The result of founding a newsroom.
-public struct Founded: Sendable {
+public struct FoundedNewsroom: Sendable {
     /// The newsroom's id.
     public let newsroom: NewsroomID
     /// The newsroom's first fact.
@@ -20,7 +20,7 @@ public enum Founding {
     /// Founds a newsroom using the system's random number generator.
     public static func found(
         name: Text, policy: LockPolicy, names: Names, identity: Identity
-    ) -> Founded {
+    ) -> FoundedNewsroom {
         var system = SystemRandomNumberGenerator()
         return found(
             name: name, policy: policy, names: names, identity: identity, using: &system)
@@ -30,7 +30,7 @@ public enum Founding {
     public static func found(
         name: Text, policy: LockPolicy, names: Names, identity: Identity,
         using random: inout some RandomNumberGenerator
-    ) -> Founded {
+    ) -> FoundedNewsroom {
         let recovery = Identity(using: &random)
         let nonce = randomBytes(WireLimits.genesisNonceBytes, using: &random)
         let genesis = genesis(
@@ -39,7 +39,7 @@ public enum Founding {
                 sealingKey: identity.sealingKey),
             nonce: nonce, identity: identity)
         let newsroomKey = NewsroomKey(generation: 1, secret: .random(using: &random))
-        return Founded(
+        return FoundedNewsroom(
             newsroom: NewsroomID(of: genesis.id), genesis: genesis,
             recovery: CodeText.encode(recovery.seed, as: .recovery),
             newsroomKey: newsroomKey)

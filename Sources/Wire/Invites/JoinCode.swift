@@ -43,7 +43,7 @@ public struct JoinCode: Sendable {
         return Invite(
             inviteKey: key.member.key, role: role, expires: expires, uses: uses,
             removals: removals,
-            signature: key.signature(over: FactCodec.inviter(author, in: newsroom)))
+            signature: key.signature(over: FactCodec.inviterContent(author, in: newsroom)))
     }
 
     /// Returns the invite state with which a joining daemon starts.
@@ -82,5 +82,5 @@ public struct InviteSecret: Sendable {
     }
 
     /// Returns the bytes that the invite key signs for a hello with this tag.
-    static func proven(by tag: [UInt8]) -> [UInt8] { Array("byline invite".utf8) + tag }
+    static func proofContent(by tag: [UInt8]) -> [UInt8] { Array("byline invite".utf8) + tag }
 }

@@ -85,7 +85,7 @@ public struct KeyMaker: Sendable {
 
     /// Returns the fact that distributes a new key from the system's random number generator. Pass
     /// it to the core with `Command.adopt`.
-    public func rotation(_ order: KeyOrder) -> Fact {
+    public func rotation(_ order: KeyRotationRequest) -> Fact {
         var system = SystemRandomNumberGenerator()
         return rotation(order, using: &system)
     }
@@ -94,7 +94,7 @@ public struct KeyMaker: Sendable {
     /// cryptographically secure. A recipient with an unusable public key is skipped, so it cannot
     /// block the rotation.
     public func rotation(
-        _ order: KeyOrder, using random: inout some RandomNumberGenerator
+        _ order: KeyRotationRequest, using random: inout some RandomNumberGenerator
     ) -> Fact {
         let secret = Bytes32.random(using: &random)
         let boxes = order.recipients.compactMap { recipient -> KeyBox? in

@@ -12,12 +12,12 @@ public enum KeyUse: Hashable, Sendable, Codable {
 
 /// A substitute for the private key during a replay. It returns the recorded results.
 public final class RecordedKey: Sendable {
-    private struct Rest {
+    private struct KeyReplayState {
         var uses: ArraySlice<KeyUse> = []
         var hasDiverged = false
     }
 
-    private let rest = Mutex(Rest())
+    private let rest = Mutex(KeyReplayState())
 
     /// Creates a key with no recorded results.
     public init() {}
@@ -25,8 +25,8 @@ public final class RecordedKey: Sendable {
     /// Runs `step`, which processes one action and must use the key exactly as `uses` records.
     ///
     /// - Throws: `Divergence` if it uses the key differently.
-    public func giving(_ uses: [KeyUse], _ step: () -> Void) throws(Divergence) {
-        rest.withLock { $0 = Rest(uses: uses[...]) }
+    public func replay(_ uses: [KeyUse], _ step: () -> Void) throws(Divergence) {
+        rest.withLock { $0 = KeyReplayState(uses: uses[...]) }
         step()
         guard rest.withLock({ $0.uses.isEmpty && !$0.hasDiverged }) else { throw Divergence() }
     }

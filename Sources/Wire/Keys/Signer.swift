@@ -96,7 +96,7 @@ public struct Signer: Signing {
     public func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: TwinReport?, wall: WallTime, activity: Activity
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity
     ) -> Beacon {
         let field = Byline_V1_Beacon.filled {
             $0.instance = instance.field
@@ -143,7 +143,7 @@ public struct Signer: Signing {
         if case .member(let redemption) = body, let invite {
             field.member.inviteSignature = Data(
                 invite.signature(
-                    over: FactCodec.countersigned(
+                    over: FactCodec.redemptionContent(
                         newsroom: format1ID?.bytes ?? newsroom.bytes, invite: redemption.invite,
                         member: member)))
         }
@@ -162,7 +162,7 @@ public struct Signer: Signing {
         invite.map {
             InviteProof(
                 inviteKey: $0.member.key,
-                signature: $0.signature(over: InviteSecret.proven(by: tag.bytes)))
+                signature: $0.signature(over: InviteSecret.proofContent(by: tag.bytes)))
         }
     }
 

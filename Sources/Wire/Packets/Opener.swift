@@ -22,7 +22,7 @@ public struct Opener: Sendable {
     }
 
     /// One generation of the newsroom key, and the sender keys derived from it.
-    private struct Ring {
+    private struct GenerationKeys {
         let key: NewsroomKey
         var derived = BoundedCache<Sender, SymmetricKey>(capacity: WireLimits.senderKeys)
 
@@ -48,13 +48,13 @@ public struct Opener: Sendable {
     }
 
     private let newsroom: NewsroomID
-    private var current: Ring
-    private var previous: Ring?
+    private var current: GenerationKeys
+    private var previous: GenerationKeys?
 
     /// Creates an opener for datagrams sealed under `key`.
     public init(newsroom: NewsroomID, key: NewsroomKey) {
         self.newsroom = newsroom
-        current = Ring(key: key)
+        current = GenerationKeys(key: key)
     }
 
     /// Switches to another generation of the newsroom key. Datagrams still in flight under the
@@ -62,7 +62,7 @@ public struct Opener: Sendable {
     public mutating func use(_ key: NewsroomKey) {
         guard key != current.key else { return }
         previous = current
-        current = Ring(key: key)
+        current = GenerationKeys(key: key)
     }
 
     /// Stops accepting datagrams sealed under the previous key.

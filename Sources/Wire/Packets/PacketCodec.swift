@@ -32,7 +32,7 @@ public struct PacketCodec: ~Copyable, Sendable {
     /// Applies a new instance, a new newsroom key or a changed roster.
     ///
     /// - Parameter members: The members of the roster with this digest.
-    public mutating func follow(
+    public mutating func update(
         roster digest: Bytes32, _ members: @autoclosure () -> [MemberID],
         instance running: Instance, key newsroomKey: NewsroomKey?, at moment: Moment
     ) {

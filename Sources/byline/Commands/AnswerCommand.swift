@@ -31,7 +31,7 @@ struct AnswerCommand: AsyncParsableCommand {
         name: .customLong("in"),
         help: ArgumentHelp(
             "Say when you will be done. The colleague stays in line.", valueName: "duration"))
-    var later: Length?
+    var later: DurationArgument?
 
     @Option(name: .long, help: "A message for the colleague.")
     var message: String?

@@ -41,7 +41,7 @@ struct AskCommand: AsyncParsableCommand {
             "How long the holder has to answer, 30s to 1d. A shorter time is raised to 30s.",
             valueName: "duration"
         ))
-    var within = Length.answer
+    var within = DurationArgument.answer
 
     @Flag(
         name: .long, help: "Wait for the answer, and for the article if it is promised for later.")
@@ -65,8 +65,8 @@ struct AskCommand: AsyncParsableCommand {
                 $0.agent = agent.name
                 $0.question = asked.question
             }
-            return try await Waiting(article: article, request: request, client: client)
-                .alone(within: nil)
+            return try await ArticleWait(article: article, request: request, client: client)
+                .runInOwnSession(within: nil)
         }
         guard answer.outcome == .asked else { return try answer.print(json: daemon.json) }
         let remedy = "the request was still sent; `byline watch` shows the answer"

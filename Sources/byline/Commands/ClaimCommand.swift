@@ -47,14 +47,14 @@ struct ClaimCommand: AsyncParsableCommand {
     @OptionGroup var claim: ClaimOptions
 
     @Option(
-        name: .long, defaultAsFlag: Length.endless,
+        name: .long, defaultAsFlag: DurationArgument.unlimited,
         help: ArgumentHelp(
             """
             Wait in line, with an optional time limit. Under the policy quorum, also wait for \
             acknowledgements.
             """,
             valueName: "duration"))
-    var wait: Length?
+    var wait: DurationArgument?
 
     @Option(
         name: .long,
@@ -87,7 +87,7 @@ struct ClaimCommand: AsyncParsableCommand {
         }
         try await daemon.home.ask { client in
             try await client.claimAll(request).settled(
-                within: Length.acks.duration, through: client)
+                within: DurationArgument.acks.duration, through: client)
         }.print(json: daemon.json)
     }
 
@@ -98,13 +98,13 @@ struct ClaimCommand: AsyncParsableCommand {
         request.above = above
         let answer = try await daemon.home.ask { client in
             if let wait {
-                return try await Waiting(
+                return try await ArticleWait(
                     article: article, request: request, client: client, hasAnswered: false
-                ).alone(within: wait.duration)
+                ).runInOwnSession(within: wait.duration)
             }
-            return try await Waiting.settled(
+            return try await ArticleWait.settled(
                 client.perform(.claim, article, request), having: request.revision,
-                within: Length.acks.duration, through: client)
+                within: DurationArgument.acks.duration, through: client)
         }
         try answer.print(json: daemon.json)
     }

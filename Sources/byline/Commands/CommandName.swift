@@ -10,14 +10,14 @@ enum CommandName {
             !word.hasPrefix("-"), word != "help", !all.contains(word)
         else { return }
         let typed = word.prefix(64)
-        let guess = meant(by: word).map { "did you mean `byline \($0)`? " } ?? ""
+        let guess = suggestion(by: word).map { "did you mean `byline \($0)`? " } ?? ""
         throw Obstacle("there is no command \"\(typed)\"; \(guess)`byline help` lists all commands")
     }
 
     static let all = Byline.configuration.subcommands.compactMap { $0.configuration.commandName }
 
     /// Returns the command that `word` is a synonym, a prefix or a misspelling of.
-    static func meant(by word: String) -> String? {
+    static func suggestion(by word: String) -> String? {
         let word = word.lowercased()
         if let command = synonyms[word] { return command }
         if word.count > 1, let command = all.first(where: { $0.hasPrefix(word) }) { return command }

@@ -38,8 +38,8 @@ struct DaemonCommand: AsyncParsableCommand {
         guard home.hasUnit else { throw Self.unavailable(home) }
         switch action {
         case .start, .restart:
-            guard home.holdsNewsroom else {
-                throw Failure(.noDaemon, home.invitation)
+            guard home.hasNewsroom else {
+                throw Failure(.noDaemon, home.noNewsroomMessage)
             }
             try await control(action == .start ? "starting" : "restarting")
             try Output.lines(["Your daemon is running. Run `byline` to see who is here."])

@@ -49,13 +49,13 @@ struct DevicesCommand: AsyncParsableCommand {
         let rows = devices.map { device in
             [
                 Cell(device.holder.device, .strong), Cell(device.holder.editor),
-                Cell(Self.words(device.state), device.state == .own ? .good : .warning),
+                Cell(Self.describe(device.state), device.state == .own ? .good : .warning),
             ]
         }
         try Output.table(["DEVICE", "EDITOR", "WHOSE"], rows)
     }
 
-    private static func words(_ state: DeviceState) -> String {
+    private static func describe(_ state: DeviceState) -> String {
         switch state {
         case .own: "yours"
         case .waiting: "yours once you also run `byline devices --add` there"

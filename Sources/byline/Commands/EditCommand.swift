@@ -73,7 +73,7 @@ struct EditCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Wait at most this long, such as 30s or 5m. Default: no limit.",
             valueName: "duration"))
-    var wait: Length?
+    var wait: DurationArgument?
 
     @Option(
         name: [.customShort("E"), .customLong("conflict-exit-code")],

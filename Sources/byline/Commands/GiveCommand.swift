@@ -28,7 +28,7 @@ struct GiveCommand: AsyncParsableCommand {
     @Argument(help: "The recipient. With --all, omit the article.", completion: .colleagues)
     var member: String?
 
-    @Flag(name: .long, help: EveryArticle.help)
+    @Flag(name: .long, help: AllHeldArticles.help)
     var all = false
 
     @Option(name: .long, help: "A note for the recipient; at most 256 bytes.")
@@ -48,7 +48,7 @@ struct GiveCommand: AsyncParsableCommand {
     func run() async throws {
         if all {
             let heir = article
-            return try await EveryArticle.perform(
+            return try await AllHeldArticles.perform(
                 .give, LockRequest { ($0.to, $0.note) = (heir, note) }, through: daemon)
         }
         try await daemon.perform(.give, ArticleName.resolved(article)) {

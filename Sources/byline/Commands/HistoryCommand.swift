@@ -76,7 +76,7 @@ struct HistoryCommand: AsyncParsableCommand {
         if csv {
             try Output.write(HistoryText.csv(history.tenures))
         } else if history.tenures.isEmpty {
-            try Output.lines([nothing(query, begins: history.begins)])
+            try Output.lines([emptyResultMessage(query, begins: history.begins)])
         } else if query.at != nil {
             try Output.lines(history.tenures.map(\.text))
         } else {
@@ -111,7 +111,7 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 
     private func start(_ text: String, now: Timestamp) throws(Obstacle) -> Timestamp {
-        if let length = Length.duration(text), length > .zero {
+        if let length = DurationArgument.duration(text), length > .zero {
             return Timestamp(milliseconds: now.milliseconds - length.components.seconds * 1_000)
         }
         let time = PointInTime.read(text, now: now) ?? PointInTime.day(text, now: now)
@@ -128,7 +128,7 @@ struct HistoryCommand: AsyncParsableCommand {
         return time
     }
 
-    private func nothing(_ query: HistoryQuery, begins: Timestamp?) -> String {
+    private func emptyResultMessage(_ query: HistoryQuery, begins: Timestamp?) -> String {
         let article = query.article
         let what =
             query.at == nil

@@ -41,7 +41,7 @@ struct InitCommand: AsyncParsableCommand {
             "--device=\(names.device)", "--policy=\(policy.rawValue)", "--",
             "\(NameOptions.checked(newsroom, "the newsroom's name"))",
         ])
-        try membership.tell(
+        try membership.printSummary(
             "Created the newsroom \(membership.name), policy \(policy.rawValue).",
             [
                 "Write down this recovery code; it is shown only once. If this machine is lost,",

@@ -34,7 +34,7 @@ struct InviteCommand: AsyncParsableCommand {
         name: .long,
         help: ArgumentHelp(
             "How long the code is valid, such as 30s, 10m, 2h or 7d.", valueName: "duration"))
-    var expires = Length.invite
+    var expires = DurationArgument.invite
 
     @OptionGroup var daemon: DaemonOptions
 
@@ -50,7 +50,7 @@ struct InviteCommand: AsyncParsableCommand {
         if daemon.json { return try Output.json(invitation, orElse: remedy) }
         let guests = role == .admin ? "admin" : "editor"
         let who = uses == 1 ? "one \(guests)" : "\(uses) \(guests)s"
-        let picture = Picture.lines(of: invitation.code) ?? []
+        let picture = TerminalQRCode.lines(of: invitation.code) ?? []
         try Output.write(
             (["This code lets \(who) join until \(invitation.expires.dayAndMinute):"] + picture
                 + [invitation.code]).map { $0 + "\n" }.joined(), orElse: remedy)

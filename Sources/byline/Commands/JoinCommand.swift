@@ -37,7 +37,7 @@ struct JoinCommand: AsyncParsableCommand {
         name: .long,
         help: ArgumentHelp(
             "How long to search for a member, such as 30s or 2m.", valueName: "duration"))
-    var timeout = Length.joining
+    var timeout = DurationArgument.joining
 
     @Option(
         name: .long, parsing: .singleValue,
@@ -70,7 +70,7 @@ struct JoinCommand: AsyncParsableCommand {
         command += peer.map { "--peer=\($0)" } + interface.map { "--interface=\($0)" }
         try DaemonProgram.putOnStandardInput(code + "\n")
         let membership: Membership = try await DaemonProgram.ask(command, with: inherited)
-        try membership.tell(
+        try membership.printSummary(
             "Joined the newsroom \(membership.name).",
             next: "then see who is online:    byline who", as: daemon,
             orElse: "you have still joined; run `\(home.startCommand)`")

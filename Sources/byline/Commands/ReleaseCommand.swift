@@ -30,7 +30,7 @@ struct ReleaseCommand: AsyncParsableCommand {
         completion: .articles)
     var more: [String] = []
 
-    @Flag(name: .long, help: EveryArticle.help)
+    @Flag(name: .long, help: AllHeldArticles.help)
     var all = false
 
     @Option(
@@ -67,7 +67,7 @@ struct ReleaseCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let article else {
-            return try await EveryArticle.perform(
+            return try await AllHeldArticles.perform(
                 .release, LockRequest { $0.note = note }, through: daemon)
         }
         guard more.isEmpty else {

@@ -50,7 +50,7 @@ struct TakeCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "How long to wait for acknowledgements (policy quorum).",
             valueName: "duration"))
-    var wait = Length.acks
+    var wait = DurationArgument.acks
 
     @OptionGroup var agent: AgentOption
 
@@ -63,7 +63,7 @@ struct TakeCommand: AsyncParsableCommand {
         let article = try argument.normalized
         let answer = try await daemon.home.ask { client in
             let answer = try await taken(article, through: client)
-            return try await Waiting.settled(
+            return try await ArticleWait.settled(
                 answer, having: revision.revision, within: wait.duration, through: client)
         }
         try answer.print(json: daemon.json)

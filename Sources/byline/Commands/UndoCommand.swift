@@ -32,8 +32,8 @@ struct UndoCommand: AsyncParsableCommand {
                 return LockAnswer(.refused, text, lock: nil, refusal: .nothingToUndo)
             }
             let answer = try await client.perform(.take, article, LockRequest { $0.undo = true })
-            return try await Waiting.settled(
-                answer, having: nil, within: Length.acks.duration, through: client)
+            return try await ArticleWait.settled(
+                answer, having: nil, within: DurationArgument.acks.duration, through: client)
         }
         try answer.print(json: daemon.json)
     }

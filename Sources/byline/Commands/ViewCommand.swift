@@ -58,13 +58,13 @@ struct ViewCommand: AsyncParsableCommand {
 
     /// Reports daemon outages, and publishes the view again because a restart forgets it.
     private static func show(
-        _ attendance: ActivityReporter, in session: String, hearing news: AsyncStream<SessionNews>
+        _ attendance: ActivityReporter, in session: String, hearing news: AsyncStream<SessionUpdate>
     ) async {
-        var absence = Absence()
+        var absence = OutageReporter()
         for await item in news {
             switch item {
-            case .away: absence.begin()
-            case .told(let event) where event.name == .session:
+            case .disconnected: absence.begin()
+            case .event(let event) where event.name == .session:
                 absence.end()
                 await attendance.report(in: session)
             default: continue

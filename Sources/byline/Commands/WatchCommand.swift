@@ -36,7 +36,7 @@ struct WatchCommand: AsyncParsableCommand {
     func run() async throws {
         let desk = try desk.normalized
         let signals = await UnixSignalsSequence(trapping: .sigint, .sigterm)
-        let leaves = Reader().leaves
+        let leaves = OutputReader().closed
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in signals { return } }
             // Exit successfully when the reader closes standard output.
@@ -53,7 +53,7 @@ struct WatchCommand: AsyncParsableCommand {
                 return try await LiveWatch(client: client, desk: desk).run()
             }
             var memory = WatchMemory()
-            try await Following.follow {
+            try await StreamFollower.follow {
                 try await client.events(EventFilter(desk: desk))
             } each: { event -> Void? in
                 for event in memory.news(event) {
@@ -61,7 +61,7 @@ struct WatchCommand: AsyncParsableCommand {
                         daemon.json
                         ? try Output.compact(event)
                         : "\(Clock.now().second)  \(Hints.text(event))"
-                    guard try Output.goesOn(line) else { return () }
+                    guard try Output.writeStreamLine(line) else { return () }
                 }
                 return nil
             }

@@ -39,8 +39,8 @@ struct HomeOption: ParsableArguments {
         switch error {
         case .noDaemon:
             let remedy =
-                home.holdsNewsroom
-                ? "start it with" : "\(home.invitation), then start"
+                home.hasNewsroom
+                ? "start it with" : "\(home.noNewsroomMessage), then start"
             return Failure(
                 .noDaemon, "no daemon answers at \(home.socket); \(remedy) `\(home.startCommand)`")
         case .disconnected:

@@ -4,12 +4,13 @@ enum Progress {
     static func during<Value: Sendable>(
         _ what: String, _ work: () async throws -> Value
     ) async rethrows -> Value {
-        async let _: Void = tell(what)
+        async let _: Void = printAfterDelay(what)
         return try await work()
     }
 
-    private static func tell(_ what: String) async {
-        guard Terminal.isError, (try? await Task.sleep(for: CommandLimits.patience)) != nil else {
+    private static func printAfterDelay(_ what: String) async {
+        guard Terminal.isError, (try? await Task.sleep(for: CommandLimits.progressDelay)) != nil
+        else {
             return
         }
         Output.error("byline: \(what) ...")

@@ -33,7 +33,7 @@ extension EditCommand {
             let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder)
-                async let monitoring: Void = monitor.keep(hearing: news)
+                async let monitoring: Void = monitor.run(hearing: news)
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring
             }
@@ -58,8 +58,8 @@ extension EditCommand {
             return answer
         }
         request.acksOnly = noWait
-        return try await Waiting(article: article, request: request, client: client)
-            .run(within: noWait ? Length.acks.duration : wait?.duration)
+        return try await ArticleWait(article: article, request: request, client: client)
+            .run(within: noWait ? DurationArgument.acks.duration : wait?.duration)
     }
 
     private func notObtained(_ answer: LockAnswer) -> Int32 {

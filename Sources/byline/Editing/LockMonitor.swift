@@ -15,17 +15,17 @@ struct LockMonitor: Sendable {
     private var command: String { options.target.command[0] }
 
     /// Monitors the lock until it is lost or the task is cancelled.
-    func keep(hearing news: AsyncStream<SessionNews>) async {
+    func run(hearing news: AsyncStream<SessionUpdate>) async {
         let (yields, yielding) = AsyncStream<Event>.makeStream(bufferingPolicy: .bufferingNewest(1))
         async let responding: Void? = responder?.respond(to: yields)
         await watch(news) { event in
-            if responder == nil { say(event.text) } else { yielding.yield(event) }
+            if responder == nil { printMessage(event.text) } else { yielding.yield(event) }
         }
         yielding.finish()
         await responding
     }
 
-    private func watch(_ news: AsyncStream<SessionNews>, onYield: (Event) -> Void) async {
+    private func watch(_ news: AsyncStream<SessionUpdate>, onYield: (Event) -> Void) async {
         var isHeld = false
         var isInDoubt = false
         func doubt(_ why: String) {
@@ -35,24 +35,24 @@ struct LockMonitor: Sendable {
             if doesStop { child.stop() }
             let outcome =
                 doesStop ? "so \(command) is suspended for now" : "so someone else may get it"
-            say("\(article) is unverified, \(outcome): \(why)")
+            printMessage("\(article) is unverified, \(outcome): \(why)")
         }
         func trust() {
             guard isInDoubt else { return }
             isInDoubt = false
-            say("\(article) is verified: you hold it")
-            child.goOn()
+            printMessage("\(article) is verified: you hold it")
+            child.resume()
         }
         for await item in news {
             switch item {
             case .held:
                 isHeld = true
                 if lock.state == .unverified { doubt(Self.cutOff) }
-            case .away(let error):
+            case .disconnected(let error):
                 doubt(error.description)
-            case .told(let event) where event.name == .session:
+            case .event(let event) where event.name == .session:
                 if isHeld && event.articles?.contains(article) != true {
-                    return await lose(await lostMeanwhile())
+                    return await handleLoss(await lossDuringOutageMessage())
                 }
                 if isHeld { await responder?.markPossiblyUnsaved() }
                 if event.unverified?.contains(article) == true {
@@ -60,42 +60,45 @@ struct LockMonitor: Sendable {
                 } else {
                     trust()
                 }
-            case .told(let event) where event.article == article:
+            case .event(let event) where event.article == article:
                 switch event.name {
                 case .unverified where isHeld: doubt(event.why ?? Self.cutOff)
                 case .verified where isHeld: trust()
                 case .yield where isHeld: onYield(event)
                 case .moved where isHeld && event.goesOn != .nowhere:
                     // The folder watcher claims a file too when the command opens it.
-                    if (try? FolderFile.named(options.target.article)) == nil { say(event.text) }
-                case .moved where isHeld: return await lose(event.text)
+                    if (try? FolderFile.named(options.target.article)) == nil {
+                        printMessage(event.text)
+                    }
+                case .moved where isHeld: return await handleLoss(event.text)
                 case .lost:
                     // Ignore the loss of an earlier claim, which may occur while this one waits.
                     let token = event.notice.flatMap { UInt64($0.prefix { $0 != "-" }) } ?? .max
-                    if token >= lock.token { return await lose(event.localText) }
+                    if token >= lock.token { return await handleLoss(event.localText) }
                 default: continue
                 }
-            case .told: continue
+            case .event: continue
             }
         }
     }
 
     private static let cutOff = "this machine cannot confirm the holder; `byline check` says why"
 
-    private func lostMeanwhile() async -> String {
+    private func lossDuringOutageMessage() async -> String {
         let lock = try? await client.lock(of: article)
         let who = lock.map { "; " + Wording.heldBy($0, now: Clock.now()) } ?? ""
         return "you lost \(article): it was released while the daemon was unavailable\(who)"
     }
 
-    private func lose(_ how: String) async {
-        say(how)
+    private func handleLoss(_ how: String) async {
+        printMessage(how)
         switch options.onLoss {
         case .warn:
-            say("\(command) is still running; save your work elsewhere, not over \(article)")
-            child.goOn()
+            printMessage(
+                "\(command) is still running; save your work elsewhere, not over \(article)")
+            child.resume()
         case .term:
-            say("terminating \(command)")
+            printMessage("terminating \(command)")
             child.send(SIGTERM)
             // The sleep is cancelled if the command exits in time.
             guard (try? await Task.sleep(for: CommandLimits.termination)) != nil else { return }
@@ -103,5 +106,5 @@ struct LockMonitor: Sendable {
         }
     }
 
-    private func say(_ text: String) { Output.error("byline: \(text)") }
+    private func printMessage(_ text: String) { Output.error("byline: \(text)") }
 }

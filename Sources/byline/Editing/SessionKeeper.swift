@@ -1,12 +1,12 @@
 internal import BylineClient
 
 /// An update from a session's event stream.
-enum SessionNews {
+enum SessionUpdate {
     /// An event about the session or its locks. On every connection, the first event confirms that
     /// the session is open and lists its articles.
-    case told(Event)
+    case event(Event)
     /// The daemon is not responding; the connection will be retried.
-    case away(ClientError)
+    case disconnected(ClientError)
     /// The article is now held. Earlier updates refer to earlier claims.
     case held
 }
@@ -21,11 +21,11 @@ struct SessionKeeper: Sendable {
     /// stream of updates, and a continuation with which it can add updates.
     func run(
         _ body: (
-            String, AsyncStream<SessionNews>, AsyncStream<SessionNews>.Continuation
+            String, AsyncStream<SessionUpdate>, AsyncStream<SessionUpdate>.Continuation
         ) async throws -> Int32
     ) async throws -> Int32 {
-        let (news, hearing) = AsyncStream<SessionNews>.makeStream()
-        async let _: Void = keep(telling: hearing)
+        let (news, hearing) = AsyncStream<SessionUpdate>.makeStream()
+        async let _: Void = maintainConnection(telling: hearing)
         let session = try await opened(news)
         let code = try await body(session, news, hearing)
         // If the daemon is unavailable, it expires the session by itself later.
@@ -33,25 +33,25 @@ struct SessionKeeper: Sendable {
         return code
     }
 
-    private func opened(_ news: AsyncStream<SessionNews>) async throws -> String {
+    private func opened(_ news: AsyncStream<SessionUpdate>) async throws -> String {
         for await first in news {
-            if case .away(let error) = first { throw error }
-            if case .told(let event) = first, let session = event.session { return session }
+            if case .disconnected(let error) = first { throw error }
+            if case .event(let event) = first, let session = event.session { return session }
         }
         throw CancellationError()
     }
 
-    private func keep(telling news: AsyncStream<SessionNews>.Continuation) async {
+    private func maintainConnection(telling news: AsyncStream<SessionUpdate>.Continuation) async {
         var id: String?
         while !Task.isCancelled {
             do {
                 for try await event in try await client.session(id, agent: agent) {
                     if event.name == .session { id = event.session }
-                    news.yield(.told(event))
+                    news.yield(.event(event))
                 }
             } catch let error as ClientError {
                 guard !Task.isCancelled else { return }
-                news.yield(.away(error))
+                news.yield(.disconnected(error))
             } catch {
                 return
             }

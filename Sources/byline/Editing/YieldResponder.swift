@@ -24,7 +24,7 @@ struct YieldResponder: Sendable {
     func respond(to yields: AsyncStream<Event>) async {
         for await event in yields {
             Output.error("byline: \(event.text)")
-            let status = await Helper.run(["/bin/sh", "-c", command], showsErrors: true)
+            let status = await HelperProgram.run(["/bin/sh", "-c", command], showsErrors: true)
             guard !Task.isCancelled else { return }
             guard status == 0 else {
                 Output.error(

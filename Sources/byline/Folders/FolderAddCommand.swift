@@ -56,7 +56,7 @@ struct FolderAddCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "How long after a save Emacs and Kate keep the lock. Default: 2m.",
             valueName: "duration"))
-    var quietTime: Length?
+    var quietTime: DurationArgument?
 
     @Option(
         name: .long,
@@ -79,7 +79,7 @@ struct FolderAddCommand: AsyncParsableCommand {
 
     func run() async throws {
         let location = try home.location()
-        guard location.holdsNewsroom else { throw Failure(.noDaemon, location.invitation) }
+        guard location.hasNewsroom else { throw Failure(.noDaemon, location.noNewsroomMessage) }
         var settings = try FolderSettings.load(from: location)
         let candidate = try FolderCandidate(directory)
         let entry = try entry(for: candidate, replacing: settings.entry(of: candidate.root))
@@ -98,7 +98,9 @@ struct FolderAddCommand: AsyncParsableCommand {
         try settings.save(in: location)
         lines.append("Added \(candidate.root) as the folder \(name), a \(entry.mode.rawValue).")
         try Output.lines(lines + [await startWatcher(at: location)])
-        for warning in [naming.doubt(about: name), doubt(about: entry.mode, of: candidate)] {
+        for warning in [
+            naming.nameWarning(about: name), modeWarning(about: entry.mode, of: candidate),
+        ] {
             if let warning { Output.error("byline: warning: \(warning)") }
         }
     }
@@ -163,7 +165,7 @@ struct FolderAddCommand: AsyncParsableCommand {
         }
     }
 
-    private func doubt(about mode: FolderMode, of candidate: FolderCandidate) -> String? {
+    private func modeWarning(about mode: FolderMode, of candidate: FolderCandidate) -> String? {
         let tool = SyncTool.carrying(candidate.root).first { $0.kind != .git }
         if mode == .share, let tool {
             return "\(tool.kind.rawValue) syncs this directory; if every machine has its own "

@@ -58,7 +58,7 @@ struct FolderNaming {
     }
 
     /// Returns a warning if an existing `.byline` has a name that no colleague uses.
-    func doubt(about name: String) -> String? {
+    func nameWarning(about name: String) -> String? {
         guard candidate.existing != nil, !offers.isEmpty,
             !offers.contains(where: { $0.name == name })
         else { return nil }

@@ -75,7 +75,7 @@ final class ChildProcess: Sendable {
     /// it.
     func send(_ signal: Int32) {
         state.withLock { if $0 != .reaped { kill(pid, signal) } }
-        goOn()
+        resume()
     }
 
     /// Suspends the child and all its descendants.
@@ -88,11 +88,11 @@ final class ChildProcess: Sendable {
     }
 
     /// Resumes the child and its descendants if they were suspended.
-    func goOn() {
+    func resume() {
         state.withLock { state in
             guard state == .stopped else { return }
             state = .running
-            ProcessTree(root: pid).goOn()
+            ProcessTree(root: pid).resume()
         }
     }
 
@@ -104,7 +104,7 @@ final class ChildProcess: Sendable {
 
     /// Waits for the child's exit code. Returns nil if the task is cancelled; the child keeps
     /// running.
-    func end() async -> Int32? {
+    func waitForExit() async -> Int32? {
         let (ends, end) = AsyncStream<Int32>.makeStream()
         DispatchQueue.global().async { end.yield(self.reap()) }
         return await ends.first { _ in true }

@@ -17,7 +17,7 @@ enum Desktop {
     /// openers run as long as the browser does.
     private static func statusOfOpener(_ url: String) async -> Int32 {
         await withTaskGroup(of: Int32.self) { group in
-            group.addTask { await Helper.run(["xdg-open", url]) }
+            group.addTask { await HelperProgram.run(["xdg-open", url]) }
             group.addTask {
                 try? await Task.sleep(for: CommandLimits.opener)
                 return 0

@@ -18,7 +18,7 @@ struct ProcessTree {
     }
 
     /// Resumes the processes, children first, so that no parent misses a signal from a child.
-    func goOn() {
+    func resume() {
         for pid in descendants { kill(pid, SIGCONT) }  // order-free: each signal is independent
         kill(root, SIGCONT)
     }

@@ -17,7 +17,7 @@ enum RawArguments {
         where argument.hasPrefix("--wait=") {
             // The parser treats `--wait=soon` as a bare `--wait`, which has no time limit.
             let length = String(argument.dropFirst("--wait=".count))
-            if Length(argument: length) != nil { continue }
+            if DurationArgument(argument: length) != nil { continue }
             throw Obstacle(
                 "--wait takes a duration such as 90s, 30m or 1.5h, not \"\(length)\"")
         }

@@ -18,7 +18,7 @@ struct SignalRelay {
         for await signal in signals {
             // The child already got a keyboard signal from the terminal, but must run to handle it.
             let isTyped = [.sigint, .sigquit].contains(signal) && SignalRelay.isInForeground
-            if isTyped { child.goOn() } else { child.send(signal.rawValue) }
+            if isTyped { child.resume() } else { child.send(signal.rawValue) }
         }
     }
 

@@ -18,7 +18,7 @@ extension BatchAnswer {
         let end = ContinuousClock.now + limit
         var results: [LockAnswer] = []
         for answer in answers {
-            var result = try await Waiting.settled(
+            var result = try await ArticleWait.settled(
                 answer, having: nil, within: max(.zero, end - .now), through: client)
             result.article = answer.article
             results.append(result)

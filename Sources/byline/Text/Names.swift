@@ -27,7 +27,7 @@ struct NameOptions: ParsableArguments {
     static func checked(_ typed: String, _ what: String) throws(Obstacle) -> Text {
         let name = try Text(
             typed: typed.trimmed, what, limit: VocabularyLimits.nameBytes)
-        guard !Look(name).isBlank else {
+        guard !ConfusableSkeleton(name).isBlank else {
             throw Obstacle("\(what) has no visible characters; choose another")
         }
         return name

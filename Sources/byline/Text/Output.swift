@@ -45,7 +45,7 @@ enum Output {
     /// Writes one line of a stream.
     ///
     /// - Returns: false if the reader has closed standard output.
-    static func goesOn(_ line: String) throws(Failure) -> Bool {
+    static func writeStreamLine(_ line: String) throws(Failure) -> Bool {
         do {
             try write(line + "\n")
         } catch {

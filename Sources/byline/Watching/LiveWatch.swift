@@ -45,7 +45,7 @@ struct LiveWatch {
             group.addTask {
                 // Keep relative times such as "3 min ago" current.
                 while true {
-                    try await Task.sleep(for: CommandLimits.viewAge)
+                    try await Task.sleep(for: CommandLimits.viewRefresh)
                     changes.continuation.yield()
                 }
             }
@@ -57,7 +57,7 @@ struct LiveWatch {
 
     private func follow() async throws {
         var memory = WatchMemory()
-        try await Following.follow {
+        try await StreamFollower.follow {
             try await client.events(EventFilter(desk: desk))
         } each: { event -> Void? in
             for event in memory.news(event) where event.name != .snapshot {

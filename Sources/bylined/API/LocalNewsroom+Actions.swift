@@ -50,7 +50,7 @@ extension LocalNewsroom {
 extension Views {
     /// Returns the application actions already delivered to subscribers, ordered by stamp.
     func emitted(_ filter: EventFilter) -> [EmittedAction] {
-        state.toldActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
+        state.deliveredActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
             emitted($0, isPast: true)
         }
     }

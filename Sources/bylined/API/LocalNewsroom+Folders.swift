@@ -58,7 +58,7 @@ extension LocalNewsroom {
             }
             folders.add(event)
             hub.publish(event)
-            sinks.tell(event, on: node.eventLoop)
+            sinks.enqueue(event, on: node.eventLoop)
             return event
         }
     }

@@ -55,14 +55,14 @@ struct HistoryAnswer {
             tenures: fitting.suffix(DaemonLimits.tenures).map {
                 view($0, views, withEvidence: query.evidence)
             },
-            isCut: page.isCut || fitting.count > DaemonLimits.tenures,
+            isCut: page.isTruncated || fitting.count > DaemonLimits.tenures,
             begins: page.begins.map(views.timestamp))
     }
 
     /// Marks a tenure as ended if its claim disappeared without a release, because the claimant was
     /// removed or dropped it.
     private func ended(_ tenure: Newsroom.PastTenure) -> Newsroom.PastTenure {
-        guard tenure.end == nil, !state.mayStand(tenure.claim) else { return tenure }
+        guard tenure.end == nil, !state.mayStillBeHeld(tenure.claim) else { return tenure }
         var tenure = tenure
         tenure.end = Newsroom.PastTenure.End(.unknown, by: nil, at: nil, learned: nil)
         return tenure

@@ -47,7 +47,7 @@ extension LocalNewsroom {
         if let holder = request.from { details.from = try await member(called: holder) }
         (details.skipsYield, details.takesBack) = (request.now, request.undo)
         let isConfirmed = request.confirmed == true || request.undo == true
-        let insistence: Insistence =
+        let insistence: TakeoverMode =
             request.force == true ? .forced : isConfirmed ? .confirmed : .asking
         return try await perform(
             .take(try id(article), details, offline: request.offline == true, insistence),
@@ -57,7 +57,7 @@ extension LocalNewsroom {
     private func ask(
         for article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
-        let question = Question(
+        let question = AskParameters(
             message: try text("message", request.message, NewsroomLimits.messageBytes),
             within: try span(request.seconds ?? DaemonLimits.askSeconds),
             session: try sessionID(request.session))
@@ -68,7 +68,7 @@ extension LocalNewsroom {
         _ article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
         let article = try id(article)
-        let word: Answer.Word?
+        let word: Answer.AnswerKind?
         switch request.answer {
         case .give?: word = nil
         case .decline?: word = .declined
@@ -89,7 +89,7 @@ extension LocalNewsroom {
     }
 
     private func span(_ seconds: Double) throws(APIError) -> Span {
-        let most = NewsroomLimits.askWithin.milliseconds / 1_000
+        let most = NewsroomLimits.maximumAskTimeout.milliseconds / 1_000
         guard let count = Int64(exactly: seconds), (1...most).contains(count) else {
             throw .badRequest(
                 "the number of seconds must be a whole number from 1 to \(most), not "

@@ -98,7 +98,7 @@ extension LocalNewsroom {
                 throw views.error(refusal, change, of: member)
             }
             let question = MemberAnswer(
-                .needsConfirmation, views.meaning(of: change, of: member),
+                .needsConfirmation, views.consequences(of: change, of: member),
                 member: views.holder(member))
             return (try command(state), question)
         }

@@ -7,7 +7,7 @@ extension LocalNewsroom {
         Route(text: "/metrics") { _ in
             let state = await node.read { $0 }
             let here = state.membersHere.count
-            var figures = Figures()
+            var figures = PrometheusMetrics()
             figures.add("members", .gauge, "Members of the newsroom.", state.roster.members.count)
             figures.add(
                 "members_here", .gauge, "Members that are reachable, including this one.", here)
@@ -26,7 +26,7 @@ extension LocalNewsroom {
 }
 
 /// Metrics in the Prometheus text format (0.0.4).
-private struct Figures {
+private struct PrometheusMetrics {
     enum Kind: String { case counter, gauge }
 
     private(set) var text = ""

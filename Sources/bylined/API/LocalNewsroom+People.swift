@@ -10,13 +10,13 @@ extension LocalNewsroom {
     var peopleRoutes: [Route] {
         [
             Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
-            Route(.post, "/v1/devices") { try await vouch($0.decode(DeviceRequest.self)) },
+            Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
             Route(.get, "/v1/notices") { _ in await node.read { Views(state: $0).unseen } },
-            Route(.post, "/v1/notices/seen") { try await see($0.decode(SeenRequest.self)) },
+            Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
         ]
     }
 
-    private func vouch(_ request: DeviceRequest) async throws(APIError) -> [Device] {
+    private func linkDevice(_ request: DeviceRequest) async throws(APIError) -> [Device] {
         let other = try await member(called: request.member)
         let answer = try await ask(.vouch(other, isOwn: request.own != false)) { reply, state in
             (reply, Views(state: state).devices)
@@ -34,7 +34,7 @@ extension LocalNewsroom {
 
     // MARK: Notices
 
-    func see(_ request: SeenRequest) async throws(APIError) -> SeenNotices {
+    func markSeen(_ request: SeenRequest) async throws(APIError) -> SeenNotices {
         let ids = try request.notices.map(noticeID)
         let seen = try await ask(.see(ids)) { reply, _ -> [StampID] in
             guard case .seen(let ids) = reply else { return [] }
@@ -58,7 +58,7 @@ extension Views {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
             let isVouched = state.workplace.ownDevices.contains(other)
-            let isOffered = state.vouched(by: other).contains(state.member)
+            let isOffered = state.linkedDevices(by: other).contains(state.member)
             guard isVouched || isOffered else { return nil }
             return Device(
                 holder: holder(other),
@@ -69,7 +69,7 @@ extension Views {
     /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
         state.workplace.ownDevices.contains(other)
-            && state.vouched(by: other).contains(state.member)
+            && state.linkedDevices(by: other).contains(state.member)
     }
 }
 

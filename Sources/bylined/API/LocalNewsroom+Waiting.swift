@@ -5,7 +5,7 @@ internal import Newsroom
 extension LocalNewsroom {
     /// Claims an article or joins its line, and responds immediately.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
-        let deadline = try request.seconds.map(patience).map(SystemTime.now.wall.deadline)
+        let deadline = try request.seconds.map(waitTimeout).map(SystemTime.now.wall.deadline)
         return try await perform(
             try entry(article, request, in: try sessionID(request.session), until: deadline),
             having: try revision(request.revision))
@@ -21,7 +21,7 @@ extension LocalNewsroom {
         let entry = try entry(article, request, in: session)
         let (article, copy) = (try id(article), try revision(request.revision))
         let question = try request.question.map(noticeID)
-        let patience = try request.seconds.map(patience)
+        let patience = try request.seconds.map(waitTimeout)
         let isEntering = request.acksOnly != true
         if isEntering { try await open(session, agent: request.agent) { _, _ in } }
         let close = { @Sendable in if isEntering { self.close(session) } }
@@ -30,7 +30,7 @@ extension LocalNewsroom {
                 of: article, entering: isEntering ? entry : nil, awaiting: question,
                 within: patience, in: $0)
         }
-        let progress = Progress(newsroom: self, entry: entry, copy: copy, request: acquisition)
+        let progress = WaitProgress(newsroom: self, entry: entry, copy: copy, request: acquisition)
         do throws(APIError) {
             try await progress.begin()
             // A later error only ends the stream. The client gets the error when it retries.
@@ -51,7 +51,7 @@ extension LocalNewsroom {
         return .wait(try id(article), details, isLasting: request.lasting == true)
     }
 
-    private func patience(_ seconds: Double) throws(APIError) -> Span {
+    private func waitTimeout(_ seconds: Double) throws(APIError) -> Span {
         guard (0...Double(DaemonLimits.waitSeconds)).contains(seconds) else {
             throw .badRequest(
                 "the timeout must be 0 to \(DaemonLimits.waitSeconds) seconds, not "
@@ -62,8 +62,8 @@ extension LocalNewsroom {
 }
 
 /// Produces the successive responses to one streaming wait request.
-private actor Progress {
-    private struct Look: Equatable, Sendable {
+private actor WaitProgress {
+    private struct WaitUpdate: Equatable, Sendable {
         let request: Acquisition
         let step: Acquisition.Step
         let answer: Result<LockAnswer, APIError>?
@@ -91,7 +91,7 @@ private actor Progress {
     func next() async throws(APIError) -> LockAnswer? {
         if let answer = first.take() { return answer }
         var reply: Reply?
-        while !isOver, let look = await look(after: reply) {
+        while !isOver, let look = await nextUpdate(after: reply) {
             request = look.request
             if case .ask(let command) = look.step {
                 reply = try await newsroom.ask(command) { reply, _ in reply }
@@ -105,17 +105,17 @@ private actor Progress {
         return nil
     }
 
-    private func look(after reply: Reply?) async -> Look? {
+    private func nextUpdate(after reply: Reply?) async -> WaitUpdate? {
         await newsroom.node.first { [request, entry, copy] state in
             var request = request
             guard let step = request.next(after: reply, in: state) else { return nil }
             switch step {
-            case .ask: return Look(request: request, step: step, answer: nil)
-            case .tell(let reply), .end(let reply):
+            case .ask: return WaitUpdate(request: request, step: step, answer: nil)
+            case .progress(let reply), .end(let reply):
                 let answer = Result { () throws(APIError) in
                     try Views(state: state).answer(to: entry, reply, having: copy)
                 }
-                return Look(request: request, step: step, answer: answer)
+                return WaitUpdate(request: request, step: step, answer: answer)
             }
         }
     }

@@ -33,7 +33,7 @@ struct LocalNewsroom: Sendable {
 
     private var readingRoutes: [Route] {
         [
-            Route(.get, "/v1/status") { _ in try await aside(status) },
+            Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
             Route(.get, "/v1/presence") { call in
                 let desk = try call.desk()
                 return await node.read { Views(state: $0).presence(desk: desk) }
@@ -51,7 +51,8 @@ struct LocalNewsroom: Sendable {
             Route(.get, "/v1/devtools") { _ in recent.steps },
             Route(.get, "/v1/history") { call in
                 let query = try call.historyQuery()
-                return try await aside { () async throws(APIError) in try await history(query) }
+                return try await runOffLoop { () async throws(APIError) in try await history(query)
+                }
             },
             Route(streaming: .get, "/v1/events") { call in
                 let query = try call.eventQuery()
@@ -70,7 +71,7 @@ struct LocalNewsroom: Sendable {
     ) -> EventHub.Cursor {
         let (filter, id) = (query.filter, query.after)
         if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
-        let first = Views(state: state).beginning(filter, of: daemon, isGap: id != nil)
+        let first = Views(state: state).initialEvents(filter, of: daemon, isGap: id != nil)
         return hub.subscribe(startingWith: first, where: filter.admits)
     }
 
@@ -127,7 +128,7 @@ struct LocalNewsroom: Sendable {
 
     private var journalWarnings: [String] {
         if case .failure(let error) = history { return ["\(error)"] }
-        guard let refused = journal?.refused else { return [] }
+        guard let refused = journal?.blockedChanges else { return [] }
         return [
             "the history cannot be written to disk, and \(refused) changes are queued; "
                 + "free some space and check the log"
@@ -261,7 +262,7 @@ struct LocalNewsroom: Sendable {
         counters["received.tcp.bytes"] = traffic.tcpReceived.bytes
         counters.merge(sinks.counters) { $1 }
         if let dropped = journal?.dropped, dropped > 0 { counters["drop.journal"] = dropped }
-        if let refused = journal?.refused { counters["journal.waiting"] = UInt64(refused) }
+        if let refused = journal?.blockedChanges { counters["journal.waiting"] = UInt64(refused) }
         for (member, advance) in state.clockPushes.totals {  // order-free: as above
             counters["clock.advance.\(member)"] = advance
         }

@@ -9,7 +9,7 @@ final class RecentEvents: Sendable {
     /// Encodes to the DevTools import format.
     struct Steps: Encodable, Sendable {
         /// The presence and locks before the first event.
-        var picture = Picture()
+        var picture = Snapshot()
         var events: [(event: Event, milliseconds: Int64)] = []
 
         func encode(to encoder: any Encoder) throws {
@@ -33,7 +33,7 @@ final class RecentEvents: Sendable {
     /// Records an event. The initial sync produces no individual events, so `caughtUp` restarts the
     /// list from a snapshot.
     func note(_ event: Event, in state: NewsroomState) {
-        let picture = event.name == .caughtUp ? Views(state: state).picture : nil
+        let picture = event.name == .caughtUp ? Views(state: state).currentSnapshot : nil
         let milliseconds = state.now.wall.millisecondsSinceEpoch
         kept.withLock { kept in
             if let picture { kept = Steps(picture: picture) }
@@ -47,8 +47,8 @@ final class RecentEvents: Sendable {
 }
 
 extension Views {
-    fileprivate var picture: Picture {
-        Picture(
+    fileprivate var currentSnapshot: Snapshot {
+        Snapshot(
             Event(.snapshot, "") {
                 $0.presence = presence()
                 $0.locks = locks()

@@ -8,27 +8,27 @@ internal import ServiceLifecycle
 /// daemon's warnings. A page that follows the events therefore never needs to poll.
 struct Refresher: Service {
     let newsroom: LocalNewsroom
-    let budget: NewsBudget
+    let budget: EventRateLimiter
 
     private var node: NodeActor { newsroom.node }
     private var hub: EventHub { newsroom.hub }
 
     /// The state that is visible to people.
-    private struct Look {
-        var locks: [ArticleID: LockLook] = [:]
+    private struct VisibleState {
+        var locks: [ArticleID: VisibleLock] = [:]
         var members: [String: BylineClient.Presence] = [:]
         var daemon: DaemonSummary?
         /// The number of subscriptions so far. A new subscriber may have received a slightly
         /// outdated daemon summary.
-        var beginnings: UInt64 = 0
+        var subscriptionCount: UInt64 = 0
 
-        func news(since last: Look) -> News {
+        func changes(since last: VisibleState) -> VisibleChanges {
             let others = members.values.filter { !$0.looks(like: last.members[$0.member]) }
             // A lock shows its holder's names and activity.
             let ids = Set(others.compactMap { Bytes32(hex: $0.member).map { MemberID($0) } })
             let changed = locks.filter { $1 != last.locks[$0] || $1.shows(anyOf: ids) }
-            let isSame = daemon == last.daemon && beginnings == last.beginnings
-            return News(
+            let isSame = daemon == last.daemon && subscriptionCount == last.subscriptionCount
+            return VisibleChanges(
                 articles: Set(changed.keys), members: Set(others.map(\.member)),
                 daemon: isSame ? nil : daemon)
         }
@@ -36,7 +36,7 @@ struct Refresher: Service {
 
     /// The parts of an article's claims that can change without an event. An idle daemon repeatedly
     /// builds one for every article, so it contains no strings.
-    private struct LockLook: Equatable {
+    private struct VisibleLock: Equatable {
         private let claim: StampID?
         private let isEstablished: Bool?
         private let isUnverified: Bool
@@ -50,7 +50,7 @@ struct Refresher: Service {
             let lock = contest.lock
             guard lock != nil || !contest.pending.isEmpty else { return nil }
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
-            isUnverified = lock.flatMap { state.doubt(about: $0.claim) } != nil
+            isUnverified = lock.flatMap { state.unverifiedReason(about: $0.claim) } != nil
             saved = state.lastRevision(of: article)?.at
             handover = lock.flatMap { state.handover(before: $0.claim) }
             let own = claim?.member == state.member ? state.lock(of: article) : nil
@@ -66,7 +66,7 @@ struct Refresher: Service {
     }
 
     /// The differences between two visible states.
-    private struct News {
+    private struct VisibleChanges {
         let articles: Set<ArticleID>
         let members: Set<String>
         let daemon: DaemonSummary?
@@ -79,33 +79,34 @@ struct Refresher: Service {
 
     private func refresh() async throws {
         // The first subscriber gets a full refresh, because its snapshot may be one interval old.
-        var last = Look()
+        var last = VisibleState()
         while true {
             try await Task.sleep(for: DaemonLimits.refresh)
-            if budget.endsGap(at: await node.read { $0.now.monotonic }) { hub.beginAnew() }
+            if budget.endsGap(at: await node.read { $0.now.monotonic }) { hub.resetStreams() }
             guard hub.count > 0 else {
-                last = Look()
+                last = VisibleState()
                 continue
             }
             // Work on a copy: scanning a thousand locks would block the node's loop.
             let state = await node.read { $0 }
-            let (look, news) = await aside { [last] () async -> (Look, News) in
-                let look = await self.look(at: state)
-                return (look, look.news(since: last))
+            let (look, news) = await runOffLoop {
+                [last] () async -> (VisibleState, VisibleChanges) in
+                let look = await self.visibleState(at: state)
+                return (look, look.changes(since: last))
             }
             last = look
-            await tell(news)
+            await publish(news)
         }
     }
 
-    private func look(at state: NewsroomState) async -> Look {
+    private func visibleState(at state: NewsroomState) async -> VisibleState {
         let views = Views(state: state)
-        var look = Look()
-        look.beginnings = hub.beginnings
+        var look = VisibleState()
+        look.subscriptionCount = hub.subscriptionCount
         look.daemon = await newsroom.summary(of: state)
         look.locks.reserveCapacity(state.lockTable.contests.count)
         for (article, contest) in state.lockTable.contests {
-            look.locks[article] = LockLook(article, contest, in: state)
+            look.locks[article] = VisibleLock(article, contest, in: state)
         }
         for id in state.roster.orderedIDs {
             look.members["\(id)"] = state.presence(of: id, editing: []).map { views.presence($0) }
@@ -115,7 +116,7 @@ struct Refresher: Service {
 
     /// Publishes the changes. It reads the state again on the node's loop, so the published values
     /// are never older than earlier events.
-    private func tell(_ news: News) async {
+    private func publish(_ news: VisibleChanges) async {
         let (articles, members, daemon) = (news.articles, news.members, news.daemon)
         guard !articles.isEmpty || !members.isEmpty || daemon != nil else { return }
         await node.read { [hub] state in

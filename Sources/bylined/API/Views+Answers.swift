@@ -83,7 +83,9 @@ extension Views {
     private func held(_ claim: Claim, having revision: Text?) -> LockAnswer {
         let lock = lock(claim)
         let doubt = lock.state == .unverified ? ", unverified" : ""
-        let why = state.doubt(about: claim).map { explanation(of: $0, about: claim) } ?? aloneNote
+        let why =
+            state.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
+            ?? aloneNote
         // `byline` rewrites the time after the last " at ", so `why` must not contain that word.
         let last = lock.lastRevision.map {
             let at = $0.at.minute(now: timestamp(state.now.wall))

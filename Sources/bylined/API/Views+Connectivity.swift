@@ -43,7 +43,9 @@ extension Views {
     /// Returns why a lock is unverified, and what to do.
     ///
     /// - Parameter token: The token that the caller asked to check.
-    func explanation(of doubt: Doubt, about lock: Claim?, token: LamportStamp? = nil) -> String {
+    func explanation(of doubt: UnverifiedReason, about lock: Claim?, token: LamportStamp? = nil)
+        -> String
+    {
         let article = lock.map { "\($0.article)" } ?? "the article"
         switch doubt {
         case .unheardClaim:

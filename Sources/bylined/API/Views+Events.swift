@@ -80,10 +80,10 @@ extension Views {
     /// - Parameters:
     ///   - daemon: The daemon's status.
     ///   - isGap: Whether the subscriber asked to resume and has missed events.
-    func beginning(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
+    func initialEvents(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
         let snapshot = snapshot(filter, of: daemon, isGap: isGap)
         guard filter.hasNews else { return [snapshot] }
-        return [snapshot] + unseen + state.openQuestions.map(question)
+        return [snapshot] + unseen + state.allOpenAsks.map(question)
             + (state.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
 
@@ -147,7 +147,9 @@ extension Views {
     }
 
     private func unverified(_ claim: Claim) -> Event {
-        guard let doubt = state.doubt(about: claim) else { return change(.unverified, claim) }
+        guard let doubt = state.unverifiedReason(about: claim) else {
+            return change(.unverified, claim)
+        }
         let why = explanation(of: doubt, about: claim)
         return event(.unverified, "\(claim.article) is unverified: \(why)", of: claim) {
             $0.why = why
@@ -166,7 +168,7 @@ extension Views {
     }
 
     private func move(
-        _ article: ArticleID, _ session: SessionID, to place: Newsroom.Whereabouts
+        _ article: ArticleID, _ session: SessionID, to place: Newsroom.SessionPlacement
     ) -> Event {
         let text =
             switch place {
@@ -187,7 +189,7 @@ extension Views {
 
     // MARK: Asks
 
-    private func question(_ wish: Wish) -> Event {
+    private func question(_ wish: WaitEntry) -> Event {
         let asker = holder(wish.member)
         let seconds = state.timeLeft(for: wish).map { Int(($0.milliseconds + 999) / 1_000) }
         let within = seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
@@ -202,7 +204,7 @@ extension Views {
         }
     }
 
-    func answer(_ heard: HeardAnswer) -> Event {
+    func answer(_ heard: ReceivedAnswer) -> Event {
         guard !heard.isExpiry else { return expiry(heard) }
         let (answer, holder) = (heard.answer, holder(heard.by))
         let (article, said) = ("\(answer.article)", quoted(answer.message))
@@ -239,7 +241,7 @@ extension Views {
 
     private func loss(_ notice: Notice) -> Event {
         let winner = notice.winner
-        let who = winner.map(holder(of:)) ?? heir(of: notice)
+        let who = winner.map(holder(of:)) ?? recipient(of: notice)
         let since = winner.map { timestamp(state.localTime($0.since, of: $0.member)) }
         let text = text(of: notice, to: who, since: since) + aftermath(of: notice)
         let own = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
@@ -286,7 +288,7 @@ extension Views {
     }
 
     /// Returns the member to whom this daemon handed the article after an unanswered ask.
-    private func heir(of notice: Notice) -> Holder? {
+    private func recipient(of notice: Notice) -> Holder? {
         let last = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
     }

@@ -5,7 +5,7 @@ internal import Replication
 /// Messages about waits and asks that ran out of time.
 extension Views {
     /// The notice of an expired request. It describes the article as it is when the notice is read.
-    func expiry(_ heard: HeardAnswer) -> Event {
+    func expiry(_ heard: ReceivedAnswer) -> Event {
         let article = heard.answer.article
         let lock = lock(of: article)
         let isInLine = state.waitQueue.waits[article] != nil

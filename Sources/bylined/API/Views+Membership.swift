@@ -72,7 +72,7 @@ extension Views {
     // MARK: Requests
 
     /// Describes the consequences of a change, for the confirmation prompt.
-    func meaning(of change: RosterChange, of id: MemberID) -> String {
+    func consequences(of change: RosterChange, of id: MemberID) -> String {
         let who = holder(id)
         switch change {
         case .promotion:

@@ -4,7 +4,7 @@ internal import Newsroom
 internal import Replication
 internal import Synchronization
 
-extension Word {
+extension OpenEnum {
     /// Converts one of the core's enum cases. The API uses the same raw values.
     init(_ word: some RawRepresentable<String>) { self.init(rawValue: word.rawValue) }
 }

@@ -23,8 +23,8 @@ enum Warnings {
                 since been removed. Run `byline recover` with the newsroom's recovery code
                 """)
         }
-        if let reason = novice(in: state) { sentences.append(reason) }
-        switch state.standing {
+        if let reason = nonVoterWarning(in: state) { sentences.append(reason) }
+        switch state.membershipState {
         case .outsider: sentences.append(exclusion(in: state))
         case .joining, .member, .cutOff, .stopping: break
         }
@@ -43,7 +43,7 @@ enum Warnings {
         if let since = state.adminsMissingSince {
             sentences.append(admins(in: state, missingSince: since))
         }
-        sentences += state.forkedMembers.prefix(DaemonLimits.namedMembers).map {
+        sentences += state.equivocatingMembers.prefix(DaemonLimits.namedMembers).map {
             fork(by: $0, in: state)
         }
         sentences += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
@@ -70,7 +70,7 @@ enum Warnings {
     }
 
     /// Returns why this machine's acks do not count yet, or nil if they do.
-    private static func novice(in state: NewsroomState) -> String? {
+    private static func nonVoterWarning(in state: NewsroomState) -> String? {
         guard let current = state.facts.voters.current?.configuration,
             let member = state.roster.members[state.member], !current.includes(member.id)
         else { return nil }
@@ -120,7 +120,7 @@ enum Warnings {
     /// Returns warnings about members with large clock skew. If most members are skewed, the
     /// warning blames this machine's clock.
     private static func clocks(in state: NewsroomState) -> [String] {
-        let off = state.membersWithOtherTime
+        let off = state.membersWithClockSkew
         guard let first = off.first else { return [] }
         let views = Views(state: state)
         if off.count > 1, off.count * 2 > state.membersHere.count - 1 {
@@ -196,12 +196,12 @@ enum Warnings {
     /// Returns warnings about members whose state does not converge with this node's.
     private static func differences(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
-        return state.membersAtOdds.prefix(DaemonLimits.namedMembers).map { other in
+        return state.membersWithStalledSync.prefix(DaemonLimits.namedMembers).map { other in
             let who = views.holder(other)
             return
                 """
                 \(who.editor) on \(who.device) and this machine have been out of sync for more \
-                than \(NewsroomLimits.standstill.milliseconds / 1_000) s, so either may show a \
+                than \(NewsroomLimits.syncStallTimeout.milliseconds / 1_000) s, so either may show a \
                 held article as free. Restart bylined on that machine; if the problem persists, \
                 tell an admin
                 """
@@ -284,22 +284,22 @@ enum Warnings {
 
     /// Returns why this machine is no longer a member, and how to rejoin.
     private static func exclusion(in state: NewsroomState) -> String {
-        switch state.facts.loss(of: state.member) {
+        switch state.facts.exclusionReason(of: state.member) {
         case .inviteUsed?:
             return
                 "this machine is no longer a member: someone else used its invite code "
-                + "first. \(comeback)"
+                + "first. \(rejoinAdvice)"
         case .inviteWithdrawn?:
             return
-                "this machine is no longer a member: an admin withdrew its invite. \(comeback)"
+                "this machine is no longer a member: an admin withdrew its invite. \(rejoinAdvice)"
         default: break
         }
         let cause = state.facts.removal(of: state.member).flatMap {
             Views(state: state).membership(of: state.member, by: $0)?.text
         }
-        return "\(cause ?? "this machine was removed from the newsroom"). \(comeback)"
+        return "\(cause ?? "this machine was removed from the newsroom"). \(rejoinAdvice)"
     }
 
-    private static let comeback =
+    private static let rejoinAdvice =
         "To rejoin, move the home directory aside and join with a code from `byline invite`"
 }

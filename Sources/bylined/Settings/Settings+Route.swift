@@ -4,7 +4,7 @@ internal import LocalAPI
 extension Settings {
     /// `GET /v1/settings`: the current settings, and which of them a restart would change.
     func route(at home: HomeLocation) -> Route {
-        Route(.get, "/v1/settings") { _ in await aside { report(at: home) } }
+        Route(.get, "/v1/settings") { _ in await runOffLoop { report(at: home) } }
     }
 
     private func report(at home: HomeLocation) -> DaemonSettings {

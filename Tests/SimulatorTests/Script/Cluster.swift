@@ -25,14 +25,14 @@ final class Cluster {
     init(
         _ count: Int, founded: TestNewsroom = .advisory, seed: UInt64 = 1,
         knowing known: Int? = nil, signatures: Signatures = .keyedHash, isStarted: Bool = true,
-        keeping: Keeping = Keeping(), hasHistory: Bool = false
+        keeping: RetentionPolicy = RetentionPolicy(), hasHistory: Bool = false
     ) {
         var options = Options(seed: seed, policy: founded.policy, faults: .none)
         options.signatures = signatures
         options.knowsAddresses = true
         options.hasHistory = hasHistory
         simulation = Simulation(options, founded: founded)
-        simulation.keeping = keeping
+        simulation.retention = keeping
         let known = known ?? count
         simulation.watch(with: [log] + Run.checkers)
         simulation.recorder = { [log] in log.recorder(of: $0) }
@@ -62,7 +62,7 @@ final class Cluster {
     }
 
     /// Lets no editor look at what it is told, but by the script's word.
-    func leaveNoticesUnseen() { simulation.looksAtNotices = false }
+    func leaveNoticesUnseen() { simulation.marksNoticesSeen = false }
 
     /// Lets every transaction take exactly this long.
     func setDiskDelay(_ span: Span) {
@@ -195,7 +195,7 @@ final class Cluster {
     func cut(_ ways: [(from: Int, to: Int)]) {
         simulation.connectivity.heal()
         for way in ways { simulation.connectivity.cut(from: way.from, to: way.to) }
-        simulation.roadsChanged()
+        simulation.connectivityChanged()
     }
 
     /// Carries a machine away from the others' network, which it notices.

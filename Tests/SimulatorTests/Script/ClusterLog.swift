@@ -40,7 +40,7 @@ final class ClusterLog: Checker {
     }
 
     func observe(_ observation: Observation, in simulation: Simulation) {
-        if case .carriesOut(let host, let effect) = observation { note(effect, host.index) }
+        if case .performs(let host, let effect) = observation { note(effect, host.index) }
     }
 
     private func note(_ effect: Effect, _ index: Int) {

@@ -87,12 +87,12 @@ struct Node {
 
     @discardableResult
     func ask(for article: ArticleID, within: Span) -> Reply? {
-        ask(.ask(article, Question(message: nil, within: within, session: nil)))
+        ask(.ask(article, AskParameters(message: nil, within: within, session: nil)))
     }
 
     /// Answers whoever asks for an article; without a word, gives it.
     @discardableResult
-    func answer(_ article: ArticleID, _ word: Answer.Word?) -> Reply? {
+    func answer(_ article: ArticleID, _ word: Answer.AnswerKind?) -> Reply? {
         ask(.answer(article, to: nil, word, nil))
     }
 

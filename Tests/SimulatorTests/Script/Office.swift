@@ -49,8 +49,8 @@ extension Node {
         if case .current = check(article, from: revision) { true } else { false }
     }
 
-    func doubt(_ article: ArticleID) -> Doubt? {
-        lock(article).flatMap { state.doubt(about: $0.claim) }
+    func doubt(_ article: ArticleID) -> UnverifiedReason? {
+        lock(article).flatMap { state.unverifiedReason(about: $0.claim) }
     }
 
     /// Claims an article, and releases it with a revision.

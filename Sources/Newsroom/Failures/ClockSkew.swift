@@ -1,0 +1,34 @@
+public import Replication
+
+/// Clock skew between members. Wall clocks decide nothing, but a wrong one misleads users, for
+/// example by showing that a lock has been held for 700 days.
+extension NewsroomState {
+    /// Returns how far a member's wall clock is ahead of this machine's (negative if behind). It is
+    /// nil if the skew is within tolerance, or if no beacon of the member arrived in this run.
+    public func clockLead(of other: MemberID) -> Span? {
+        guard let lead = detector.peers[other]?.clockLead,
+            lead.milliseconds.magnitude > NewsroomLimits.clockTolerance.milliseconds.magnitude
+        else { return nil }
+        return lead
+    }
+
+    /// Converts a time from a member's wall clock to this machine's.
+    public func localTime(_ wall: WallTime, of other: MemberID) -> WallTime {
+        guard let lead = clockLead(of: other), wall != .unknown else { return wall }
+        let (time, overflow) = wall.millisecondsSinceEpoch.subtractingReportingOverflow(
+            lead.milliseconds)
+        return overflow ? wall : WallTime(millisecondsSinceEpoch: time)
+    }
+
+    /// The members whose clocks differ from this machine's by more than the tolerance, sorted.
+    public var membersWithClockSkew: [MemberID] {
+        roster.orderedIDs.filter { clockLead(of: $0) != nil && detector.peers[$0]?.status != .gone }
+    }
+
+    /// Returns how far a beacon's wall clock is ahead of this machine's.
+    func lead(of beacon: Beacon, ago: Span) -> Span? {
+        let now = now.wall.millisecondsSinceEpoch - ago.milliseconds
+        let (lead, overflow) = beacon.wall.millisecondsSinceEpoch.subtractingReportingOverflow(now)
+        return overflow ? nil : .milliseconds(lead)
+    }
+}

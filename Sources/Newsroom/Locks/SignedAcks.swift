@@ -1,0 +1,144 @@
+internal import Replication
+
+/// Handles signed acks and builds certificates from them under the `quorum` policy.
+extension NewsroomState {
+    /// Returns the claim with this id if it is still pending.
+    private func stillPendingClaim(_ claim: StampID, of article: ArticleID) -> Claim? {
+        pendingClaim(article, of: claim.member).flatMap { $0.id == claim ? $0 : nil }
+    }
+
+    /// Counts this member's ack of its own claim. Called once the promise is durable, so that a
+    /// certificate can rely on it.
+    mutating func countOwnAck(of id: StampID, _ article: ArticleID, _ out: inout Outbox) {
+        guard needsMajority else { return countOwnPlainAck(for: id, article, &out) }
+        guard roster.includes(member), let claim = stillPendingClaim(id, of: article),
+            isPromiseValidAck(claim)
+        else { return }
+        count(makeAck(claim, out.signing), &out)
+    }
+
+    /// Sends the acks produced by the current action, batched where possible. They leave only after
+    /// their promises are durable.
+    mutating func sendAcks(_ out: inout Outbox) {
+        guard !out.acks.isEmpty else { return }
+        let direct = Set(linkTable.greeted().compactMap { linkTable.links[$0]?.member })
+        let others = out.acks.filter { !direct.contains($0.claim.member) }
+        if !others.isEmpty { out.add(.multicast(.acks(others)), resting: .onAllWrites) }
+        // order-free: sorted
+        for claimant in Set(out.acks.map(\.claim.member)).sorted() {
+            out.send(
+                .acks(out.acks.filter { $0.claim.member == claimant }),
+                to: links(towards: claimant, or: linkTable.greeted()), resting: .onAllWrites)
+        }
+    }
+
+    /// Resends this member's acks, signed under its current roster. Called after a roster change,
+    /// or for a link whose peer may have missed them. That peer also gets the acks received from
+    /// others.
+    mutating func acknowledgeAgain(to link: LinkID?, _ out: inout Outbox) {
+        guard !isOutsider else { return }
+        guard needsMajority else {
+            return requeueAcks(to: link.flatMap { linkTable.links[$0]?.member }, &out)
+        }
+        var acks: [Ack] = []
+        let claims = lockTable.contests.keys.sorted().flatMap { article in
+            (lockTable.contests[article]?.pending ?? []).sorted { $0.member < $1.member }
+        }
+        for claim in claims {  // order-free: a list
+            // This member acknowledges its own claim only after the promise is durable.
+            let isGiven =
+                claim.member != member
+                || lockTable.tally(of: claim.id, for: claim.article)?.acks[member] != nil
+            if isGiven && lockTable.promises[claim.article]?[claim.term] == claim.id
+                && isPromiseValidAck(claim)
+            {
+                let ack = makeAck(claim, out.signing)
+                count(ack, &out)
+                if claim.member != member { acks.append(ack) }
+            }
+            if link != nil {
+                let heard = lockTable.tally(of: claim.id, for: claim.article)?.acks ?? [:]
+                // order-free: sorted
+                acks += heard.values.filter { $0.member != member }.sorted { $0.member < $1.member }
+            }
+        }
+        guard !acks.isEmpty else { return }
+        if link == nil { out.add(.multicast(.acks(acks)), resting: .onAllWrites) }
+        out.send(.acks(acks), to: link.map { [$0] } ?? linkTable.greeted(), resting: .onAllWrites)
+    }
+
+    /// Counts other members' acks and relays the new ones.
+    mutating func receive(_ acks: [Ack], on source: LinkID?, _ out: inout Outbox) {
+        for ack in acks {
+            guard roster.includes(ack.member), ack.member != member else {
+                drop(.notAMember)
+                continue
+            }
+            guard let claim = stillPendingClaim(ack.claim, of: ack.article), ack.acknowledges(claim)
+            else {
+                drop(.strayAck)
+                continue
+            }
+            let held = lockTable.tally(of: ack.claim, for: ack.article)?.acks[ack.member]
+            guard isNewerAck(ack, besides: held) else { continue }
+            count(ack, &out)
+            relay(ack, from: source, &out)
+        }
+    }
+
+    /// Relays an ack towards its claimant, the only member that needs it.
+    func relay(_ ack: Ack, from source: LinkID?, _ out: inout Outbox) {
+        guard ack.claim.member != member else { return }
+        out.send(
+            .acks([ack]), to: relayLinks(of: ack.member, towards: ack.claim.member, from: source))
+    }
+
+    /// Returns whether an ack is its member's first, or is from a later configuration than the
+    /// stored one. If two acks of one claim could replace each other, they would be relayed
+    /// forever.
+    func isNewerAck(_ ack: Ack, besides held: Ack?) -> Bool {
+        guard let held else { return true }
+        return facts.voters.configurationIndex(of: held) < facts.voters.configurationIndex(of: ack)
+    }
+
+    mutating func promise(_ claim: Claim, _ out: inout Outbox) {
+        lockTable.promise(claim)
+        out.write([.promise(claim.article, claim.term, claim.id)])
+    }
+
+    func makeAck(_ claim: Claim, _ signing: any Signing) -> Ack {
+        let voters = facts.voters.current
+        return signing.signAck(
+            article: claim.article, term: claim.term, claim: claim.id,
+            rosterDigest: voters?.id.digest ?? facts.rosterDigest,
+            rosterSize: voters?.configuration.voters.count ?? roster.members.count)
+    }
+
+    /// Counts an ack, and certifies this member's claim if that completes a majority.
+    mutating func count(_ ack: Ack, _ out: inout Outbox) {
+        let tally = lockTable.tally(pending: ack)
+        guard ack.claim.member == member, let tally,
+            let mine = stillPendingClaim(ack.claim, of: ack.article)
+        else { return }
+        certify(mine, by: tally, &out)
+    }
+
+    /// Republishes this member's claim with a certificate, if the acks are sufficient.
+    mutating func certify(_ mine: Claim, by tally: AckTally, _ out: inout Outbox) {
+        let acks = tally.acks.keys.sorted().compactMap { tally.acks[$0] }.filter {
+            out.rules.isCurrent($0, facts)
+        }
+        // Choose exactly a majority, including this member's own ack if it is valid.
+        let own = acks.filter { $0.member == member }
+        let majority =
+            facts.voters.current?.configuration.majority ?? roster.members.count / 2 + 1
+        let chosen = own + acks.filter { $0.member != member }.prefix(majority - own.count)
+        let certificate = Certificate(chosen.sorted { $0.member < $1.member })
+        guard out.rules.establishes(certificate, mine, facts) else { return }
+        var claim = mine
+        claim.certificate = certificate
+        claim.past = nil
+        let entry = write(.claim(claim), .claim(mine.article), &out)
+        publish([entry], recording: [.ownClaim(claim, written: now.wall)], &out)
+    }
+}

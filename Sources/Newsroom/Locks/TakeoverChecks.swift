@@ -1,0 +1,68 @@
+public import Replication
+
+/// How strongly a take-over overrides the current holder.
+public enum TakeoverMode: Int, Hashable, Comparable, Sendable, Codable {
+    /// Refuse if the take-over would interrupt an active editor.
+    case asking
+    /// The caller has confirmed that the holder may be active.
+    case confirmed
+    /// A program may interrupt a person.
+    case forced
+
+    /// Orders modes from weakest to strongest.
+    public static func < (left: TakeoverMode, right: TakeoverMode) -> Bool {
+        left.rawValue < right.rawValue
+    }
+}
+
+/// Local checks before a take-over. They apply only to people and programs on this machine. Claims
+/// from other nodes are decided by the lock policy alone.
+extension NewsroomState {
+    /// Returns the reason for refusing a take-over in this mode; nil if it is allowed.
+    func objection(
+        to details: ClaimDetails, taking lock: Claim, _ insistence: TakeoverMode
+    ) -> RefusalReason? {
+        let isAutomatic = details.agent != nil || isAgent(member)
+        // Only a person decides to leave a colleague's unsaved changes behind.
+        if isAutomatic, lock.isUnsaved, !isAgentClaim(lock), !isReachable(lock.member) {
+            return .unsaved
+        }
+        // No confirmation is needed for an orphan, an agent's lock or the editor's own lock.
+        guard !isOrphaned(lock), !isAgentClaim(lock), !continuesOnThisDevice(from: lock, details)
+        else { return nil }
+        if isAutomatic {
+            return insistence < .forced ? .agentMustForce : nil
+        }
+        // The holder may have changed while the caller was confirming.
+        let isMeant = details.from.map { $0 == lock.member } ?? true
+        let isConfirmed = insistence >= .confirmed && isMeant
+        return !isConfirmed && mayBeActive(lock.member) ? .needsConfirmation : nil
+    }
+
+    /// Returns whether an editor requests a lock that she holds on another device. Agents do not
+    /// get this exemption.
+    func continuesOnThisDevice(from lock: Claim, _ details: ClaimDetails) -> Bool {
+        details.agent == nil && isSameEditor(member, lock.member)
+    }
+
+    /// Returns whether the claim was made by a program rather than a person.
+    public func isAgentClaim(_ claim: Claim) -> Bool { claim.agent != nil || isAgent(claim.member) }
+
+    /// Returns whether a member is an agent, a machine without a human editor.
+    public func isAgent(_ member: MemberID) -> Bool {
+        roster.members[member]?.names.isAgent ?? false
+    }
+
+    /// Returns whether a holder is here and not known to be idle. Older daemons report no activity.
+    private func mayBeActive(_ holder: MemberID) -> Bool {
+        guard detector.peers[holder]?.status == .here else { return false }
+        return activity(of: holder)?.isIdle != true
+    }
+
+    /// Returns the details with `agent` defaulting to the session's agent.
+    func attributed(_ details: ClaimDetails) -> ClaimDetails {
+        var details = details
+        details.agent = details.agent ?? details.session.flatMap { workplace.sessions[$0]?.agent }
+        return details
+    }
+}

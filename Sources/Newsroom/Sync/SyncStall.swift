@@ -1,0 +1,64 @@
+public import Replication
+
+/// A stalled sync: one side of a link is behind on a member's entries and makes no progress. A
+/// relay may be omitting entries, a daemon may be rejecting them, or they may be inconsistent.
+///
+/// In a busy newsroom digests nearly always differ, because some entries are in flight. What
+/// matters is therefore how long the lagging side has made no progress.
+struct SyncStall: Hashable, Sendable {
+    /// The progress of the lagging side.
+    let progress: Progress
+    private let since: Moment
+    /// When that progress was last observed.
+    private let shown: Moment
+
+    init(at progress: Progress, after last: SyncStall?, now: Moment) {
+        self.progress = progress
+        since = last.flatMap { $0.progress == progress ? $0.since : nil } ?? now
+        shown = now
+    }
+
+    /// Returns whether the stall has lasted long enough to report, and was observed within `span`.
+    func isLasting(within span: Span, at now: Moment) -> Bool {
+        shown - since >= NewsroomLimits.syncStallTimeout && now - shown <= span
+    }
+}
+
+extension LinkTable {
+    /// Records which entries of third members the peer lacked, according to its digest.
+    mutating func noteLacking(_ deltas: [NewsroomDelta], on id: LinkID, at now: Moment) {
+        guard let link = links[id] else { return }
+        // A stall on the peer's own entries is detected from its beacons, so keep it.
+        var standstills: [MemberID: SyncStall] = [:]
+        standstills[link.member] = link.syncStalls[link.member]
+        // Entries beyond a gap are resent until the gap is closed.
+        for delta in deltas where delta.member != link.member && delta.upTo > delta.from {
+            standstills[delta.member] = SyncStall(
+                at: Progress(instance: delta.instance, version: delta.from),
+                after: link.syncStalls[delta.member], now: now)
+        }
+        change(id) { $0.syncStalls = standstills }
+    }
+
+    /// Records this node's progress with the peer's own entries; nil if it has them all.
+    mutating func noteBehind(at progress: Progress?, on id: LinkID, now: Moment) {
+        change(id) { link in
+            link.syncStalls[link.member] = progress.map {
+                SyncStall(at: $0, after: link.syncStalls[link.member], now: now)
+            }
+        }
+    }
+}
+
+extension NewsroomState {
+    /// The members with which a sync has been stalled for a long time, in either direction.
+    public var membersWithStalledSync: [MemberID] {
+        // order-free: sorted
+        let links = linkTable.links.values.filter { link in
+            link.syncStalls.values.contains {
+                $0.isLasting(within: roster.goneAfter, at: moment)
+            }
+        }
+        return Set(links.map(\.member)).sorted()
+    }
+}

@@ -1,0 +1,59 @@
+internal import FoundationEssentials
+public import Newsroom
+public import Replication
+
+/// Encodes and decodes wait requests, for storage and inside entries.
+public enum WaitEntryCodec {
+    /// Encodes a wait request. The encoding does not include the waiting member.
+    public static func encode(_ wish: WaitEntry) -> [UInt8] {
+        field(wish).wireBytes
+    }
+
+    /// Decodes a wait request made by `member`.
+    ///
+    /// - Throws: `malformed`, `badText`.
+    public static func decode(_ bytes: [UInt8], member: MemberID) throws(WireError) -> WaitEntry {
+        try value(of: Byline_V1_Wish(wireBytes: bytes), member: member)
+    }
+
+    static func field(_ wish: WaitEntry) -> Byline_V1_Wish {
+        .filled {
+            $0.article = wish.article.description
+            $0.lamport = wish.lamport.value
+            $0.desk = wish.desk?.description ?? ""
+            $0.title = wish.title?.description ?? ""
+            $0.note = wish.note?.description ?? ""
+            $0.asked = wish.ask?.lamport.value ?? 0
+            $0.message = wish.ask?.message?.description ?? ""
+            $0.within = UInt32(clamping: wish.ask?.within.milliseconds ?? 0)
+        }
+    }
+
+    static func value(
+        of field: Byline_V1_Wish, member: MemberID
+    ) throws(WireError) -> WaitEntry {
+        // An offer refers to the request by this stamp, and uses 0 for "none".
+        guard field.lamport > 0 else { throw .malformed }
+        return WaitEntry(
+            article: try ArticleID(field: field.article),
+            lamport: try LamportStamp(field: field.lamport), member: member,
+            desk: try .optional(field: field.desk, limit: VocabularyLimits.deskBytes),
+            title: try .optional(field: field.title, limit: NewsroomLimits.titleBytes),
+            note: try .optional(field: field.note, limit: NewsroomLimits.noteBytes),
+            ask: try ask(of: field))
+    }
+
+    /// Decodes the ask. It is part of its wait request, so its stamp cannot be lower than the
+    /// request's.
+    private static func ask(of field: Byline_V1_Wish) throws(WireError) -> Ask? {
+        guard field.asked > 0 else { return nil }
+        let within = Span.milliseconds(Int64(field.within))
+        guard field.asked >= field.lamport, within > .zero,
+            within <= NewsroomLimits.maximumAskTimeout
+        else { throw .malformed }
+        return Ask(
+            lamport: try LamportStamp(field: field.asked),
+            message: try .optional(field: field.message, limit: NewsroomLimits.messageBytes),
+            within: within)
+    }
+}

@@ -1,0 +1,83 @@
+internal import BylineClient
+
+/// Follows an event stream across daemon restarts, such as upgrades, and reports each outage and
+/// reconnection.
+enum StreamFollower {
+    /// Passes every item to `each` until it returns a result.
+    ///
+    /// If a daemon request inside `each` fails transiently, it is retried with the next stream.
+    ///
+    /// - Parameters:
+    ///   - end: the deadline after which an unavailable daemon is an error.
+    ///   - hasBegun: whether the daemon has responded before. If it never has, there is no retry.
+    ///   - open: opens the stream, initially and after each interruption.
+    ///   - tell: reports an outage or a reconnection.
+    static func follow<Item: Decodable & Sendable, Result: Sendable>(
+        until end: ContinuousClock.Instant? = nil, hasBegun: Bool = false,
+        _ open: () async throws -> EventStream<Item>, each: (Item) async throws -> Result?,
+        telling tell: @escaping @Sendable (String) -> Void = OutageReporter.printMessage
+    ) async throws -> Result {
+        var absence = OutageReporter(tell: tell)
+        var hasBegun = hasBegun
+        while true {
+            do {
+                for try await item in try await open() {
+                    absence.end()
+                    hasBegun = true
+                    if let result = try await each(item) { return result }
+                }
+                // A cancelled stream ends in the same way as a broken one.
+                try Task.checkCancellation()
+                absence.begin()
+            } catch let error as ClientError {
+                try Task.checkCancellation()
+                guard hasBegun, error.isTransient, end.map({ $0 > .now }) ?? true else {
+                    throw error
+                }
+                if error.isDaemonUnavailable { absence.begin() }
+            }
+            try await Task.sleep(for: CommandLimits.reconnect)
+        }
+    }
+}
+
+/// Reports once that the daemon is unavailable, and once that it is back.
+struct OutageReporter {
+    private let tell: @Sendable (String) -> Void
+    private var isAway = false
+
+    init(tell: @escaping @Sendable (String) -> Void = OutageReporter.printMessage) {
+        self.tell = tell
+    }
+
+    @Sendable static func printMessage(_ text: String) { Output.error("byline: \(text)") }
+
+    mutating func begin() {
+        guard !isAway else { return }
+        isAway = true
+        tell("lost the connection to the daemon; this command continues when it is back")
+    }
+
+    mutating func end() {
+        guard isAway else { return }
+        isAway = false
+        tell("the daemon is back")
+    }
+}
+
+extension ClientError {
+    /// Whether the daemon is unavailable, possibly only temporarily.
+    var isDaemonUnavailable: Bool {
+        switch self {
+        case .noDaemon, .disconnected: true
+        case .api, .notPermitted, .foreign, .badAnswer, .tooSlow: false
+        }
+    }
+
+    /// Whether a retry may succeed: the daemon is unavailable or slow, or has restarted and does
+    /// not know the session yet.
+    var isTransient: Bool {
+        if case .api(_, let body) = self { return body.error == .noSession }
+        return isDaemonUnavailable || self == .tooSlow
+    }
+}

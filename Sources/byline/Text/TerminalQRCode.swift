@@ -1,0 +1,34 @@
+internal import Vocabulary
+
+/// Renders a QR code on a terminal, with two vertically adjacent modules per character.
+enum TerminalQRCode {
+    /// Returns the lines of the QR code for `code`, or nil if the terminal cannot show it.
+    static func lines(of code: String) -> [String]? {
+        guard Terminal.hasColours, Terminal.isUnicode, Terminal.size?.columns ?? 0 >= width,
+            let picture = QRCode(code.filter { $0 != "-" })
+        else { return nil }
+        return lines(of: picture)
+    }
+
+    /// Renders the QR code in black on white, regardless of the terminal's colours.
+    static func lines(of picture: QRCode) -> [String] {
+        stride(from: -margin, to: QRCode.size + margin, by: 2).map { row in
+            let marks = (-margin..<QRCode.size + margin).map { column in
+                switch (
+                    picture.isDark(row: row, column: column),
+                    picture.isDark(row: row + 1, column: column)
+                ) {
+                case (true, true): "█"
+                case (true, false): "▀"
+                case (false, true): "▄"
+                case (false, false): " "
+                }
+            }
+            return "\u{1B}[38;5;16;48;5;231m" + marks.joined() + "\u{1B}[0m"
+        }
+    }
+
+    /// The width of the quiet zone that scanners need around the code, in modules.
+    private static let margin = 4
+    private static let width = QRCode.size + 2 * margin
+}

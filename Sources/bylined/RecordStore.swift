@@ -1,0 +1,12 @@
+internal import Newsroom
+internal import Storage
+
+/// The storage for a node's records.
+protocol RecordStore: Sendable {
+    /// Writes the records atomically, in call order, and reports the result.
+    func write(
+        _ records: [Newsroom.Record],
+        completion: @escaping @Sendable (Result<Void, StorageError>) -> Void)
+}
+
+extension Repository: RecordStore {}

@@ -113,7 +113,7 @@ extension LabSuite {
                 }
                 let refusals = [
                     (["cms/text", longest.dropLast() + "x\""], "16384"),
-                    (["byline/locked", "1"], "the newsroom's own"),
+                    (["byline/locked", "1"], "reserved for Byline"),
                     ([String(repeating: "t", count: 129)], "at most 128"),
                     (
                         [

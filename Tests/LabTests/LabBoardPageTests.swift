@@ -54,7 +54,7 @@ extension LabSuite {
 
                 try lab[2].succeed("take", "budget", "--yes", "--reason", "deadline")
                 try await eventually("the loss is told first", within: .seconds(5)) {
-                    try browser.text("main section h2") == "For you"
+                    try browser.text("main section h2") == "Notices and requests"
                         && browser.text("#notices").contains("deadline")
                 }
                 #expect(try browser.title == "(1) The Daily Example")
@@ -151,8 +151,8 @@ extension LabSuite {
                 try lab.unplug(1)
                 try await eventually("the page doubts", within: .seconds(15)) {
                     let said = try browser.texts("#warnings li").joined()
-                    return try said.contains("hears no other member")
-                        && said.contains("cannot tell whether you still hold story")
+                    return try said.contains("cannot reach any other member")
+                        && said.contains("cannot confirm that you still hold story")
                         && browser.text("\(row("story")) .state") == "unverified"
                 }
                 #expect(try browser.title.hasPrefix("(2) "))
@@ -221,7 +221,7 @@ extension LabSuite {
                 }
                 try await eventually("it tells what was missed, once", within: .seconds(15)) {
                     let told = try browser.texts("#events span")
-                    return told.filter { $0.contains("bylined was started again") }.count == 1
+                    return told.filter { $0.contains("The daemon restarted") }.count == 1
                         && told.filter { $0.hasPrefix("new is held by Grace on host-2") }.count == 1
                         && told.filter { $0 == "old is free" }.count == 1
                 }
@@ -242,7 +242,7 @@ extension LabSuite {
                 try await browser.openWindow()
                 try browser.open(link)
                 try await eventually("a used link is refused", within: .seconds(5)) {
-                    try browser.text("#away").contains("This link does not open the board")
+                    try browser.text("#away").contains("Could not open the board with this link")
                 }
                 #expect(try browser.count("#board[hidden]") == 1)
             }

@@ -28,7 +28,8 @@ extension LabSuite {
                 for host in lab.hosts {
                     try await eventually("\(host) names the pair", within: .seconds(8)) {
                         let status = try host.byline("status").output
-                        return status.contains("one key") || status.contains("the key of Grace")
+                        return status.contains("the same key")
+                            || status.contains("the key of Grace")
                     }
                     #expect(try host.check("story", grace) != 0, "\(host)")
                 }
@@ -41,7 +42,7 @@ extension LabSuite {
                 }
                 for host in [lab[2], lab[4]] {
                     let refused = try host.byline("claim", "other")
-                    #expect(refused.status == 1 && refused.errors.contains("join anew"))
+                    #expect(refused.status == 1 && refused.errors.contains("join again"))
                 }
                 #expect(try lab[1].notices("--keep").map(\.event) == ["cloned"], "an admin")
                 #expect(try lab[3].notices("--keep").isEmpty, "no admin")
@@ -76,10 +77,10 @@ extension LabSuite {
                     try lab[1].byline("status").output.contains("the key of Grace")
                 }
                 let asked = try lab[1].byline("rekey", "Grace")
-                #expect(asked.status == 1 && asked.errors.contains("free at once: story"))
+                #expect(asked.status == 1 && asked.errors.contains("released immediately: story"))
                 let code = try lab[1].succeed("rekey", "Grace", "--yes", "--reason", "copied")
                     .lastWord
-                let said = "Ada on host-1 gave you a fresh key, and the old one is out"
+                let said = "Ada on host-1 gave you a new key and revoked the old one"
                 for host in [lab[2], lab[3]] {
                     try await eventually("\(host) is told that it is out", within: .seconds(5)) {
                         try host.byline("status").output.contains(said)

@@ -59,17 +59,17 @@ extension LabSuite {
             try await desktops { lab, ada, grace in
                 try lab[2].succeed("ask", Self.article, "only a comma", "--within", "10m")
                 let question =
-                    "Grace on host-2 asks you for front-page, \"only a comma\"; without an answer "
-                    + "within 10 min, and with nobody at work here, it goes to them."
+                    "Grace on host-2 asks you for front-page, \"only a comma\"; if you stay idle "
+                    + "and don't answer within 10 min, the lock passes to them."
                 try await shown(ada, [question])
                 try lab[1].succeed(
                     "answer", Self.article, "--in", "20m", "--message", "after the print run")
                 let answer =
-                    "Ada on host-1 gives front-page in 20 min, \"after the print run\"; you stay "
-                    + "in line."
+                    "Ada on host-1 will hand over front-page in 20 min, \"after the print run\"; "
+                    + "you stay in line."
                 try await shown(grace, [answer])
                 try lab[1].succeed("release", Self.article)
-                try await shown(grace, [answer, "Ada on host-1 left front-page to you."])
+                try await shown(grace, [answer, "Ada on host-1 handed front-page over to you."])
                 #expect(ada.shown.count == 1, "what Ada did herself needs no word")
             }
         }

@@ -44,7 +44,7 @@ extension LabSuite {
                 tracer.send(SIGTERM)
                 tracer.wait()
                 try await eventually("the disk takes writes again", within: .seconds(15)) {
-                    try !lab[1].succeed("status").output.contains("takes no writes")
+                    try !lab[1].succeed("status").output.contains("cannot write to its disk")
                 }
                 lab[1].crash()
                 try await lab[1].start()

@@ -29,7 +29,7 @@ extension LabSuite {
                     try Command.text(of: lab[1].file("claims")) == "claimed story\nclaimed match\n"
                 }
                 try await eventually("status tells", within: .seconds(5)) {
-                    try lab[1].succeed("status").output.contains("on-released ended with 7")
+                    try lab[1].succeed("status").output.contains("on-released exited with status 7")
                 }
                 #expect(try lab[1].status().counters["hooks.failed"] == 1)
             }

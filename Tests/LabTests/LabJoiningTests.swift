@@ -61,8 +61,8 @@ extension LabSuite {
                         "join", code, "--name", "Linus", "--timeout", "10s")
                     #expect(outcome.status == 1 && outcome.errors.contains(words), "\(outcome)")
                 }
-                try expectRefusal(of: code, saying: "the code was used before")
-                try expectRefusal(of: withdrawn, saying: "took the invite back")
+                try expectRefusal(of: code, saying: "the code has already been used")
+                try expectRefusal(of: withdrawn, saying: "withdrew the invite")
                 try await eventually("the code has expired", within: .seconds(3)) {
                     Date() > expired
                 }
@@ -102,7 +102,8 @@ extension LabSuite {
                 let rogue = "\(lab[3].address):7947"
                 #expect(try lab[4].run(join + [rogue, "--timeout", "1s"]).status == 1)
                 for (trick, words) in [
-                    ("genesis", "no member"), ("invite", "no member"), ("removal", "removed"),
+                    ("genesis", "no member"), ("invite", "no member"),
+                    ("removal", "member removals"),
                 ] {
                     let attack = try lab[3].begin("receive_newcomer", lab[4].home.path, trick)
                     defer {

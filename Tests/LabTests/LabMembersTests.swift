@@ -16,7 +16,8 @@ extension LabSuite {
 
                 let asked = try lab[1].byline("remove", "Grace")
                 #expect(
-                    asked.status == 1 && asked.errors.contains("free at once: budget"), "\(asked)")
+                    asked.status == 1 && asked.errors.contains("released immediately: budget"),
+                    "\(asked)")
                 #expect(try lab[1].status().members == 4)
                 try lab[1].succeed("remove", "Grace", "--yes", "--reason", "the laptop is stolen")
 
@@ -79,7 +80,7 @@ extension LabSuite {
                 let senior = try lab[2].byline("remove", "Ada", "--yes")
                 #expect(senior.status == 1 && senior.errors.contains("before you"), "\(senior)")
                 let own = try lab[2].byline("remove", "host-2", "--yes")
-                #expect(own.status == 1 && own.errors.contains("themselves"), "\(own)")
+                #expect(own.status == 1 && own.errors.contains("cannot remove yourself"), "\(own)")
             }
         }
 
@@ -126,14 +127,14 @@ extension LabSuite {
                 try lab[2].succeed("rename", "Grace Hopper", "--device", "laptop")
                 try await eventually("the others hear of the new name", within: .seconds(3)) {
                     try watch.events().contains {
-                        $0.text == "Grace on host-2 is Grace Hopper on laptop now"
+                        $0.text == "Grace on host-2 is now Grace Hopper on laptop"
                     }
                 }
                 #expect(try lab[1].byline("leave", "--yes").errors.contains("you are an admin"))
                 #expect(try lab[2].claim("budget").outcome == "held")
                 _ = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
                 try lab[2].succeed("leave", "--yes")
-                #expect(try lab[2].byline("leave", "--yes").errors.contains("no member any more"))
+                #expect(try lab[2].byline("leave", "--yes").errors.contains("no longer a member"))
                 try await eventually("the others have let go", within: .seconds(2)) {
                     try lab[1].status().members == 1 && lab[1].lock("budget") == nil
                         && watch.events().contains { $0.event == "left" }

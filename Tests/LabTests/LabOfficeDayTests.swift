@@ -90,7 +90,8 @@ extension LabSuite {
         func blockingRemoval() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus", "Joan"], policy: "quorum") {
                 lab in
-                #expect(try lab[1].byline("remove", "Linus").errors.contains("then 2 of 3"))
+                #expect(
+                    try lab[1].byline("remove", "Linus").errors.contains("would then be 2 of 3"))
                 try await lab[4].stop()
                 try await eventually("Joan is gone") {
                     try lab[1].sees("Joan") == "gone" && lab[3].sees("Joan") == "gone"
@@ -99,7 +100,7 @@ extension LabSuite {
                 #expect(try lab[1].byline("remove", "Linus").errors.contains(warning))
                 #expect(try lab[1].byline("rekey", "Linus").errors.contains(warning))
                 #expect(try lab[3].byline("leave").errors.contains(warning))
-                #expect(try lab[1].byline("remove", "Joan").errors.contains("then 2 of 3"))
+                #expect(try lab[1].byline("remove", "Joan").errors.contains("would then be 2 of 3"))
                 #expect(try lab[1].succeed("remove", "Linus", "--yes").output.contains(warning))
                 #expect(try lab[1].claim("story").outcome == "pending")
                 try await lab[4].start()

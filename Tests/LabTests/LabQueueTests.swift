@@ -235,7 +235,8 @@ extension LabSuite {
                 let ignored = try Background(
                     lab[2], "ask", Self.article, "--within", "1s", "--wait")
                 let refused = try await ignored.end(within: .seconds(34))
-                #expect(refused.status == 3 && refused.errors.contains("is at work"), "\(refused)")
+                #expect(
+                    refused.status == 3 && refused.errors.contains("is working on"), "\(refused)")
                 #expect(refused.errors.contains("has 30 s to answer"), "\(refused)")
                 try await holder(lab, is: "Ada")
             }
@@ -255,7 +256,7 @@ extension LabSuite {
                 try await lab[2].start()
                 let answered = try await asking.end(within: .seconds(10))
                 #expect(answered.status == 3, "\(answered)")
-                #expect(asking.said.contains("declines to give front-page"), "\(asking.said)")
+                #expect(asking.said.contains("declines to hand over front-page"), "\(asking.said)")
                 #expect(try lab[2].notices().map(\.answer) == ["decline"], "printing is not seeing")
                 try await eventually("nobody waits any more", within: .seconds(15)) {
                     try lab[1].lock(Self.article)?.line.isEmpty == true
@@ -288,7 +289,8 @@ extension LabSuite {
                 lab[2].crash()
                 try await lab[2].start()
                 let said = try lab[2].succeed("notices").output
-                #expect(said.contains("Ada on host-1 declines to give front-page, \"not now\""))
+                #expect(
+                    said.contains("Ada on host-1 declines to hand over front-page, \"not now\""))
                 #expect(try lab[2].notices().isEmpty)
             }
         }
@@ -299,19 +301,22 @@ extension LabSuite {
                 let waited = try lab[1].succeed("claim", Self.article, "--wait")
                 #expect(waited.output.hasPrefix("You hold front-page"), "\(waited)")
                 for (arguments, status, words) in [
-                    (["give", Self.article, "Ada"], Int32(3), "name somebody else"),
+                    (["give", Self.article, "Ada"], Int32(3), "name someone else"),
                     (["give", Self.article, "Eve"], 1, "Grace, Linus"),
                     (["give", "never claimed", "Grace"], 3, "nobody holds never claimed"),
                     (["release", "never claimed"], 3, "nobody holds never claimed"),
-                    (["give", Self.article], 64, "member"),
+                    (["give", Self.article], 64, "an article and a recipient"),
                     (["unwait", Self.article], 3, "not in line for front-page; you hold it"),
                     (["unwait", "never claimed"], 3, "see `byline claim --wait`"),
-                    (["ask", Self.article], 3, "nobody to ask"),
+                    (["ask", Self.article], 3, "no need to ask"),
                     (["ask", "never claimed"], 3, "never claimed is free; claim it"),
                     (["ask", Self.article, "--within", "2d"], 64, "86400"),
-                    (["answer", Self.article, "--decline"], 3, "nobody asks you for front-page"),
+                    (
+                        ["answer", Self.article, "--decline"], 3,
+                        "nobody is asking you for front-page"
+                    ),
                     (["answer", "never claimed", "--give"], 3, "nothing to answer"),
-                    (["answer", Self.article], 64, "give one"),
+                    (["answer", Self.article], 64, "specify exactly one"),
                     (["claim", "--wait", "soon", Self.article], 64, "a duration such as"),
                 ] as [([String], Int32, String)] {
                     let said = try lab[1].run(["byline"] + arguments)

@@ -32,7 +32,8 @@ extension LabSuite {
                 try lab.partition([1], [2, 3])
                 let asked = try lab[1].byline("claim", "story", "--wait", "1s", "--json")
                 #expect(asked.status == 4, "\(asked)")
-                #expect(asked.errors.contains("1 more ack, of Grace on host-2, Linus on host-3"))
+                let missing = "1 more acknowledgement, from Grace on host-2, Linus on host-3"
+                #expect(asked.errors.contains(missing))
                 let answer: LockAnswer = try asked.decoded()
                 #expect(answer.outcome == "pending" && answer.lock?.state == "pending")
                 #expect(answer.lock?.missing?.count == 1)
@@ -56,7 +57,9 @@ extension LabSuite {
         private func expectShown(_ lab: Lab) throws {
             let status = try lab[1].status()
             #expect(status.pending == ["story"])
-            #expect(try lab[1].byline("status").output.contains("waits for 1 more ack"))
+            #expect(
+                try lab[1].byline("status").output.contains("is waiting for 1 more acknowledgement")
+            )
             #expect(try lab[1].lock("story")?.missing?.count == 1)
             let table = try lab[1].byline("locks").output
             #expect(table.contains("pending") && table.contains("needs 1 of"), "\(table)")

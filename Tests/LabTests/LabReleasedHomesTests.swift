@@ -84,7 +84,7 @@ extension LabSuite {
                     let locks: [Lock] = try lab[1].succeed("locks", "--json").decoded()
                     return locks.map(\.article) == ["solo", "wanted"]
                 }
-                #expect(try Command.text(of: lab[1].log).contains("giving up le\u{A0}budget"))
+                #expect(try Command.text(of: lab[1].log).contains("releasing le\u{A0}budget"))
                 try lab[1].succeed("release", "--all")
             }
         }

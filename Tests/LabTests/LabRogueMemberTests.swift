@@ -35,7 +35,7 @@ extension LabSuite {
                 }
                 for host in lab.hosts {
                     try await eventually("\(host) names Mallory", within: .seconds(10)) {
-                        try host.byline("status").output.contains("wrote two different things")
+                        try host.byline("status").output.contains("signed two different entries")
                     }
                 }
                 #expect(try watch.events().count { $0.event == "forked" } == 1)

@@ -25,8 +25,10 @@ extension LabSuite {
                     try lab[2].sees("Linus") == "here" && lab[2].sees("Mallory") == nil
                         && lab.hosts.prefix(3).allSatisfy { try $0.status().members == 3 }
                 }
-                for (host, words) in [(lab[1], "used one invite"), (lab[4], "used its code first")]
-                {
+                for (host, words) in [
+                    (lab[1], "used by more machines than it allows"),
+                    (lab[4], "used its invite code first"),
+                ] {
                     try await eventually("\(host) is told", within: .seconds(10)) {
                         try host.byline("status").output.contains(words)
                     }

@@ -114,7 +114,7 @@ extension LabSuite {
                     }
                 }
                 try await steadily("the other command goes on", for: .seconds(1)) {
-                    warned.said.contains("goes on")
+                    warned.said.contains("is still running")
                 }
                 warned.send(SIGTERM)
                 #expect(try await warned.end() == .exit(5))
@@ -130,13 +130,13 @@ extension LabSuite {
                 let second = try Editing(lab[1], "story")
                 #expect(try await second.begun() == token)
                 try await eventually("the first is told", within: .seconds(2)) {
-                    first.said.contains("goes on in another session of yours until that ends")
+                    first.said.contains("moved to another of your sessions until that session ends")
                 }
                 second.send(SIGTERM)
                 _ = try await second.end()
                 #expect(try lab[1].lock("story")?.token == token)
                 try await eventually("and that it is back", within: .seconds(2)) {
-                    first.said.contains("back in an earlier session of yours")
+                    first.said.contains("moved back to one of your earlier sessions")
                 }
                 #expect(first.isRunning, "nothing was lost")
                 first.send(SIGTERM)

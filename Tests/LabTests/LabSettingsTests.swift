@@ -45,7 +45,7 @@ extension LabSuite {
                 try write("port = 7951\n", to: file)
                 let changed = try host.run(config)
                 #expect(try changed.status == 0 && settings(changed) == running)
-                #expect(changed.errors.contains("the file has changed port since"))
+                #expect(changed.errors.contains("port changed in the settings file after"))
                 try write("prot = 7951\n", to: file)
                 let wrong = try host.run(config)
                 #expect(wrong.status == 1 && wrong.errors.contains("did you mean port?"))

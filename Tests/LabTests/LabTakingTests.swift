@@ -82,7 +82,7 @@ extension LabSuite {
                 let keys = try lab.hosts.map { try $0.who().first(where: \.isSelf)?.member ?? "" }
                 try lab[2].succeed("devices", "--add", keys[0])
                 try await eventually("the first machine is told", within: .seconds(3)) {
-                    try lab[1].succeed("devices").output.contains("says that it is yours")
+                    try lab[1].succeed("devices").output.contains("wants to link")
                 }
                 #expect(try lab[2].byline("claim", "story").status == 3, "nor does one's own word")
                 try lab[1].succeed("devices", "--add", keys[1])
@@ -94,7 +94,7 @@ extension LabSuite {
                     return losses.count == 1 && losses[0].reason == "continued"
                         && losses[0].by?.device == "host-2"
                 }
-                #expect(try lab[1].succeed("notices").output.contains("continued on host-2"))
+                #expect(try lab[1].succeed("notices").output.contains("has moved to host-2"))
             }
         }
 

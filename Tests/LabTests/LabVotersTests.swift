@@ -25,12 +25,12 @@ extension LabSuite {
                 #expect(try lab[4].byline("claim", "story", "--wait", "2s").status == 4)
                 #expect(try lab[2].claim("story").outcome == "held")
                 #expect(try lab[1].voters() == founders)
-                let reason = "2 of the 3 members who vote must agree, and 1 is here"
+                let reason = "2 of the 3 voters must agree, and 1 is here"
                 #expect(try lab[4].succeed("status").output.contains(reason))
 
                 try lab.heal()
                 try await lab.vote(within: .seconds(20))
-                #expect(try !lab[4].succeed("status").output.contains("does not vote"))
+                #expect(try !lab[4].succeed("status").output.contains("is not a voter yet"))
                 #expect(
                     try await lab.agreeOnLock(of: "story", within: .seconds(5)).holder.editor
                         == "Grace")
@@ -62,7 +62,7 @@ extension LabSuite {
                 try recover()
                 try lab[2].succeed("remove", "Ada", "--yes")
                 let asked = try lab[2].byline("remove", "Linus")
-                #expect(asked.errors.contains("no majority of the 3 members who vote"), "\(asked)")
+                #expect(asked.errors.contains("not be a majority of the 3 voters"), "\(asked)")
                 try lab[2].succeed("remove", "Linus", "--yes")
                 #expect(try lab[2].byline("claim", "story", "--wait", "1s").status == 4)
                 try recover()

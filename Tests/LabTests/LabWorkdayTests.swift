@@ -67,7 +67,7 @@ extension LabSuite {
                 try await lab[1].awaitCheck("story", "6 cutOff", within: .seconds(9))
                 #expect(try lab[1].sees("Grace") == "here")
                 #expect(try lab[1].status().cutOffReason == "unheard")
-                #expect(try lab[1].checkSave("story").answer.text.contains("hears it"))
+                #expect(try lab[1].checkSave("story").answer.text.contains("receives its messages"))
                 try await eventually("Grace can claim the orphan", within: .seconds(22)) {
                     #expect(try lab[1].check("story", nil) != 0)
                     return try lab[2].claim("story").outcome == "held"

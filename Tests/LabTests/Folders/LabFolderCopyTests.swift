@@ -106,7 +106,8 @@ extension LabSuite {
                     try await grace.startWatcher()
                 }
                 try await eventually("they are planted") { grace.markers.count == 3 }
-                #expect(try grace.attempt("byline folder watch").errors.contains("already runs"))
+                #expect(
+                    try grace.attempt("byline folder watch").errors.contains("is already running"))
                 try grace.sh("byline folder remove .")
                 try await eventually("they go") { grace.markers.isEmpty }
                 try grace.sh("byline folder add . --copy")

@@ -118,7 +118,8 @@ import Testing
         )
         let runner = try home.runner()
         runner.take(Events.released("a"))
-        #expect(await eventually { runner.problems.first?.contains("ended with 3") == true })
+        #expect(
+            await eventually { runner.problems.first?.contains("exited with status 3") == true })
         let line = try #require(home.log.all.last)
         #expect(line.contains("no such printer") && line.count < 6_000)
 
@@ -134,7 +135,7 @@ import Testing
         let runner = try home.runner(patience: .milliseconds(300), grace: .milliseconds(200))
         runner.take(Events.claimed("a"))
         #expect(await eventually { runner.counts.failed == 1 })
-        #expect(runner.problems.first?.contains("did not end within") == true)
+        #expect(runner.problems.first?.contains("did not finish within") == true)
         let pids = home.text("pids").split(separator: "\n").compactMap { pid_t($0) }
         #expect(pids.count == 2)
         #expect(await eventually { pids.allSatisfy { kill($0, 0) != 0 || isZombie($0) } })

@@ -12,13 +12,13 @@ import Testing
     func `what would look like another id is refused, and the character named`(typed: String) {
         let error = #expect(throws: Obstacle.self) { try ArticleName.normalized(typed) }
         #expect(error?.description.contains("U+") == true)
-        #expect(error?.description.contains("leave it out") == true)
+        #expect(error?.description.contains("remove it") == true)
     }
 
     @Test(arguments: [".", ".."])
     func `a step in a path is refused: no browser can ask for it`(typed: String) {
         let error = #expect(throws: Obstacle.self) { try ArticleName.normalized(typed) }
-        #expect(error?.description.contains("a step in a path") == true)
+        #expect(error?.description.contains("a relative path segment") == true)
     }
 
     /// A space within, emoji with their selectors, joiners and tags, Persian, a Japanese variant.

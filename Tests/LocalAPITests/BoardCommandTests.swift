@@ -59,9 +59,9 @@ import Testing
         defer { try? FileManager.default.removeItem(atPath: failing) }
         try await TestServer.runBoard { server, browser in
             for (settings, reason) in [
-                ("export PATH=/usr/bin:/bin", "there is no desktop"),
-                ("export DISPLAY= PATH=/usr/bin:/bin", "there is no desktop"),
-                ("export DISPLAY=:7 PATH=/nowhere", "there is no xdg-open"),
+                ("export PATH=/usr/bin:/bin", "no desktop was found"),
+                ("export DISPLAY= PATH=/usr/bin:/bin", "no desktop was found"),
+                ("export DISPLAY=:7 PATH=/nowhere", "xdg-open is not installed"),
                 ("export DISPLAY=:7 PATH=\(failing)", "could not open"),
             ] {
                 let result = try await Self.run(settings, home: server.home)

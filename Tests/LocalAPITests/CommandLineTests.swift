@@ -138,8 +138,8 @@ import Testing
         try await TestServer.run { server async throws in
             for (arguments, status, words) in [
                 (["answer", "mayor", "--decline"], Int32(3), "nobody asks you"),
-                (["answer", "mayor"], 64, "give one"),
-                (["answer", "mayor", "--give", "--decline"], 64, "give one"),
+                (["answer", "mayor"], 64, "specify exactly one"),
+                (["answer", "mayor", "--give", "--decline"], 64, "specify exactly one"),
                 (["answer", "mayor", "--in", "soon"], 64, "soon"),
                 (["ask", "mayor", "--within", "x"], 64, "x"),
                 (["ask", "budget"], 3, "nobody to ask"),
@@ -162,7 +162,7 @@ import Testing
                 (["give", "budget", "Grace"], 3, "nobody holds budget"),
                 (["give", "mayor", "Linus"], 1, "was removed"),
                 (["give", "mayor", "Eve"], 1, "nobody here is called \"Eve\"; name Grace"),
-                (["give", "mayor"], 64, "name an article and who is to have it"),
+                (["give", "mayor"], 64, "name an article and a recipient"),
             ] {
                 let said = try await Command.run(arguments, home: server.home)
                 #expect(said.status == status, "\(arguments): \(said)")
@@ -253,7 +253,8 @@ import Testing
             #expect(events.map(\.name) == [.snapshot, .lost])
             #expect(events.last == loss)
             #expect(result.status == 0)
-            #expect(result.errors.contains("the daemon went away; this command goes on"))
+            #expect(
+                result.errors.contains("lost the connection to the daemon; this command continues"))
         }
     }
 

@@ -54,7 +54,7 @@ import Testing
             let none = try await Command.run(["locks", "--desk", "nope"], home: server.home)
             #expect(none.status == 0 && none.output == "No article of the desk nope is held.\n")
             let nobody = try await Command.run(["who", "--desk", "nope"], home: server.home)
-            #expect(nobody.output == "Nobody edits an article of the desk nope.\n")
+            #expect(nobody.output == "Nobody is editing an article of the desk nope.\n")
             let command = Command(["watch", "--desk", "sports"], home: server.home)
             async let watched = command.result()
             for await _ in server.newsroom.subscriptions { break }

@@ -7,10 +7,10 @@ import Testing
     @Test func `a machine is added by its name, listed, and taken back`() async throws {
         try await TestServer.run { server async throws in
             let none = try await Command.run(["devices"], home: server.home)
-            #expect(none.output == "No other machine is yours; see `byline help devices`.\n")
+            #expect(none.output == "You have no linked machines; see `byline help devices`.\n")
             let added = try await Command.run(["devices", "--add", "host-2"], home: server.home)
             #expect(added.status == 0)
-            #expect(added.output.contains("yours once you run `byline devices --add` there, too"))
+            #expect(added.output.contains("yours once you also run `byline devices --add` there"))
             let listed = try await Command.run(["devices", "--json"], home: server.home)
             #expect(
                 try listed.decoded([Device].self)

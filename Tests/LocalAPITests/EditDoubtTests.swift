@@ -51,7 +51,7 @@ import Testing
             #expect(result.status == 7)
             let lines = result.errors.split(separator: "\n")
             #expect(lines.count <= 2, "\(result)")
-            #expect(lines.first?.hasPrefix("byline: budget is unverified, so somebody") == true)
+            #expect(lines.first?.hasPrefix("byline: budget is unverified, so someone") == true)
         }
     }
 

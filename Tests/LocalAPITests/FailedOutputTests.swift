@@ -35,7 +35,7 @@ import Testing
         try await TestServer.run { server async throws in
             let invited = try await Command(["invite"], home: server.home, output: try Self.full())
                 .result()
-            #expect(invited.errors.contains("make another with `byline invite`"), "\(invited)")
+            #expect(invited.errors.contains("create another with `byline invite`"), "\(invited)")
         }
         let home = TestServer.freshHome()
         defer { try? FileManager.default.removeItem(atPath: home) }

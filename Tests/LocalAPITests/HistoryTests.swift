@@ -23,8 +23,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("?at=yesterday", "400", "badRequest", "at is no RFC 3339 time"),
-        ("?since=", "400", "badRequest", "since is no RFC 3339 time"),
+        ("?at=yesterday", "400", "badRequest", "at is not an RFC 3339 time"),
+        ("?since=", "400", "badRequest", "since is not an RFC 3339 time"),
         ("?editr=Ada", "400", "badRequest", "article, at, desk, editor, evidence, since"),
         ("?desk", "400", "badRequest", "name=value"), ("?desk=%ff", "400", "badRequest", "UTF-8"),
         ("?desk=", "400", "badRequest", "the query's desk is empty"),
@@ -56,7 +56,7 @@ import Testing
                     2025-11-23 13:00  now    mayor    you     -
 
                     """)
-            #expect(all.errors.contains("older ones were left out"))
+            #expect(all.errors.contains("older entries were omitted"))
             let one = try await Command.run(["history", "mayor"], home: server.home)
             #expect(
                 one.output == """
@@ -89,8 +89,8 @@ import Testing
             #expect(nobody.status == 0)
             #expect(
                 nobody.output.contains(
-                    "Nobody had budget then, as far as this machine knows; your daemon's journal "
-                        + "begins on 2025-11-23 12:00"))
+                    "Nobody held budget at that time, as far as this machine knows; "
+                        + "your daemon's journal begins on 2025-11-23 12:00"))
             var asked = server.newsroom.queries.makeAsyncIterator()
             for article in ["mayor", "budget"] {
                 var query = HistoryQuery()
@@ -143,17 +143,19 @@ import Testing
 
     @Test(
         arguments: [
-            (["--at", "teatime"], 64, "--at \"teatime\" is no time"),
+            (["--at", "teatime"], 64, "--at \"teatime\" is not a valid time"),
             (["--at", "25:00"], 64, "yesterday 15:00"),
-            (["--at", "2025-02-30 15:00"], 64, "is no time"),
-            (["--at", "2999-01-01 15:00"], 64, "yet to come"),
-            (["--at", "2025-11-23"], 64, "is no time"),
-            (["--since", "7"], 64, "neither a length"), (["--since", "0d"], 64, "neither"),
-            (["--since", "7y"], 64, "neither"), (["--since", "2999-01-01"], 64, "yet to come"),
+            (["--at", "2025-02-30 15:00"], 64, "is not a valid time"),
+            (["--at", "2999-01-01 15:00"], 64, "is in the future"),
+            (["--at", "2025-11-23"], 64, "is not a valid time"),
+            (["--since", "7"], 64, "is not valid"), (["--since", "0d"], 64, "is not valid"),
+            (["--since", "7y"], 64, "is not valid"),
+            (["--since", "2999-01-01"], 64, "is in the future"),
             (["--since", "9999d"], 64, "ten years"),
             (["--desk", ""], 64, "the desk's name is empty"),
             (["--editor", " "], 64, "empty"), (["a\nb"], 64, "article id"),
-            (["--csv", "--json"], 64, "two formats"), (["--evidence"], 64, "--json"),
+            (["--csv", "--json"], 64, "--csv and --json cannot be combined"),
+            (["--evidence"], 64, "--json"),
             (["a", "b"], 64, "b"),
             (["--editor", "Eve"], 1, "nobody here is called \"Eve\""),
             (["--desk", "sport"], 1, "ask for one of politics"),

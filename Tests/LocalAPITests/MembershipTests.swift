@@ -10,7 +10,8 @@ import Testing
             let asked = try await Command.run(["remove", "Grace"], home: server.home)
             #expect(asked.status == 1 && asked.output.isEmpty)
             #expect(
-                asked.errors.contains("Grace on host-2 would be removed. Nothing changed; --yes"))
+                asked.errors.contains(
+                    "Grace on host-2 would be removed. Nothing changed; pass --yes"))
             #expect(server.newsroom.changes.withLock { $0.map(\.confirmed) } == [false])
             let removed = try await Command.run(
                 ["remove", "Grace", "--yes", "--reason", "stolen"], home: server.home)
@@ -24,7 +25,7 @@ import Testing
         try await TestServer.run { server async throws in
             let said = try await Command.run(["rekey", "Grace", "--yes"], home: server.home)
             #expect(said.status == 0, "\(said)")
-            #expect(said.output.hasPrefix("Grace on host-2 is rekeyd.\nThe code is good until"))
+            #expect(said.output.hasPrefix("Grace on host-2 is rekeyd.\nThe code is valid until"))
             #expect(said.output.hasSuffix(":\nabcd-efgh\n"))
         }
     }
@@ -40,7 +41,7 @@ import Testing
                 ["promote", "Grace", "--json"], home: server.home, input: terminal.user
             ).result()
             #expect(said.status == status, "\(said)")
-            #expect(said.errors.hasPrefix("Grace on host-2 would be promoted. Go on? [y/N] "))
+            #expect(said.errors.hasPrefix("Grace on host-2 would be promoted. Continue? [y/N] "))
             let members = server.newsroom.changes.withLock { $0.map(\.member) }
             #expect(members == (status == 0 ? ["Grace", "bb"] : ["Grace"]))
             guard status == 0 else { return }

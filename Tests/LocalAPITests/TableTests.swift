@@ -57,7 +57,7 @@ import Testing
                 #expect(done.status == 0 && done.output.hasPrefix(line), "\(done)")
                 #expect(done.output.split(separator: "\n").count == 2)
                 let nothing = try await Command.run(words, home: server.home)
-                #expect(nothing.status == 0 && nothing.output == "You hold no article.\n")
+                #expect(nothing.status == 0 && nothing.output == "You hold no articles.\n")
             }
             #expect(try await server.newsroom.lock(of: "mayor")?.holder.isSelf == false)
             for words in [["release"], ["release", "a", "--all"], ["give", "a", "b", "--all"]] {

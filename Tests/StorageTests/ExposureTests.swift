@@ -44,7 +44,7 @@ import Wire
 
     @Test func soIsOneThatOthersCanExchange() throws {
         try setMode(0o777, of: home.directory)
-        try expectRefusal(of: home.directory, saying: "exchange")
+        try expectRefusal(of: home.directory, saying: "replace its contents")
         let other = home.directory + "/other"
         try setMode(0o777, of: home.directory)
         #expect(throws: StorageError.self) {

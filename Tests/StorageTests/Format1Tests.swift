@@ -200,7 +200,7 @@ import Wire
                 return errors
             }
             for error in errors {
-                #expect("\(error)".contains("make room"), "\(kilobytes) kB")
+                #expect("\(error)".contains("free space"), "\(kilobytes) kB")
                 failures.insert("\(error)".contains("journal.sqlite") ? "journal" : "database")
             }
             #expect(try boot(roomy) == expected.0)

@@ -26,8 +26,9 @@ import Testing
     @Test(arguments: errors)
     func everyErrorNamesTheThingAndWhatToDoNext(_ error: StorageError) {
         let remedies = [
-            "run `", "name another", "move that file", "stop it", "make ", "put ", "restore it",
-            "check that disk", "name that newsroom", "install that", "close whatever", "start the",
+            "run `", "choose another", "choose one", "choose a home", "move that file", "stop it",
+            "free space", "make it writable", "restore it", "restore a matching", "check that disk",
+            "select that newsroom", "install that", "close whatever", "start the",
         ]
         #expect(error.description.contains("/h"))
         #expect(remedies.contains { error.description.contains($0) })
@@ -37,6 +38,6 @@ import Testing
         let first = StampID(lamport: LamportStamp(clamping: 9), member: MemberID(.zero))
         let error = StorageError.promiseBroken(
             try ArticleID("budget"), Term(clamping: 4), first: first)
-        #expect(error.description.contains("term 4 of budget is promised to \(first)"))
+        #expect(error.description.contains("term 4 of budget is already promised to \(first)"))
     }
 }

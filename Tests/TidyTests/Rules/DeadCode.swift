@@ -10,7 +10,7 @@ enum DeadCode {
         "InboundIn", "InboundOut", "OutboundIn", "OutboundOut", "channelActive", "channelInactive",
         "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
         "didTerminate", "errorCaught", "handlerAdded", "handlerRemoved", "produceMore",
-        "unownedExecutor", "userInboundEventTriggered", "validate", "superEncoder",
+        "unownedExecutor", "userInboundEventTriggered", "validate",
     ]
 
     /// What other packages import; its public declarations are used there.

@@ -1,5 +1,5 @@
-// What `--json` gives, as far as these tests look at it. Written here once more, on purpose: the
-// tests see the JSON as any other program does, not through the types that made it.
+// The parts of the `--json` output that these tests read. The types are deliberately declared
+// again, so that the tests decode the JSON as any other program would.
 
 struct Holder: Decodable, Equatable {
     let member: String
@@ -102,7 +102,7 @@ struct Status: Decodable {
     let port: Int
     let counters: [String: UInt64]
 
-    /// Everything that was dropped since the daemon started, whatever the reason.
+    /// The total of all drop counters since the daemon started.
     var drops: UInt64 {
         counters.reduce(0) { $1.key.lowercased().contains("drop") ? $0 + $1.value : $0 }
     }

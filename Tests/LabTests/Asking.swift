@@ -1,8 +1,8 @@
 import Foundation
 import TestSupport
 
-/// Questions to a daemon over its socket, as any program may ask them. Tests look again and again;
-/// to start `byline` for each look would take the machine from the daemons under test.
+/// Queries over the daemon's socket. Tests poll, and starting `byline` for each poll would take CPU
+/// time from the daemons under test.
 extension Host {
     func locks() throws -> [Lock] { try get("locks") }
 

@@ -1,13 +1,13 @@
 import Foundation
 import TestSupport
 
-/// A `byline` command that runs beside the test.
+/// A `byline` command that runs in the background.
 struct Background {
     private let process: Child
     private let output: URL
     private let errors: URL
 
-    /// Starts it on a host, and waits for nothing.
+    /// Starts the command on a host without waiting for it.
     init(_ host: Host, _ arguments: String...) throws {
         let name = "byline-\(UUID())"
         output = host.directory.appendingPathComponent("\(name).out")
@@ -17,16 +17,15 @@ struct Background {
             output: output, errors: errors)
     }
 
-    /// Whether it has not ended.
     var isRunning: Bool { process.isRunning }
 
-    /// What it said on standard error.
+    /// The standard error so far.
     var said: String { (try? Command.text(of: errors)) ?? "" }
 
-    /// What it said on standard output so far.
+    /// The standard output so far.
     var told: String { (try? Command.text(of: output)) ?? "" }
 
-    /// Waits until it ends; gives what it said.
+    /// Waits until the command exits, and returns its outcome.
     func end(within limit: Duration = .seconds(3)) async throws -> Outcome {
         try await eventually("byline ends (it said \(said))", within: limit) { !process.isRunning }
         let status: Int32
@@ -37,6 +36,5 @@ struct Background {
         return Outcome(status: status, output: try Command.text(of: output), errors: said)
     }
 
-    /// Sends it a signal.
     func send(_ signal: Int32) { process.send(signal) }
 }

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// A browser on a host, driven by WebDriver (W3C): Debian's chromium without a window.
+/// Debian's headless Chromium on a host, driven by W3C WebDriver.
 final class Browser {
     private let host: Host
     private let driver: Child
@@ -13,13 +13,13 @@ final class Browser {
         "--disable-background-networking", "--window-size=1280,900",
     ]
 
-    /// Why there is none on this machine; nil when there is one.
+    /// The reason that no browser is available, or nil if one is.
     static let problem =
         ["/usr/bin/chromium", "/usr/bin/chromedriver"]
             .allSatisfy(FileManager.default.isExecutableFile)
         ? nil : "Debian's chromium and chromium-driver are not installed"
 
-    /// Starts it with a profile of its own, on an empty page.
+    /// Starts the browser with a new profile, on an empty page.
     init(on host: Host) async throws {
         self.host = host
         let log = host.directory.appendingPathComponent("chromedriver.log")
@@ -34,22 +34,22 @@ final class Browser {
         session = try Self.ask(host, "POST", "/session", wish, for: Started.self).sessionId
     }
 
-    /// Ends it.
+    /// Quits the browser and its driver.
     func end() {
         _ = try? ask("DELETE", "", Nothing(), for: Ignored.self)
         driver.send(SIGTERM)
         driver.wait()
     }
 
-    // MARK: What a person does
+    // MARK: User input
 
-    /// Goes to an address.
+    /// Navigates to a URL.
     func open(_ url: String) throws {
         try ask("POST", "/url", ["url": url], for: Ignored.self)
     }
 
-    /// Goes on in a new window; the others stay in sight. A page opens it: one that the browser
-    /// opens takes a second of a core.
+    /// Switches to a new window, and leaves the others visible. The page opens the window, because
+    /// opening it through the browser takes a second of CPU time.
     func openWindow() async throws {
         let known = try windows()
         _ = try run("window.open('about:blank', '_blank', 'popup, noopener'); return ''")
@@ -62,24 +62,24 @@ final class Browser {
         }
     }
 
-    /// Ends the page's process at once, as when a machine runs out of memory.
+    /// Kills the page's process, as when a machine runs out of memory.
     func killTab() {
-        // The driver, too, hears of it only by its absence.
+        // The request fails, because the driver loses the page.
         _ = try? open("chrome://kill")
     }
 
-    /// Every window.
+    /// Returns the handles of all windows.
     func windows() throws -> [String] {
         try ask("GET", "/window/handles", Nothing(), for: [String].self)
     }
 
-    /// Goes on in this window.
+    /// Switches to a window.
     func show(_ window: String) throws {
         try ask("POST", "/window", ["handle": window], for: Ignored.self)
     }
 
-    /// Clicks what a selector finds; fails if it is not there in time, or cannot be clicked. A page
-    /// may be about to put it there, or to put another in its place.
+    /// Clicks the element that matches a selector. Retries until the timeout, because the page may
+    /// still be adding or replacing the element.
     func press(_ selector: String) async throws {
         try await eventually("\(selector) can be pressed", within: .seconds(5)) {
             try ask("POST", "/element/\(find(selector))/click", Nothing(), for: Ignored.self)
@@ -87,7 +87,7 @@ final class Browser {
         }
     }
 
-    /// Types into a field, once it is there.
+    /// Types into a field, once it exists.
     func type(_ text: String, into selector: String) async throws {
         let body = ["text": text]
         try await eventually("\(selector) takes text", within: .seconds(5)) {
@@ -96,14 +96,14 @@ final class Browser {
         }
     }
 
-    // MARK: What a person sees
+    // MARK: Page content
 
-    /// What is to be read in the first element that a selector finds; nothing where there is none.
+    /// Returns the text of the first matching element, or an empty string if there is none.
     func text(_ selector: String) throws -> String {
         try run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
     }
 
-    /// What is to be read in every element that a selector finds.
+    /// Returns the text of every matching element.
     func texts(_ selector: String) throws -> [String] {
         let script = """
             return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText)
@@ -112,7 +112,7 @@ final class Browser {
         return try ask("POST", "/execute/sync", query, for: [String].self)
     }
 
-    /// How many elements a selector finds.
+    /// Returns the number of matching elements.
     func count(_ selector: String) throws -> Int {
         let count = try run(
             "return String(document.querySelectorAll(arguments[0]).length)", selector)
@@ -129,12 +129,12 @@ final class Browser {
         get throws { try run("return location.href") }
     }
 
-    /// What the console says: errors, and violations of the Content-Security-Policy.
+    /// Returns the console's messages: errors, and violations of the Content-Security-Policy.
     func console() throws -> [String] {
         try ask("POST", "/se/log", ["type": "browser"], for: [Entry].self).map(\.message)
     }
 
-    /// What the page asked for since this was asked last.
+    /// Returns the URLs that the page has requested since the last call.
     func requests() throws -> [String] {
         let script = """
             const asked = performance.getEntriesByType("resource").map((one) => one.name);
@@ -145,7 +145,7 @@ final class Browser {
             "POST", "/execute/sync", Script(script: script, args: []), for: [String].self)
     }
 
-    /// What a script gives to the function that is its argument.
+    /// Runs an asynchronous script, and returns the value that it passes to its callback.
     func finish(_ script: String) throws -> [String] {
         try ask("POST", "/execute/async", Script(script: script, args: []), for: [String].self)
     }
@@ -173,7 +173,7 @@ final class Browser {
         _ host: Host, _ method: String, _ path: String, _ body: some Encodable,
         for type: Value.Type
     ) throws -> Value {
-        // A script may be longer than an argument.
+        // A script may exceed the size limit of a command-line argument.
         let file = host.directory.appendingPathComponent("asked-\(UUID()).json")
         try JSONEncoder().encode(body).write(to: file)
         defer { try? FileManager.default.removeItem(at: file) }

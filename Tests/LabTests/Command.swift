@@ -5,7 +5,7 @@ typealias Outcome = Command.Outcome
 
 /// Commands of `scripts/lab`.
 extension Command {
-    /// Then timeout(1) ends the command, and the status is 124.
+    /// After this time, timeout(1) terminates the command with status 124.
     private static let limitSeconds = 30
 
     /// The package's directory.
@@ -20,8 +20,7 @@ extension Command {
         ).outcome()
     }
 
-    /// Starts a command of the package's directory and leaves it running; what it says is appended
-    /// to the files.
+    /// Starts a command in the package's directory, and appends its output to the files.
     static func start(
         _ command: [String], lab name: String, output: URL, errors: URL
     ) throws -> Child {

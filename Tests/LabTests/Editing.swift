@@ -1,14 +1,14 @@
 import Foundation
 import TestSupport
 
-/// A running `byline edit`, whose command says "begun" and its token, and goes on until it is told
-/// to end.
+/// A running `byline edit`, whose command prints "begun" and its token, and runs until it is
+/// signalled.
 struct Editing {
     private let process: Child
     private let output: URL
     private let errors: URL
 
-    /// Starts it on a host, and waits for nothing; the command may be deaf to SIGTERM.
+    /// Starts it on a host without waiting. The command optionally ignores SIGTERM.
     init(
         _ host: Host, _ article: String, _ options: String..., ignoringTERM isDeaf: Bool = false
     ) throws {
@@ -23,7 +23,7 @@ struct Editing {
             lab: host.lab.name, output: output, errors: errors)
     }
 
-    /// Waits until the command runs; gives its token.
+    /// Waits until the command runs, and returns its token.
     @discardableResult
     func begun(within limit: Duration = .seconds(3)) async throws -> Int {
         try await eventually("the command runs", within: limit) {
@@ -32,13 +32,12 @@ struct Editing {
         }
     }
 
-    /// Whether it has not ended.
     var isRunning: Bool { process.isRunning }
 
-    /// What `byline edit` said on standard error.
+    /// The standard error of `byline edit` so far.
     var said: String { (try? Command.text(of: errors)) ?? "" }
 
-    /// Waits until it ends by itself or after a signal.
+    /// Waits until `byline edit` exits.
     func end(within limit: Duration = .seconds(3)) async throws -> Child.Ending {
         try await eventually("byline edit ends", within: limit) { !process.isRunning }
         return process.wait()

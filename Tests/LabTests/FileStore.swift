@@ -1,12 +1,12 @@
 import Foundation
 import TestSupport
 
-/// A small CMS, as the documentation shows it (Fencing.md): a directory that keeps with each
-/// article the highest token that it was saved with and its claim, and refuses lower ones.
+/// The minimal CMS of Fencing.md: a directory that records each article's highest token and its
+/// claim, and rejects lower tokens.
 struct FileStore {
     private let directory: URL
 
-    /// `save ARTICLE TOKEN CLAIM TEXT`. Claims on two sides of a partition may bear one number.
+    /// `save ARTICLE TOKEN CLAIM TEXT`. Claims on two sides of a partition may have the same token.
     private static let save = """
         set -euo pipefail
         cd "$STORE"
@@ -19,18 +19,18 @@ struct FileStore {
         echo "$4" > "$1.new"; sync "$1.new"; mv "$1.new" "$1"
         """
 
-    /// An empty store, which all hosts of the lab reach whatever their network does.
+    /// Creates an empty store, which all hosts can reach regardless of the network.
     init(in lab: Lab) throws {
         directory = lab[1].directory.deletingLastPathComponent().appendingPathComponent("store")
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
     }
 
-    /// Saves from a host without asking anyone.
+    /// Saves from a host without running `byline check`.
     func save(_ article: String, _ lock: Lock, _ text: String, from host: Host) throws -> Outcome {
         try run("", article, lock, text, host)
     }
 
-    /// Saves from a host if its daemon vouches for the token.
+    /// Saves from a host if `byline check` accepts the token.
     func checkAndSave(
         _ article: String, _ lock: Lock, _ text: String, from host: Host
     ) throws -> Outcome {
@@ -46,7 +46,7 @@ struct FileStore {
             article, "\(lock.token)", lock.claim, text)
     }
 
-    /// What was last saved.
+    /// Returns the last saved text.
     func text(_ article: String) throws -> String {
         try Command.text(of: directory.appendingPathComponent(article))
             .trimmingCharacters(in: .whitespacesAndNewlines)

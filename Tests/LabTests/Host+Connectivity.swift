@@ -13,18 +13,18 @@ struct SaveCheck {
     let status: Int32
     let answer: Answer
 
-    /// Such as "0 alone".
+    /// The exit status and connectivity, such as "0 alone".
     var summary: String { "\(status) \(answer.connectivity)" }
 }
 
-// Who may save.
+// Save checks and connectivity.
 extension Host {
     func checkSave(_ article: String, _ options: String...) throws -> SaveCheck {
         let outcome = try run(["byline", "check", article, "--json"] + options)
         return SaveCheck(status: outcome.status, answer: try outcome.decoded())
     }
 
-    /// Waits until `check` gives this exit status and connectivity, and prints how long that took.
+    /// Waits until `check` reports this exit status and connectivity, and prints the time taken.
     func awaitCheck(
         _ article: String, _ summary: String, within limit: Duration = .seconds(10),
         line: Int = #line, file: String = #fileID
@@ -38,7 +38,7 @@ extension Host {
         print("\(file):\(line): \(summary) after \(ContinuousClock.now - start)")
     }
 
-    /// Watches that `check` exits with this status all the time.
+    /// Verifies that `check` keeps exiting with this status for the whole period.
     func expectCheck(
         _ article: String, toKeep status: Int32, for span: Duration, line: Int = #line,
         file: String = #fileID
@@ -57,7 +57,7 @@ extension Host {
         }
     }
 
-    /// Switches the machine off in order, so that its kernel forgets its neighbours.
+    /// Shuts the machine down cleanly, so that its kernel forgets its neighbours.
     func shutDown() async throws {
         try await stop()
         try lab.unplug(number)
@@ -68,7 +68,7 @@ extension Host {
         try await start()
     }
 
-    /// The machine stops, and its network with it, without any announcement.
+    /// Suspends the daemon and unplugs the host without notifying its peers.
     func vanish() throws {
         suspend()
         try lab.unplug(number)

@@ -16,7 +16,7 @@ final class Host: CustomStringConvertible {
     var address: String { "10.77.0.\(number)" }
     /// The lab's directory of this host.
     var directory: URL { home.deletingLastPathComponent() }
-    /// What the host's daemons wrote.
+    /// The log file of the host's daemons.
     var log: URL { directory.appendingPathComponent("bylined.log") }
 
     init(_ number: Int, of lab: Lab) throws {
@@ -31,7 +31,7 @@ final class Host: CustomStringConvertible {
         try run(command)
     }
 
-    /// The same, for a command in an array.
+    /// Runs a command, given as an array, on this host.
     func run(_ command: [String]) throws -> Outcome {
         try Command.lab(lab.name, ["exec", "\(number)"] + command)
     }
@@ -52,7 +52,7 @@ final class Host: CustomStringConvertible {
     }
 }
 
-// The daemon's life.
+// The daemon's lifecycle.
 extension Host {
     /// Starts the daemon and doesn't wait for it.
     func launch(_ options: String...) throws {
@@ -68,7 +68,7 @@ extension Host {
         }
     }
 
-    /// The same, for options in an array.
+    /// Starts the daemon with an array of options, and doesn't wait for it.
     func launch(_ options: [String]) throws {
         precondition(daemon?.isRunning != true, "\(self) runs a daemon already")
         daemon = try Command.start(
@@ -76,12 +76,12 @@ extension Host {
             lab: lab.name, output: log, errors: log)
     }
 
-    /// Starts a daemon that should not stay: waits until it has ended by itself.
+    /// Starts a daemon that is expected to fail, and waits until it exits.
     func startInVain(_ options: String...) async throws -> Outcome {
         try await startInVain(options)
     }
 
-    /// The same, for options in an array.
+    /// Starts a daemon that is expected to fail, with an array of options.
     func startInVain(_ options: [String]) async throws -> Outcome {
         let file = directory.appendingPathComponent("vain-\(UUID()).log")
         let process = try Command.start(
@@ -96,20 +96,20 @@ extension Host {
         return Outcome(status: status, output: "", errors: try Command.text(of: file))
     }
 
-    /// `kill -9`: as a crash, with no goodbye.
+    /// Kills the daemon with SIGKILL to simulate a crash.
     func crash() {
         daemon?.send(SIGKILL)
         daemon?.wait()
         daemon = nil
     }
 
-    /// Stops the daemon where it is, as when its machine is suspended.
+    /// Pauses the daemon, as when its machine is suspended.
     func suspend() { daemon?.send(SIGSTOP) }
 
-    /// Lets it go on.
+    /// Resumes a paused daemon.
     func resume() { daemon?.send(SIGCONT) }
 
-    /// SIGTERM: the daemon says goodbye, and ends with 0.
+    /// Stops the daemon with SIGTERM, and expects exit status 0.
     func stop(line: Int = #line, file: String = #fileID) async throws {
         guard let process = daemon else { return }
         process.send(SIGTERM)
@@ -123,11 +123,11 @@ extension Host {
     /// The daemon's process id.
     var pid: Int32? { daemon?.pid }
 
-    /// False when a daemon that the test had started ended without being told to.
+    /// False if a daemon that the test started has exited unexpectedly.
     var isUnharmed: Bool { daemon?.isRunning ?? true }
 }
 
-// What an editor does.
+// An editor's commands.
 extension Host {
     func claim(_ article: String, _ options: String...) throws -> LockAnswer {
         try ask(["claim", article, "--json"] + options)
@@ -149,12 +149,12 @@ extension Host {
         ).status
     }
 
-    /// What it lost and nobody has seen, which now somebody has.
+    /// Returns the unseen notices, and marks them as seen unless `--keep` is passed.
     func notices(_ options: String...) throws -> [Event] {
         try ask(["notices", "--json"] + options)
     }
 
-    /// The editors who vote, by name (policy `quorum`).
+    /// Returns the names of the voters (policy `quorum`).
     func voters() throws -> [String] {
         let members: [Voter] = try ask(["members", "--json"])
         return members.filter { $0.votes == true }.map(\.editor).sorted()

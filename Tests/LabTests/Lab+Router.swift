@@ -29,7 +29,8 @@ extension Lab {
     /// Moves it back.
     func carryToOffice(_ host: Int) throws { try run("move", "\(host)", "office") }
 
-    /// Drops all that a host sends to the other hosts. It still hears them, and reaches the router.
+    /// Drops every packet from a host to the other hosts. It still receives theirs, and reaches the
+    /// router.
     func mute(_ host: Int) throws {
         for other in hosts where other.number != host {
             try run("block", "\(host)", "\(other.number)")

@@ -4,15 +4,15 @@ import Testing
 
 /// A LAN of hosts, as `scripts/lab` builds it.
 final class Lab {
-    /// This run's own name, so that two runs on one machine don't meet.
+    /// A name unique to this run, so that concurrent runs on one machine don't interfere.
     let name = ProcessInfo.processInfo.environment["LAB_NAME"] ?? "t\(getpid())"
     private(set) var hosts: [Host] = []
 
-    /// Whether this machine lets us build one.
+    /// Whether this machine can run a lab.
     static let isAvailable = (try? Command.lab("check", ["check"]).status) == 0
 
-    /// Builds a lab, hands it to `body`, and takes it down again whatever happens. A daemon that
-    /// ended without being told to is a failure; a failure shows the daemons' logs.
+    /// Builds a lab, runs `body`, and always takes the lab down. A daemon that exits unexpectedly
+    /// fails the test. A failure prints the daemons' logs.
     static func with(
         hosts count: Int, avahi: String = "none", _ body: (Lab) async throws -> Void
     ) async throws {
@@ -45,8 +45,8 @@ final class Lab {
         }
     }
 
-    /// A newsroom that sees each other, and one more member, Mallory, whose machine somebody else
-    /// controls: its daemon has stopped, and the rogue has its key. The lab's hosts are the honest.
+    /// Builds a connected newsroom with an extra member, Mallory, whose machine is compromised: its
+    /// daemon is stopped, and the rogue has its key. `hosts` contains only the honest members.
     static func withRogue(
         among editors: [String], policy: String = "advisory",
         _ body: (Lab, Host) async throws -> Void
@@ -84,7 +84,7 @@ extension Lab {
     /// Cuts the link between two hosts.
     func cut(_ one: Int, _ other: Int) throws { try run("pair-block", "\(one)", "\(other)") }
 
-    /// Lets each group of hosts talk only within itself.
+    /// Partitions the network into these groups of hosts.
     func partition(_ parts: [Int]...) throws {
         for (place, part) in parts.enumerated() {
             for other in parts.dropFirst(place + 1).joined() {
@@ -93,7 +93,7 @@ extension Lab {
         }
     }
 
-    /// Mends all cut links.
+    /// Restores all cut links.
     func heal() throws { try run("heal") }
 
     func unplug(_ host: Int) throws { try run("cable", "\(host)", "down") }
@@ -103,7 +103,7 @@ extension Lab {
 
 // The newsroom.
 extension Lab {
-    /// The first editor founds a newsroom, the others join; no daemon runs afterwards.
+    /// Creates a newsroom as the first editor, and joins the others. No daemon runs afterwards.
     ///
     /// - Returns: the newsroom's recovery code.
     @discardableResult
@@ -115,7 +115,7 @@ extension Lab {
         try await founder.start()
         for (host, editor) in zip(hosts.dropFirst(), editors.dropFirst()) {
             let code = try founder.succeed("invite").lastWord
-            // Without a wait for mDNS.
+            // `--peer` avoids waiting for mDNS.
             try host.succeed("join", code, "--name", editor, "--peer", "\(founder.address):7947")
         }
         try await founder.stop()
@@ -132,7 +132,7 @@ extension Lab {
         try await agree(within: limit)
     }
 
-    /// Waits until all hosts know that all of them vote (policy `quorum`).
+    /// Waits until every host lists all hosts as voters (policy `quorum`).
     func vote(within limit: Duration = .seconds(10)) async throws {
         try await eventually("all \(hosts.count) vote", within: limit) {
             try hosts.allSatisfy { try $0.voters().count == hosts.count }
@@ -146,7 +146,7 @@ extension Lab {
         }
     }
 
-    /// Waits until all hosts show the same lock, and gives it.
+    /// Waits until all hosts show the same lock, and returns it.
     func agreeOnLock(of article: String, within limit: Duration) async throws -> Lock {
         try await eventually("all agree on who holds \(article)", within: limit) { () -> Lock? in
             let locks = try hosts.compactMap { try $0.lock(article) }
@@ -156,7 +156,7 @@ extension Lab {
     }
 }
 
-/// What `byline init --json` gives.
+/// The output of `byline init --json`.
 struct Founded: Decodable {
     let recovery: String
 }

@@ -15,10 +15,10 @@ extension LabSuite {
             let meta: Meta
         }
 
-        /// An action with whatever payload.
+        /// An action with any payload.
         private struct Typed: Decodable { let type: String }
 
-        /// What a program that asks now is told, in its order.
+        /// Returns the actions that the host's API lists, in order.
         private func known<Told: Decodable>(
             to host: Host, _ query: String = "", as _: Told.Type = Action.self
         ) throws -> [Told] {
@@ -28,7 +28,7 @@ extension LabSuite {
             ).decoded()
         }
 
-        @Test("all are told each action once and in order, whoever was away and whoever comes late")
+        @Test("each action is delivered once and in order, also to offline and late members")
         func delivery() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let watch = try await lab[2].watch()
@@ -58,7 +58,7 @@ extension LabSuite {
         }
 
         @Test(
-            "after a cut, what was told on both sides is in one order for all",
+            "after a partition, all members have both sides' actions in the same order",
             .enabled(
                 if: FileManager.default.isExecutableFile(atPath: "/usr/bin/node"),
                 "needs Debian's nodejs"))
@@ -90,7 +90,7 @@ extension LabSuite {
             }
         }
 
-        /// A program that keeps a converging store, and writes what it has after each change.
+        /// Starts a program with a converging store, which prints its state after each change.
         private func read(on host: Host) throws -> (process: Child, file: URL) {
             let code = try host.succeed("board", "--print").lastWord.split(separator: "=")[1]
             let file = host.directory.appendingPathComponent("story.txt")
@@ -102,10 +102,10 @@ extension LabSuite {
             return (process, file)
         }
 
-        @Test("the longest payload reaches all, and what is over a cap is refused by its name")
+        @Test("the largest payload is delivered, and an error names the limit that was exceeded")
         func caps() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
-                // `{"payload":"..."}` is what counts.
+                // The limit applies to the whole of `{"payload":"..."}`.
                 let longest = "\"" + String(repeating: "x", count: 16_384 - 14) + "\""
                 try lab[1].succeed("emit", "cms/text", longest)
                 try await eventually("Grace has it", within: .seconds(5)) {

@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Activity {
-        @Test("who views an article is seen by the others, while the command runs")
+        @Test("colleagues see who is viewing an article while the command runs")
         func viewing() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let output = lab[1].directory.appendingPathComponent("view.out")
@@ -29,7 +29,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder whose program says that nobody is there is idle, and not asked for")
+        @Test("a holder whose session reports idle can be taken over without confirmation")
         func idle() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let stream = lab[1].directory.appendingPathComponent("session.out")

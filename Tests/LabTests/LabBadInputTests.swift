@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct BadInput {
-        @Test("an article id of 0 or 257 bytes, with a newline, or not UTF-8 is wrong usage")
+        @Test("an article id of 0 or 257 bytes, with a newline, or not UTF-8 is a usage error")
         func articleIDs() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
                 let before = try lab[1].status().stateDigest
@@ -29,7 +29,7 @@ extension LabSuite {
         @Test("a home that is not writable, or too long for a socket, is a clear error")
         func badHome() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
-                // Root writes through permission bits, but not onto a read-only file system.
+                // Root ignores permission bits, but cannot write to a read-only file system.
                 let readOnly = lab[1].directory.appendingPathComponent("read-only").path
                 #expect(try lab[1].run("mkdir", readOnly).status == 0)
                 #expect(
@@ -50,7 +50,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a home open to other users is refused, until the error's command was run")
+        @Test("a home open to other users is refused until the suggested command is run")
         func looseHome() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
                 try await lab[1].stop()
@@ -68,11 +68,11 @@ extension LabSuite {
             }
         }
 
-        @Test("an editor's daemon keeps its memory to itself, and still answers root")
+        @Test("other processes of the user cannot read the daemon's memory; root can query it")
         func memory() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let (host, user) = (lab[1], "4711")
-                // The host's own, and open to all its users.
+                // /run is private to this host, and all its users can access it.
                 let home = "/run/editor"
                 #expect(try host.run("install", "-d", "-o", user, "-m", "700", home).status == 0)
                 let asEditor = ["setpriv", "--reuid", user, "--regid", user, "--clear-groups"]
@@ -85,7 +85,7 @@ extension LabSuite {
                 try await eventually("it answers", within: .seconds(5)) {
                     try host.byline("status", "--home", home).status == 0
                 }
-                // The files of a process that nobody may look into are root's (proc(5)).
+                // The /proc files of a non-dumpable process belong to root (proc(5)).
                 let owner = try host.run("stat", "-c", "%u", "/proc/\(daemon.pid)/mem")
                 #expect(owner.output == "0\n", "\(owner)")
             }
@@ -103,7 +103,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a damaged database is refused and left as it is", arguments: Damage.allCases)
+        @Test("a damaged database is refused and left unchanged", arguments: Damage.allCases)
         func damagedDatabase(_ damage: Damage) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("kept").outcome == "held")

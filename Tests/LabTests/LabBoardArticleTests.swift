@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite.BoardPage {
-    @Test("a free article is found with its history, in which a release says what was saved")
+    @Test("a search finds a free article, and its history shows the saved revision")
     func finding() async throws {
         try await withBoard { lab, browser, _ in
             #expect(try lab[1].claim("budget").outcome == "held")
@@ -50,7 +50,7 @@ extension LabSuite.BoardPage {
         }
     }
 
-    @Test("what happens is shown without a request, and nobody who only looks on is at work")
+    @Test("the board shows events without sending any request")
     func silence() async throws {
         try await withBoard { lab, browser, _ in
             _ = try browser.requests()
@@ -68,7 +68,7 @@ extension LabSuite.BoardPage {
     }
 }
 
-/// What axe-core finds wrong with a page for people who do not see it, or use no mouse.
+/// Accessibility checks with axe-core.
 enum Accessibility {
     private static let library: URL? = {
         let packages = URL(fileURLWithPath: ".build/python/lib")
@@ -77,7 +77,7 @@ enum Accessibility {
             .first { $0.lastPathComponent == "axe.min.js" }
     }()
 
-    /// Gives what is serious or worse; nothing where PyPI's axe-core-python is not there.
+    /// Returns the serious and critical violations, or none if axe-core-python is not installed.
     static func complaints(of browser: Browser) throws -> [String] {
         guard let library else { return [] }
         return try browser.finish(

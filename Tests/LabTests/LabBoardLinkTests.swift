@@ -36,9 +36,7 @@ extension LabSuite {
             let token: String
         }
 
-        @Test(
-            "a link lets one browser in, once; what it claims all see; a restart changes nothing"
-        )
+        @Test("a link works once, and its token can claim and survives a restart")
         func link() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let url = try lab[1].succeed("board", "--print").lastWord
@@ -90,7 +88,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a board that finds its port taken is told of, and the newsroom goes on without it")
+        @Test("if the board's port is in use, the daemon warns and runs without the board")
         func taken() async throws {
             try await Lab.with(hosts: 1) { lab in
                 try await lab.found(["Ada"])
@@ -119,7 +117,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the board is where it was named, nowhere else, and nowhere when that was named")
+        @Test("the board listens only on the configured loopback port, or not at all")
         func ports() async throws {
             try await Lab.with(hosts: 1) { lab in
                 try await lab.found(["Ada"])

@@ -42,7 +42,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the board works while IPv6 is disabled, and has [::1] when IPv6 comes back")
+        @Test("the board works without IPv6, and listens on [::1] once IPv6 is enabled")
         func withoutIPv6() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let host = lab[1]

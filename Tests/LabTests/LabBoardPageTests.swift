@@ -14,7 +14,7 @@ extension LabSuite {
             try await browser.press("\(row(article)) [data-verb=\(verb)]")
         }
 
-        /// Two editors, of whom the first looks at the board.
+        /// Runs `body` with two editors, the first of whom has the board open.
         func withBoard(
             _ body: (_ lab: Lab, _ browser: Browser, _ link: String) async throws -> Void
         ) async throws {
@@ -30,7 +30,7 @@ extension LabSuite {
             }
         }
 
-        @Test("it shows who claims what, claims, and tells first what was lost, until that is seen")
+        @Test("the board shows and makes claims, and lists a lost lock first until it is seen")
         func losing() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try !browser.address.contains("code"), "the code left the address")
@@ -70,7 +70,7 @@ extension LabSuite {
             }
         }
 
-        @Test("questions are asked and answered there")
+        @Test("the board sends and answers requests for articles")
         func asking() async throws {
             try await withBoard { lab, browser, _ in
                 let watch = try await lab[2].watch()
@@ -113,7 +113,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who takes over from somebody at work is asked; a refusal stands where it was tried")
+        @Test("a take-over asks for confirmation, and a refused claim is shown in the form")
         func taking() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[2].claim("story").outcome == "held")
@@ -143,7 +143,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a machine that is cut off says so on top, and what it holds is in doubt")
+        @Test("a cut-off machine shows a warning, and its locks as unverified")
         func cutOff() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[1].claim("story").outcome == "held")
@@ -164,7 +164,7 @@ extension LabSuite {
             }
         }
 
-        @Test("ten windows that are looked at share one stream, and each can do what it likes")
+        @Test("ten visible windows share one event stream, and each can claim")
         func windows() async throws {
             try await withBoard { lab, browser, _ in
                 for number in 2...10 {
@@ -194,7 +194,7 @@ extension LabSuite {
             }
         }
 
-        @Test("it outlives a restart of the daemon, and then tells what was missed")
+        @Test("the board reconnects after a daemon restart, and lists the missed changes")
         func restart() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[1].claim("story").outcome == "held")
@@ -236,7 +236,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a link opens it once")
+        @Test("a link opens the board only once")
         func letIn() async throws {
             try await withBoard { _, browser, link in
                 try await browser.openWindow()

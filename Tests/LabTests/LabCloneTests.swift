@@ -4,12 +4,12 @@ import Testing
 
 extension LabSuite {
     @Suite struct Clones {
-        @Test("a copied home harms no colleague, and everybody is told how to end it")
+        @Test("a copied home does not affect colleagues, and every machine shows a warning")
         func copiedHome() async throws {
             try await Lab.with(hosts: 4) { lab in
                 let people = Array(lab.hosts.prefix(3))
                 try await lab.found(["Ada", "Grace", "Linus"])
-                // As when a disk was copied last week: nothing of today is on it.
+                // An old copy of the disk, which has none of the later changes.
                 try lab[4].copyHome(of: lab[2])
                 for host in people { try await host.start() }
                 try await eventually("they see each other", within: .seconds(10)) {
@@ -61,8 +61,7 @@ extension LabSuite {
             }
         }
 
-        @Test(
-            "whose home was copied goes on under a fresh key, and whoever has the old one does not")
+        @Test("after a rekey, the editor continues with a new key and the old key is refused")
         func freshKey() async throws {
             try await Lab.with(hosts: 4) { lab in
                 try await lab.found(["Ada", "Grace"])

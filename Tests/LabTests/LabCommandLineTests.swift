@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct CommandLine {
-        @Test("without a daemon every question ends with 5 and says how to start one")
+        @Test("without a daemon, commands exit with 5 and explain how to start one")
         func noDaemon() async throws {
             try await Lab.with(hosts: 1) { lab in
                 for question in [["who"], ["locks"], ["status"], ["claim", "a"], ["watch"]] {
@@ -15,7 +15,7 @@ extension LabSuite {
             }
         }
 
-        @Test("wrong usage ends with 64")
+        @Test("a usage error exits with 64")
         func wrongUsage() async throws {
             try await Lab.with(hosts: 1) { lab in
                 for wrong in [["--no-such-flag"], ["claim"], ["no-such-command"], ["join"]] {
@@ -27,7 +27,7 @@ extension LabSuite {
             }
         }
 
-        @Test("exit codes tell what became of a claim, a release and a take-over")
+        @Test("exit codes report the outcome of a claim and a release")
         func exitCodes() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let first = try lab[1].succeed("claim", "a", "--json").decoded(as: LockAnswer.self)
@@ -60,7 +60,7 @@ extension LabSuite {
             #expect(answer.lock?.holder.editor == holder)
         }
 
-        @Test("init, invite, join and members work as the README says")
+        @Test("init, invite, join and members work as documented")
         func founding() async throws {
             try await Lab.with(hosts: 2) { lab in
                 #expect(

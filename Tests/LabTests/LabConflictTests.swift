@@ -3,9 +3,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Conflict {
-        @Test(
-            "of claims on two sides of a cut the newsroom keeps one, and tells the loser once"
-        )
+        @Test("one of two claims across a partition wins, and the loser is notified once")
         func majorityKeepsItsHolder() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
@@ -19,9 +17,7 @@ extension LabSuite {
             }
         }
 
-        @Test(
-            "of claims on hosts that see nobody one stands after healing, and losers are told once"
-        )
+        @Test("one of three isolated hosts' claims wins, and each loser is notified once")
         func nobodySettled() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
@@ -49,7 +45,8 @@ extension LabSuite {
                 let loss = try await eventually("\(host) is told", within: .seconds(2)) {
                     try watch.events("lost", article).first
                 }
-                // Of three, one may have met another loser first: it names who went before it.
+                // With three claimants, a loser may first meet the other loser, and name it as the
+                // winner.
                 #expect(
                     claimants.count > 2
                         ? loss.by?.isSelf == false : loss.by?.editor == lock.holder.editor)
@@ -65,7 +62,7 @@ extension LabSuite {
             #expect(still.holder.member == lock.holder.member)
         }
 
-        @Test("taking over is told to the one who loses, with who has it")
+        @Test("a take-over notifies the previous holder and names the new one")
         func takeOver() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let first = try lab[1].claim("obituary")

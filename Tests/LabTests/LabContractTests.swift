@@ -3,11 +3,11 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// The API's description, which Schemathesis holds against a running daemon.
+    /// Schemathesis tests a running daemon against openapi.yaml.
     @Suite struct Contract {
         private static let schemathesis = ".build/python/bin/schemathesis"
 
-        /// For a token that the daemon has not heard of, 503 is the documented answer.
+        /// For a token that the daemon has not seen, 503 is the documented response.
         private static let configuration = """
             [[operations]]
             include-path = "/v1/locks/{article}/check"
@@ -15,14 +15,15 @@ extension LabSuite {
             """
 
         @Test(
-            "what openapi.yaml allows is taken, what it forbids is refused, all answers are known",
+            "the daemon's validation and responses conform to openapi.yaml",
             .enabled(
                 if: FileManager.default.fileExists(atPath: schemathesis),
                 "needs PyPI's schemathesis, which scripts/test installs"))
         func described() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
-                // Streams never end, a page cannot ask for links, and nobody makes up a code.
+                // Excluded: streams never end, a page cannot request links, and a recovery code
+                // cannot be generated.
                 let left = [
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/members/recover",
                 ]
@@ -34,7 +35,7 @@ extension LabSuite {
                 let search = try Command.start(
                     [
                         "scripts/lab", "exec", "1",
-                        // It leaves what it found where it runs.
+                        // Schemathesis writes its findings to the working directory.
                         "env", "--chdir", lab[1].directory.path, "\(root)/\(Self.schemathesis)",
                         "run", "\(root)/Sources/LocalAPI/openapi.yaml", "--url",
                         "http://127.0.0.1:7948", "--header", "Authorization: Bearer \(token)",

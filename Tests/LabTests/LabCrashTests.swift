@@ -3,11 +3,10 @@ import Testing
 
 extension LabSuite {
     @Suite struct Crash {
-        /// The grace time of 15 s after a member is gone, which takes up to 5 s, and some room.
+        /// Up to 5 s until a member is gone, the grace period of 15 s, and a margin.
         private static let orphaned = Duration.seconds(22)
 
-        @Test(
-            "a crashed holder's lock is orphaned after the grace time, and then anyone's to claim")
+        @Test("a crashed holder's lock is orphaned after the grace period, and can be claimed")
         func orphan() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try await adaClaims(lab)
@@ -30,7 +29,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder that is back within the grace time holds its lock again")
+        @Test("a holder that returns within the grace period keeps its lock")
         func backInTime() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let lock = try await adaClaims(lab)
@@ -50,7 +49,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder that is back after another claimed learns once that it lost")
+        @Test("a holder that returns after another member's claim is notified of the loss once")
         func backTooLate() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try await adaClaims(lab)
@@ -84,7 +83,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a daemon that is told to stop says goodbye, and its locks survive it")
+        @Test("a daemon that stops cleanly notifies its peers, and keeps its locks")
         func gracefulStop() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let lock = try await adaClaims(lab)

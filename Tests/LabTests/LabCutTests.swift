@@ -3,9 +3,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Cut {
-        @Test(
-            "a host whose cable is pulled is cut off, gone for the others, and catches up"
-        )
+        @Test("an unplugged host is cut off, appears gone to the others, and later catches up")
         func cable() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 #expect(try lab[1].claim("mine").outcome == "held")

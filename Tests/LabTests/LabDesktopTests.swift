@@ -24,7 +24,7 @@ extension LabSuite {
             }
         }
 
-        /// - Parameter all: how each notification of the article begins.
+        /// - Parameter all: the prefix of each expected notification about the article.
         private func shown(_ bus: SessionBus, _ all: [String]) async throws {
             try await eventually("the desktop shows \(all)", within: .seconds(5)) {
                 let isShown =
@@ -39,7 +39,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a loss is shown on the desktop of whoever lost, and not where none is wanted")
+        @Test("a lost lock is shown on the loser's desktop, unless --no-notify is set")
         func losing() async throws {
             try await desktops("--no-notify") { lab, ada, grace in
                 #expect(try lab[2].take(Self.article).outcome == "held")
@@ -54,7 +54,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who is asked, answered or given an article is shown that")
+        @Test("a request, an answer and a hand-over each show a desktop notification")
         func asking() async throws {
             try await desktops { lab, ada, grace in
                 try lab[2].succeed("ask", Self.article, "only a comma", "--within", "10m")
@@ -74,7 +74,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who waited and gets an article that nobody left to it is shown that, too")
+        @Test("a waiting editor is notified on getting a crashed holder's article")
         func turn() async throws {
             try await desktops { lab, _, grace in
                 let waiting = try Background(lab[2], "claim", Self.article, "--wait", "60s")

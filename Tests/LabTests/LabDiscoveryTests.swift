@@ -3,9 +3,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Discovery {
-        @Test(
-            "three hosts, two with avahi-daemon, see each other within 3 s, and a claim too"
-        )
+        @Test("three hosts, two with avahi-daemon, meet within 3 s and share a claim")
         func threeHostsMeet() async throws {
             try await Lab.with(hosts: 3, avahi: "1,2") { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
@@ -30,7 +28,7 @@ extension LabSuite {
             }
         }
 
-        /// What mDNS tells a stranger: three machines and their ports, no person and no article.
+        /// Verifies that mDNS reveals the three machines, but no person or article.
         private func expectAnonymousServices(_ lab: Lab) async throws {
             let addresses = lab.hosts.map(\.address)
             let seen = try await eventually("avahi-browse shows all three", within: .seconds(5)) {
@@ -46,7 +44,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an avahi-daemon that dies and comes back announces the daemon again")
+        @Test("a restarted avahi-daemon announces the daemon again")
         func avahiRestarts() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"], avahi: "all") { lab in
                 try lab.run("avahi", "2", "kill")
@@ -61,7 +59,7 @@ extension LabSuite {
             }
         }
 
-        @Test("where no multicast passes, --peer is enough")
+        @Test("--peer connects daemons when multicast is blocked")
         func peerOption() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])

@@ -3,11 +3,11 @@ import Testing
 
 extension LabSuite {
     @Suite struct Fencing {
-        /// Gone after 5 s, then the grace time of 15 s, and some room.
+        /// Up to 5 s until a member is gone, the grace period of 15 s, and a margin.
         private static let orphaned = Duration.seconds(22)
 
         @Test(
-            "a guarded store never loses a newer text to a stale holder, nor to a cut-off one",
+            "a fenced store never loses a newer text to a stale or cut-off holder",
             arguments: ["advisory", "quorum"])
         func fileStore(policy: String) async throws {
             let editors = ["Ada", "Grace", "Linus"]
@@ -38,7 +38,7 @@ extension LabSuite {
                 let grace = try #require(try lab[2].claim("story").lock)
                 #expect(grace.token > ada.token)
                 #expect(try store.checkAndSave("story", grace, "three", from: lab[2]).status == 0)
-                // Whoever does not ask is stopped by the store itself.
+                // The store itself rejects a writer that skips `byline check`.
                 let rude = try store.save("story", ada, "four", from: lab[1])
                 #expect(rude.status == 1 && rude.errors.contains("stale"), "\(rude)")
                 #expect(try lab[1].check("story", ada) == 6, "and still does not vouch for her")
@@ -60,7 +60,7 @@ extension LabSuite {
             #expect(late.output.contains("\"outcome\":\"stale\""), "\(late)")
             #expect(late.errors.contains("Grace on host-2 holds story under token"), "\(late)")
             #expect(try store.checkAndSave("story", ada, "five", from: lab[1]).status == 3)
-            // Under `advisory` a rival's claim lets the holder claim again, above it.
+            // Under `advisory`, the holder may answer a competing claim with a higher token.
             let now = try #require(try lab[2].lock("story"))
             #expect(now.token >= grace.token)
             #expect(try lab.hosts.allSatisfy { try $0.check("story", now) == 0 })
@@ -68,7 +68,7 @@ extension LabSuite {
             #expect(try store.text("story") == "six")
         }
 
-        @Test("of two who claimed on two sides of a cut, whoever hears nobody does not save")
+        @Test("of two holders across a partition, the isolated one cannot save")
         func twoSides() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let store = try FileStore(in: lab)
@@ -92,7 +92,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder that just restarted does not vouch for itself before it has heard a peer")
+        @Test("a restarted holder's lock is unverified until it reaches a peer")
         func restarted() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try #require(try lab[1].claim("story").lock)

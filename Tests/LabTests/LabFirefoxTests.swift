@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// The board in Debian's Firefox, which is driven without a program of its own.
+    /// The board in Debian's Firefox, controlled without a separate driver program.
     @Suite struct Firefox {
         private static let port = 9_222
         private static let programs = ["/usr/bin/firefox-esr", "/usr/bin/python3"]
@@ -20,7 +20,7 @@ extension LabSuite {
         }
 
         @Test(
-            "the board shows what others do, and claims, in Firefox, too",
+            "the board shows colleagues' claims and makes claims in Firefox",
             .enabled(
                 if: programs.allSatisfy(FileManager.default.isExecutableFile),
                 "needs Debian's firefox-esr and python3-websockets"))

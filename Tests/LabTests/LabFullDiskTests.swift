@@ -17,7 +17,7 @@ extension LabSuite {
         }
 
         @Test(
-            "an admin's commands fail and change nothing without room",
+            "an admin's commands fail and change nothing when the disk is full",
             arguments: ["ENOSPC", "EDQUOT"])
         func adminCommands(error: String) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in

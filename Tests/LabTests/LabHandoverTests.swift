@@ -39,7 +39,7 @@ extension LabSuite {
             }
         }
 
-        @Test("byline edit runs its command for a yield, and reports a failure")
+        @Test("byline edit runs its --on-yield command, and reports a failure")
         func edit() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let results = [

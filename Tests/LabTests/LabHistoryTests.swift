@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct HistoryOfLocks {
-        @Test("two hosts tell the same of a claim, a take-over and a release, after a restart too")
+        @Test("two hosts record the same claim, take-over and release, also after a restart")
         func sameOnBoth() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story", "--desk", "politics").outcome == "held")
@@ -43,7 +43,7 @@ extension LabSuite {
             #expect(match.map(\.holder.editor) == ["Grace"] && match[0].end == nil)
         }
 
-        @Test("what was given, or left to who waits or asks, is told as that by all")
+        @Test("every host records a give, a release to the line and an answer as given")
         func giving() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story").outcome == "held")
@@ -76,7 +76,7 @@ extension LabSuite {
             }
         }
 
-        @Test("lists and watchers that name a desk hear of its articles alone, and of every loss")
+        @Test("--desk limits lists and events to that desk, but includes every lost lock")
         func desks() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let all = try await lab[1].watch()
@@ -116,7 +116,7 @@ extension LabSuite {
             #expect(csv.components(separatedBy: "\r\n").count == 4)
         }
 
-        /// The evidence tells of each change, and is what the holder signed: OpenSSL takes it too.
+        /// Verifies that each change has evidence, and checks the holder's signature with OpenSSL.
         private func expectEvidence(_ host: Host) throws {
             #expect(try host.history("story").tenures.allSatisfy { $0.changes == nil })
             let story = try host.history("story", "--evidence").tenures
@@ -139,7 +139,7 @@ extension LabSuite {
             #expect(try host.byline("history", "--at", "teatime").status == 64)
         }
 
-        @Test("after a partition all tell alike who lost what to whom, and pending is not had")
+        @Test("all hosts record the same loss after a partition, and omit pending claims")
         func partition() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab.partition([1], [2, 3])
@@ -171,13 +171,13 @@ extension LabSuite {
             }
         }
 
-        @Test("a host that was away learns what it missed, and tells the same with the evidence")
+        @Test("a host that was offline fetches the missed history with its evidence")
         func away() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 #expect(try lab[1].claim("story").outcome == "held")
                 try await lab.agree(within: .seconds(5))
                 try await lab[3].stop()
-                // Of a member's claims of one article the state keeps the newest only.
+                // The replicated state keeps only a member's newest claim of each article.
                 for round in 1...3 {
                     #expect(try lab[2].take("story").outcome == "held")
                     try await lab[1].hears("story", of: "Grace")
@@ -200,7 +200,7 @@ extension LabSuite {
                         #expect(try lab[3].verifies(change, by: tenure.holder.member))
                     }
                 }
-                // Two of whom each was away for a part: both have all of it in the end.
+                // Two hosts that were offline at different times both get the whole history.
                 try await lab[1].stop()
                 #expect(try lab[3].claim("vote").outcome == "held")
                 #expect(try lab[3].release("vote").outcome == "released")
@@ -212,7 +212,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a journal that cannot be used costs no lock, and is said to be unusable")
+        @Test("an unusable journal is reported, and does not affect locks")
         func unusable() async throws {
             try await Lab.with(hosts: 1) { lab in
                 try await lab.found(["Ada"])
@@ -232,7 +232,7 @@ extension LabSuite {
     }
 }
 
-/// What `byline history --json` gives, as far as these tests look at it.
+/// The parts of the output of `byline history --json` that these tests read.
 struct HistoryAnswer: Decodable {
     let tenures: [Contest]
     let begins: String?
@@ -245,7 +245,7 @@ struct HistoryAnswer: Decodable {
         let end: End?
         let changes: [Change]?
 
-        /// What all hosts tell alike: not when each learned of it, nor who is oneself.
+        /// The fields that are the same on every host.
         var told: [String] {
             [article, holder.editor, since, end?.way ?? "-", end?.by?.editor ?? "-"]
         }
@@ -265,12 +265,12 @@ struct HistoryAnswer: Decodable {
 }
 
 extension Host {
-    /// Whether OpenSSL takes a change for signed by a member.
+    /// Returns whether OpenSSL verifies the member's signature of a change.
     func verifies(_ change: HistoryAnswer.Change, by member: String) throws -> Bool {
         let (content, signature) = ("evidence.content", "evidence.signature")
         try change.content.write(to: directory.appendingPathComponent(content))
         try change.signature.write(to: directory.appendingPathComponent(signature))
-        // RFC 8410, section 4: what stands before the 32 bytes of an Ed25519 public key.
+        // The DER prefix of a 32-byte Ed25519 public key (RFC 8410, section 4).
         let prefix = "302a300506032b6570032100"
         let key = try #require(Data(hex: prefix + member))
         try key.write(to: directory.appendingPathComponent("evidence.key"))

@@ -4,8 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Hooks {
-        @Test(
-            "an editor's hooks run on what happens to articles, and status tells of one that fails")
+        @Test("hooks run on lock events, and status reports a hook that fails")
         func hooks() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 try lab[1].hook("on-lost", "cat > lost.json; echo \"$BYLINE_HOME\" > lost.home")
@@ -35,7 +34,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who is asked for an article, and who is given one, has hooks for that")
+        @Test("the on-asked and on-given hooks run on a request and a hand-over")
         func asking() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let note = "cat >> events; echo \"$BYLINE_EVENT $BYLINE_ARTICLE\" >> ran"
@@ -99,7 +98,7 @@ extension LabSuite {
             }
         }
 
-        @Test("git refuses to push an article that somebody else holds, and nothing besides")
+        @Test("git refuses a push only if it changes an article that someone else holds")
         func prePush() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let clone = try lab[1].clone()

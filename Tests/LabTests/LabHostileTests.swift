@@ -16,12 +16,12 @@ extension LabSuite {
             try await expectUnshaken(by: "altered_packets", countedAtLeast: 100)
         }
 
-        @Test("TCP clients that speak nonsense are cut off, and the newsroom goes on")
+        @Test("TCP clients that send garbage are disconnected, and the newsroom keeps working")
         func nonsenseOverTCP() async throws {
             try await expectUnshaken(by: "nonsense_over_tcp", countedAtLeast: 0)
         }
 
-        /// Lets a stranger on host 3 loose on the newsroom of hosts 1 and 2.
+        /// Runs a non-member's attack from host 3 against the newsroom on hosts 1 and 2.
         private func expectUnshaken(by attack: String, countedAtLeast drops: UInt64) async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await foundOnTwo(lab)
@@ -35,7 +35,7 @@ extension LabSuite {
             }
         }
 
-        @Test("whoever knows the newsroom and an editor's key, but has neither, changes nothing")
+        @Test("knowing the newsroom's id and an editor's public key is not enough to change state")
         func forgery() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await foundOnTwo(lab)
@@ -52,7 +52,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a flood of strangers' links and facts neither stops members nor keeps newcomers out")
+        @Test("a flood of links and facts from non-members blocks neither members nor joins")
         func flood() async throws {
             try await Lab.with(hosts: 4) { lab in
                 try await foundOnTwo(lab)
@@ -73,11 +73,12 @@ extension LabSuite {
             }
         }
 
-        @Test("hundreds of daemons that mDNS makes up neither stop members nor keep newcomers out")
+        @Test("hundreds of fake mDNS services block neither members nor joins")
         func madeUpServices() async throws {
             try await Lab.with(hosts: 4) { lab in
                 try await foundOnTwo(lab)
-                // Nobody is at the last two; the other answers and listens on no such port.
+                // The last two addresses are unused. The first is reachable, but its port is
+                // closed.
                 try lab[3].attack(
                     "announce", try lab[1].status().newsroom, lab[3].address, "10.77.0.99",
                     "192.0.2.7")
@@ -98,7 +99,7 @@ extension LabSuite {
             }
         }
 
-        @Test("recorded packets bring back neither a colleague who left nor a lock")
+        @Test("replayed packets restore neither a departed colleague nor a released lock")
         func replay() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await foundOnTwo(lab)
@@ -114,7 +115,7 @@ extension LabSuite {
                 #expect(try lab[2].release("brief").outcome == "released")
                 try await lab[2].stop()
                 _ = try recording.end()
-                // The second time to a daemon that remembers no packet.
+                // The second replay goes to a restarted daemon, which remembers no packets.
                 for isRestarted in [false, true] {
                     if isRestarted {
                         try await lab[1].stop()
@@ -131,7 +132,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a crowd of silent callers keeps no colleague out, even without multicast")
+        @Test("many silent connections do not block a colleague, even without multicast")
         func crowd() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try await foundOnTwo(lab)
@@ -180,7 +181,7 @@ extension LabSuite {
             }
         }
 
-        /// Ada and Grace are a newsroom on hosts 1 and 2, and Ada holds "kept".
+        /// Creates a newsroom of Ada and Grace on hosts 1 and 2, in which Ada holds "kept".
         private func foundOnTwo(_ lab: Lab) async throws {
             try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
             try await lab[1].start()

@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Joining {
-        @Test("members are let in by any member, and stay members when their codes have expired")
+        @Test("any member can admit a newcomer, who stays a member after the code expires")
         func withoutTheFounder() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
@@ -41,7 +41,7 @@ extension LabSuite {
             }
         }
 
-        @Test("whoever is not let in is told why, and its home stays free for another try")
+        @Test("a refused join reports the reason, and leaves the home ready for another try")
         func refusals() async throws {
             try await Lab.with(hosts: 3) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
@@ -84,7 +84,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a newcomer believes no member that shows it another newsroom, or hides a removal")
+        @Test("a newcomer rejects a member that presents another newsroom or hides a removal")
         func rogueMember() async throws {
             try await Lab.with(hosts: 4) { lab in
                 try await lab.found(["Ada", "Grace", "Mallory"])

@@ -3,9 +3,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Who belongs to the newsroom, and as what.
+    /// Membership and roles.
     @Suite struct Members {
-        @Test("a removed machine is told, holds nothing, and hears no more; sleepers catch up")
+        @Test("a removed machine is notified and loses its locks and links; offline hosts catch up")
         func removing() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus", "Joan"]) { lab in
                 let rest = [lab[1], lab[3]]
@@ -61,7 +61,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an admin makes another, who invites; whoever may not is told whom to ask")
+        @Test("a promoted admin can invite, and a non-admin is told which admin to ask")
         func promoting() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Sam", "Sam"]) { lab in
                 let mayNot = try lab[2].byline("remove", "host-3", "--yes")
@@ -84,7 +84,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the recovery code names a new admin when the founder's machine is lost")
+        @Test("the recovery code appoints a new admin when the founder's machine is lost")
         func recovering() async throws {
             try await Lab.with(hosts: 3) { lab in
                 let founding = try lab[1].succeed(

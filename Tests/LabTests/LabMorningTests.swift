@@ -6,7 +6,7 @@ extension LabSuite {
     @Suite struct Morning {
         private let editors = ["Ada", "Grace", "Linus"]
 
-        /// Everybody goes home, Ada first.
+        /// Shuts down every machine, Ada's first.
         private func night(_ lab: Lab) async throws {
             for host in lab.hosts { try await host.shutDown() }
         }
@@ -39,7 +39,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a silent router counts too, unless the setting alone is false")
+        @Test("a silent router also identifies the office, unless the setting alone is false")
         func silentRouter() async throws {
             try await Lab.withOffice(of: ["Ada", "Grace"], isSilent: true) { lab in
                 try await night(lab)
@@ -67,7 +67,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a colleague's save after she went home is no reason to refuse the newer text")
+        @Test("a revision saved while this machine was off is accepted with a warning")
         func missedSave() async throws {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
                 let (ada, grace) = (lab[1], lab[2])
@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the last revision, who held what, and when they were heard survive the night")
+        @Test("revisions, holders and last-seen times survive a shutdown of all machines")
         func remembered() async throws {
             try await Lab.withOffice(of: editors) { lab in
                 for (host, revision) in [(lab[1], "41"), (lab[2], "42")] {

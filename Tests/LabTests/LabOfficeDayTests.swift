@@ -86,7 +86,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under quorum, a change that blocks claims says so first")
+        @Test("under quorum, a change that would block claims warns first")
         func blockingRemoval() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus", "Joan"], policy: "quorum") {
                 lab in

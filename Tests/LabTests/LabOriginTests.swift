@@ -6,8 +6,8 @@ extension LabSuite {
     @Suite struct Origins {
         private static let chromium = "/usr/bin/chromium"
 
-        /// A CMS's page: it redeems the code in its address and claims an article, in the board's
-        /// API, and then writes what came of it.
+        /// A CMS page that redeems the code in its URL, claims an article through the board's API,
+        /// and displays the result.
         private static let page = """
             <!doctype html><p id="said"></p><script>
             const board = "http://127.0.0.1:7948/v1/";
@@ -46,8 +46,8 @@ extension LabSuite {
             }
         }
 
-        /// A CMS's page that stands open in many tabs: each has a stream for its session, claims an
-        /// article and asks whether it may save.
+        /// A CMS page for many tabs. Each tab opens a session stream, claims an article, and checks
+        /// whether it may save.
         private static let tab = """
             <!doctype html><p id="said"></p><script>
             const name = `tab-${crypto.randomUUID().slice(0, 8)}`;
@@ -71,7 +71,7 @@ extension LabSuite {
             """
 
         @Test(
-            "tabs that call the daemon by names of their own do not use up its connections",
+            "tabs with distinct localhost names do not exhaust the browser's connections",
             .enabled(if: Browser.problem == nil, "needs a browser"))
         func tabs() async throws {
             try await Lab.with(hosts: 1) { lab in
@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        /// Serves a page of somebody else's at some ports.
+        /// Serves a third-party page on these ports.
         private func serve(_ page: String, at ports: [Int], on host: Host) throws -> [Child] {
             let site = host.directory.appendingPathComponent("site", isDirectory: true)
             try FileManager.default.createDirectory(at: site, withIntermediateDirectories: true)
@@ -120,7 +120,7 @@ extension LabSuite {
             try host.succeed("board", "--print").lastWord.components(separatedBy: "=")[1]
         }
 
-        /// Has chromium open the page with a fresh code; gives what the page wrote.
+        /// Opens the page in Chromium with a new code, and returns the resulting DOM.
         private func visit(_ port: Int, on host: Host) async throws -> String {
             try await isServed(port, on: host)
             let code = try code(on: host)

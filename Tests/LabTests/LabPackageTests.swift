@@ -20,7 +20,7 @@ extension LabSuite {
         @Test("an editor has the daemon at every login, through an upgrade, until it is removed")
         func life() async throws {
             try await Machine.with { machine in
-                // What CI's machine lacks of the recommended packages is no matter here.
+                // The test does not need the recommended packages.
                 try machine.administer(
                     #"""
                     printf 'APT::%s "%s";\n' Install-Recommends 0 Get::Assume-Yes 1 \
@@ -76,7 +76,7 @@ extension LabSuite {
             }
         }
 
-        /// The package as Debian's own tools judge it.
+        /// Checks the package with Debian's own tools.
         private func checkPackage(on machine: Machine) throws {
             // The test spends no time on compressing the package.
             let expected = [

@@ -6,7 +6,7 @@ extension LabSuite {
     @Suite struct Queue {
         private static let article = "front-page"
 
-        /// Ada holds the article, and everybody knows.
+        /// Runs `body` once all hosts know that Ada holds the article.
         private func held(_ body: (Lab) async throws -> Void) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 #expect(try lab[1].claim(Self.article).outcome == "held")
@@ -15,7 +15,7 @@ extension LabSuite {
             }
         }
 
-        /// Gets in line on a host and waits until Ada sees it there, at that place.
+        /// Joins the line on a host, and waits until Ada sees it at that position.
         private func inLine(_ host: Host, at place: Int, _ lab: Lab) async throws -> Background {
             let waiting = try Background(host, "claim", Self.article, "--wait", "60s", "--json")
             try await eventually("\(host) is number \(place) in line", within: .seconds(5)) {
@@ -32,7 +32,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who waits gets the article in turn, and nobody else does in between")
+        @Test("waiting editors get the article in order, and nobody else gets it in between")
         func line() async throws {
             try await held { lab in
                 let watch = try await lab[1].watch()
@@ -46,7 +46,7 @@ extension LabSuite {
                 #expect(first.outcome == "held" && first.lock?.holder.editor == "Grace")
                 try await holder(lab, is: "Grace")
                 #expect(linus.isRunning && linus.said.contains("you are number 1 in line"))
-                // Grace's command has ended, and her claim outlasts it.
+                // Grace's claim remains after her command has exited.
                 try await steadily("it stays Grace's", for: .seconds(12)) {
                     try lab[1].lock(Self.article)?.holder.editor == "Grace"
                 }
@@ -64,7 +64,7 @@ extension LabSuite {
             }
         }
 
-        @Test("give hands the article over past whoever waits, and a rival never gets it")
+        @Test("give bypasses the line, and a competing claim is refused")
         func give() async throws {
             try await held { lab in
                 let grace = try await inLine(lab[2], at: 1, lab)
@@ -81,8 +81,7 @@ extension LabSuite {
             }
         }
 
-        @Test(
-            "who leaves the line, by command, by Ctrl-C, by kill -9 or in time, is passed over")
+        @Test("unwait, Ctrl-C, kill -9 and a timeout each remove an editor from the line")
         func leaving() async throws {
             try await held { lab in
                 let unwaited = try await inLine(lab[2], at: 1, lab)
@@ -134,7 +133,7 @@ extension LabSuite {
             }
         }
 
-        @Test("byline edit waits in line like everybody")
+        @Test("byline edit waits in the same line as byline claim")
         func edit() async throws {
             try await held { lab in
                 let grace = try Editing(lab[2], Self.article)
@@ -150,7 +149,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder who is asked is told, and declines, says when, or gives")
+        @Test("a holder is notified of a request, and can decline, name a time, or hand over")
         func answering() async throws {
             try await held { lab in
                 let ada = try await lab[1].watch()
@@ -194,7 +193,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who watches later is asked as well, until it has answered, restarts included")
+        @Test("a new watcher receives a request until it is answered, also after a restart")
         func askedBefore() async throws {
             try await held { lab in
                 try lab[2].succeed("ask", Self.article, "only a comma", "--within", "10m")
@@ -206,7 +205,7 @@ extension LabSuite {
                 func asked(_ host: Host) async throws -> [Event] {
                     let watch = try await host.watch()
                     defer { watch.end() }
-                    // What a stream begins with comes at once, before what this tells.
+                    // A stream's initial events arrive before the event of this claim.
                     #expect(try host.claim("other \(UUID())").outcome == "held")
                     try await eventually("\(host) heard what came later", within: .seconds(3)) {
                         try watch.events().contains { $0.event == "claimed" }
@@ -229,7 +228,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the shortest question takes nothing from whoever is at work")
+        @Test("the shortest request does not take an article from an active holder")
         func silence() async throws {
             try await held { lab in
                 let ignored = try Background(
@@ -242,7 +241,7 @@ extension LabSuite {
             }
         }
 
-        @Test("who asks is not left to wait for an answer that came while its daemon was away")
+        @Test("ask --wait receives an answer that was given while its daemon was down")
         func answeredMeanwhile() async throws {
             try await held { lab in
                 let asking = try Background(
@@ -265,7 +264,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a no stands and is read later, though both daemons crash before it was heard")
+        @Test("a decline is kept and delivered even if both daemons crash first")
         func noIsKept() async throws {
             try await held { lab in
                 try lab[2].succeed("ask", Self.article, "--within", "4s")
@@ -295,7 +294,7 @@ extension LabSuite {
             }
         }
 
-        @Test("every wrong use has its exit status and says what to do")
+        @Test("every misuse has its exit status and an explanation")
         func wrongUses() async throws {
             try await held { lab in
                 let waited = try lab[1].succeed("claim", Self.article, "--wait")
@@ -345,7 +344,7 @@ extension LabSuite {
             }
         }
 
-        @Test("under quorum, too, who waits and who is given an article get it")
+        @Test("waiting in line and hand-over also work under quorum")
         func quorum() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"], policy: "quorum") { lab in
                 #expect(try lab[1].claim(Self.article).outcome == "held")

@@ -5,7 +5,7 @@ extension LabSuite {
     @Suite struct Quorum {
         private static let editors = ["Ada", "Grace", "Linus"]
 
-        @Test("where a majority is here, a claim is held within its wait, and all see it")
+        @Test("with a majority online, a claim is held within its wait, and all hosts see it")
         func majority() async throws {
             try await Lab.withNewsroom(of: Self.editors, policy: "quorum") { lab in
                 #expect(try lab[1].status().policy == "quorum")
@@ -26,7 +26,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a minority's claim stays pending, says whose acks it lacks, and can be released")
+        @Test("a minority's claim stays pending, lists the missing acks, and can be released")
         func minority() async throws {
             try await Lab.withNewsroom(of: Self.editors, policy: "quorum") { lab in
                 try lab.partition([1], [2, 3])
@@ -66,7 +66,7 @@ extension LabSuite {
             #expect(try lab[1].who().first { $0.isSelf }?.editing.isEmpty == true)
         }
 
-        @Test("two sides of a partition never both hold, and the minority is told once")
+        @Test("two sides of a partition never both hold, and the minority is notified once")
         func partition() async throws {
             try await Lab.withNewsroom(of: Self.editors, policy: "quorum") { lab in
                 try lab.partition([1], [2, 3])
@@ -97,7 +97,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a policy that there is not is wrong usage, and founds nothing")
+        @Test("an unknown policy is a usage error, and creates no newsroom")
         func wrongPolicy() async throws {
             try await Lab.with(hosts: 1) { lab in
                 let outcome = try lab[1].byline(

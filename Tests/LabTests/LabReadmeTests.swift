@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Readme {
-        @Test("the README's tour runs as it stands there")
+        @Test("the README's tour runs as written")
         func tour() async throws {
             let readme = try Command.text(of: Command.root.appendingPathComponent("README.md"))
             let steps = TourStep.all(in: readme)
@@ -38,7 +38,8 @@ extension LabSuite {
             }
         }
 
-        /// A person types after having read: by then the daemons have told each other everything.
+        /// Waits until the daemons are in sync, as they would be by the time a person types the
+        /// next command.
         private func settle(_ lab: Lab) async throws {
             let running = lab.hosts.filter { $0.pid != nil }
             try await eventually("the daemons know the same", within: .seconds(10)) {

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// The example CMS in `cms`, with the real Redux, in real browsers at machines of their own.
+    /// The example CMS in `cms`, with the real Redux, in browsers on separate hosts.
     @Suite(.enabled(if: Browser.problem == nil, "needs a browser")) struct Redux {
         private static let port = 9_000
         private static let library = "/usr/share/nodejs/redux/dist/redux.js"
@@ -40,7 +40,7 @@ extension LabSuite {
         }
 
         @Test(
-            "a component of React shows what a colleague edits",
+            "a React component shows what a colleague is editing",
             .enabled(
                 if: react.allSatisfy(FileManager.default.fileExists(atPath:)),
                 "needs Debian's node-react and node-react-dom"))
@@ -140,7 +140,7 @@ extension LabSuite {
             #expect(ContinuousClock.now - killed > .seconds(8), "a page may be reloaded")
         }
 
-        /// Whoever is taken over reads on.
+        /// Verifies that the editor becomes read-only after a take-over.
         private func losing(_ browser: Browser, on host: Host, to other: Host) async throws {
             try await browser.type("my text", into: "textarea:read-write")
             #expect(try other.take("budget").outcome == "held")
@@ -150,7 +150,7 @@ extension LabSuite {
             }
         }
 
-        /// Opens the CMS with a fresh code, until it follows the newsroom.
+        /// Opens the CMS with a new code, and waits until it is live.
         private func open(_ browser: Browser, on host: Host) async throws {
             try browser.open(try await address(of: "", on: host))
             try await eventually("the CMS on \(host) is live", within: .seconds(8)) {
@@ -158,7 +158,7 @@ extension LabSuite {
             }
         }
 
-        /// Where a page of the CMS is, with a code for the daemon.
+        /// Returns the URL of a CMS page, with a sign-in code for the daemon.
         private func address(of page: String, on host: Host) async throws -> String {
             let site = "http://127.0.0.1:\(Self.port)/"
             try await eventually("\(site) is served", within: .seconds(5)) {

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Today's daemons on the homes that released versions left behind.
+    /// Current daemons on homes written by released versions.
     @Suite struct Upgrades {
         private static let policies = ["advisory", "quorum"]
         private static let patience = Duration.seconds(30)
@@ -42,7 +42,7 @@ extension LabSuite {
         }
 
         @Test(
-            "with the founder last, the other two claim before it comes",
+            "with the founder last, the other two claim before it starts",
             arguments: Release.all, policies)
         func founderLast(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 4) { lab in
@@ -59,7 +59,7 @@ extension LabSuite {
         }
 
         @Test(
-            "with the founder second, it claims before the last machine comes",
+            "with the founder second, it claims before the last machine starts",
             arguments: Release.all, policies)
         func founderSecond(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 3) { lab in
@@ -73,7 +73,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a lock whose id is refused today is released, because nobody else could release it")
+        @Test("a lock whose id is no longer valid is released, because no command could do so")
         func refusedID() async throws {
             let directory = try Release("d7f7a53").unpack("eventful")
             defer { try? FileManager.default.removeItem(at: directory) }
@@ -97,7 +97,7 @@ extension LabSuite {
             try #require(host.isUnharmed, "the daemon of \(host) refused its home")
         }
 
-        /// Waits until these hosts hear each other and hold the same state.
+        /// Waits until these hosts see each other and have the same state.
         private func meet(_ hosts: [Host]) async throws {
             try await eventually("\(hosts) meet", within: Self.patience) {
                 try hosts.allSatisfy { try $0.who().count { $0.state == "here" } == hosts.count }

@@ -3,7 +3,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct RemovedMember {
-        @Test("with its old key, roster and keys of the newsroom a removed member changes nothing")
+        @Test("a removed member cannot change anything with its old keys and roster")
         func comesBack() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 try rogue.attack("come_back", lab[1].address, lab[2].address)
@@ -25,7 +25,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an admin's stolen machine can remove colleagues, but not whoever can remove it")
+        @Test("a stolen admin machine can remove editors, but not a more senior admin")
         func deposing() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 try lab[1].succeed("promote", "Mallory", "--yes")

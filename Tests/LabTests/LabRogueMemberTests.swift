@@ -3,9 +3,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Whatever one member signs or leaves out, the others stay right among themselves.
+    /// Honest members stay consistent, whatever one member signs or omits.
     @Suite struct RogueMember {
-        @Test("what a member says of another's run makes nobody deaf to that run")
+        @Test("false reports about another member's instance do not make peers ignore it")
         func relay() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 try rogue.attack("deafen", lab[1].memberID(), lab[2].address)
@@ -16,7 +16,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a member that names the highest stamp there is stops no token from rising")
+        @Test("tokens keep increasing after a member sends the highest possible stamp")
         func clock() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 try rogue.attack("drive_clock", lab[1].address, lab[2].address)
@@ -24,7 +24,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a member that tells two colleagues two things is named, and both hold the same")
+        @Test("a member that equivocates is reported, and its colleagues still converge")
         func fork() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 let watch = try await lab[1].watch()
@@ -44,7 +44,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a member that fills all it can takes neither room nor time from the others")
+        @Test("a member that fills its quotas does not exhaust others' memory, disk or time")
         func growth() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 let before = try lab[1].footprint()
@@ -71,7 +71,7 @@ extension LabSuite {
 }
 
 extension Host {
-    /// What its daemon takes of the machine, in MiB: resident memory, and files of its home.
+    /// Returns the daemon's resident memory and the size of its home, in MiB.
     fileprivate func footprint() throws -> (memory: Int, disk: Int) {
         let pid = try #require(pid)
         let status = try String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8)

@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Who belongs to the newsroom once its network is whole, whatever each side had decided.
+    /// Membership converges after a partition in which the sides made conflicting changes.
     @Suite struct Rosters {
-        @Test("a code that is used on both sides lets one in, and all concerned are told")
+        @Test("a code used on both sides of a partition admits one member, with warnings")
         func usedTwice() async throws {
             try await Lab.with(hosts: 4) { lab in
                 try await lab.found(["Ada", "Grace"])
@@ -37,7 +37,7 @@ extension LabSuite {
             }
         }
 
-        @Test("of two admins who removed each other, whoever has the recovery code stays")
+        @Test("of two admins who removed each other, the one with the recovery code stays")
         func removedEachOther() async throws {
             try await Lab.with(hosts: 3) { lab in
                 let recovery = try await lab.found(["Ada", "Grace", "Linus"])

@@ -3,9 +3,10 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// The written description says what the daemon's table of routes does.
+    /// openapi.yaml matches the daemon's routing table.
     @Suite struct Routes {
-        /// Every method and path, from the indentation. The socket does not serve the board's page.
+        /// Returns every method and path, parsed by indentation. Omits the board's own routes,
+        /// which the socket does not serve.
         private func described() throws -> [String] {
             let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
                 .appendingPathComponent("../../Sources/LocalAPI/openapi.yaml")

@@ -4,13 +4,13 @@ import Testing
 
 extension LabSuite {
     @Suite struct Secrecy {
-        /// What only members may read. Each is long enough not to occur in random bytes.
+        /// Texts that only members may read. Each is long enough not to occur in random bytes.
         private static let secrets = [
             "The Daily Example", "Lovelace", "Hopper", "host-1", "host-2", "front-page",
             "Budget passes", "politics", "half done", "are you there", "deadline",
         ]
 
-        @Test("whoever records all packets of a session reads no name of a person, host or article")
+        @Test("a packet capture reveals no name of a person, host or article")
         func capture() async throws {
             try await Lab.with(hosts: 2) { lab in
                 let recording = try await Recording(on: lab[1])
@@ -32,7 +32,8 @@ extension LabSuite {
                 for host in lab.hosts { try await host.stop() }
 
                 let frames = try recording.end()
-                // In clear: the service's type in mDNS, and the protocol's name in TLS greetings.
+                // Sent in plain text: the mDNS service type, and the protocol name in TLS
+                // handshakes.
                 for known in ["_byline", "byline/1"] {
                     #expect(frames.range(of: Data(known.utf8)) != nil, "\(known) is not on record")
                 }

@@ -4,8 +4,8 @@ import Testing
 
 extension LabSuite {
     @Suite struct Sessions {
-        /// The ten seconds after which a session's claims are released, a tick, and room for it to
-        /// travel.
+        /// The ten seconds after which a session's claims are released, plus a tick and time to
+        /// propagate.
         private static let released = Duration.milliseconds(11_000)
 
         @Test("byline edit holds the article while its command runs, and others wait in line")
@@ -78,7 +78,7 @@ extension LabSuite {
             }
         }
 
-        @Test("claims of a session that does not outlive a crash go ten seconds after the start")
+        @Test("claims of a session lost in a crash are released ten seconds after the restart")
         func lostInACrash() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let ada = try Editing(lab[1], "story")
@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        @Test("whoever loses the lock is told, and its command ended if that was asked for")
+        @Test("byline edit reports a lost lock, and --on-loss term terminates the command")
         func loss() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let warned = try Editing(lab[1], "story")
@@ -122,7 +122,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an article goes on in the newer of two sessions, and back in the older")
+        @Test("an article moves to the newer of two sessions, and then back to the older")
         func moves() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
                 let first = try Editing(lab[1], "story", "--on-loss", "term")
@@ -145,7 +145,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a session is opened, kept and ended with curl, as any program may")
+        @Test("a session can be opened, used and closed with curl")
         func overHTTP() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
                 let script = """

@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// A stopped process stands for a suspended machine: its clock goes on without it.
+    /// A stopped process simulates a suspended machine: the clock keeps running.
     @Suite struct Sleep {
-        @Test("a machine that slept doubts what it held until it hears somebody, and keeps it")
+        @Test("after a short sleep, a lock is unverified until a peer is reached, and is kept")
         func short() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let ada = try #require(try lab[1].claim("story").lock)
@@ -24,7 +24,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a machine that slept while another claimed says so, once, and to whom it lost")
+        @Test("a machine that slept through another's claim reports the loss and winner once")
         func long() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let ada = try #require(try lab[1].claim("story").lock)
@@ -51,7 +51,7 @@ extension LabSuite {
             }
         }
 
-        /// Stops a host's daemon until another has missed it and `meanwhile` is done.
+        /// Pauses a host's daemon until another host sees it as gone and `meanwhile` has run.
         private func asleep(
             _ host: Host, seenBy other: Host, _ meanwhile: () async throws -> Void
         ) async throws {
@@ -60,7 +60,8 @@ extension LabSuite {
             try await eventually("it is missed", within: .seconds(8)) {
                 try other.sees("Ada") == "gone"
             }
-            // A silence of five seconds is missed; what slept that long is more than a nap.
+            // Peers notice five seconds of silence. Sleep longer, so that the daemon detects the
+            // gap too.
             try await steadily("it is not back", for: .seconds(2)) {
                 try other.sees("Ada") == "gone"
             }

@@ -1,7 +1,7 @@
 import Testing
 
-/// Real daemons, real avahi-daemons and real kernels' networks, see `scripts/lab`. One test at a
-/// time in a lab: `scripts/test` runs each suite in a process and a lab of its own.
+/// Tests with real daemons, avahi-daemons and kernel networking; see `scripts/lab`. A lab runs one
+/// test at a time, and `scripts/test` gives each suite its own process and lab.
 @Suite(
     .serialized,
     .enabled(if: Lab.isAvailable, "needs root, and a machine that allows network namespaces"),

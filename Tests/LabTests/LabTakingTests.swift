@@ -4,7 +4,7 @@ import Testing
 
 extension LabSuite {
     @Suite struct Taking {
-        @Test("whoever takes an article from somebody at work is asked, and the loser told why")
+        @Test("taking from an active holder needs confirmation, and the holder sees the reason")
         func manners() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let watch = try await lab[1].watch()
@@ -31,7 +31,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a program never takes an article from a person unless it is forced")
+        @Test("an agent needs --force to take an article from a person")
         func agents() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story").outcome == "held")
@@ -51,7 +51,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a machine that joined as a program is one to all")
+        @Test("a machine that joined with --agent is an agent to all members")
         func agentMachine() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
@@ -71,7 +71,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an editor at two machines goes on at the other, and the one that it left is told")
+        @Test("a lock moves to an editor's linked device, and the first device is notified")
         func elsewhere() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Ada", "Grace"]) { lab in
                 let watch = try await lab[1].watch()
@@ -98,7 +98,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the first digits of a key mean its member wherever a name does")
+        @Test("a key prefix identifies a member wherever a name does")
         func digits() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let grace = String(
@@ -119,7 +119,7 @@ extension LabSuite {
             }
         }
 
-        @Test("what was saved last is told to whoever claims next, and an older copy is refused")
+        @Test("the next holder sees the last saved revision, and an older copy is refused")
         func revisions() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story", "--revision", "41").outcome == "held")

@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Who votes under the policy `quorum`.
+    /// The set of voters under the policy `quorum`.
     @Suite struct Voters {
-        @Test("a minority that admits newcomers is no majority, and they vote once it meets one")
+        @Test("a minority cannot become a majority by admitting members, who vote after healing")
         func newcomers() async throws {
             try await Lab.with(hosts: 5) { lab in
                 let founders = ["Ada", "Grace", "Linus"]
@@ -37,7 +37,7 @@ extension LabSuite {
             }
         }
 
-        @Test("once a majority is lost for good, the recovery code lets the others go on")
+        @Test("the recovery code unblocks claims after a majority is permanently lost")
         func recovering() async throws {
             try await Lab.with(hosts: 3) { lab in
                 let founding = try lab[1].succeed(

@@ -6,7 +6,7 @@ extension LabSuite {
     @Suite struct Workday {
         private let editors = ["Ada", "Grace", "Linus"]
 
-        @Test("she works on when her only colleague's laptop vanishes, until her router does too")
+        @Test("an editor can save after her only colleague vanishes, until the router does too")
         func oneLid() async throws {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
                 try lab[1].succeed("claim", "story")
@@ -19,7 +19,7 @@ extension LabSuite {
             }
         }
 
-        @Test("she works on when two colleagues shut their lids together")
+        @Test("an editor can save when two colleagues suspend their laptops together")
         func lunch() async throws {
             var lids: [Lid] = []
             try await Lab.withOffice(of: editors) { lab in
@@ -44,7 +44,7 @@ extension LabSuite {
             }
         }
 
-        @Test("she works on with one colleague on holiday, after a restart and the other's logout")
+        @Test("an editor can save with one colleague away, after a restart and the other's logout")
         func holiday() async throws {
             try await Lab.withOffice(of: editors) { lab in
                 try await lab[3].shutDown()
@@ -58,7 +58,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a holder whom nobody hears is unverified long before a colleague can claim")
+        @Test("a holder whose packets are dropped is unverified before a colleague can claim")
         func unheard() async throws {
             try await Lab.withOffice(of: editors) { lab in
                 try lab[1].succeed("claim", "story")

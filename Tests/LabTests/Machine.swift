@@ -1,15 +1,15 @@
 import Foundation
 import TestSupport
 
-/// An editor's Debian with a systemd of its own, as `scripts/machine` boots it.
+/// An editor's Debian system with its own systemd, booted by `scripts/machine`.
 struct Machine {
     private let name = ProcessInfo.processInfo.environment["LAB_NAME"] ?? "t\(getpid())"
 
-    /// Whether this machine lets us boot one.
+    /// Whether this machine can boot one.
     static let isAvailable =
         (try? Command.run("\(Command.root.path)/scripts/machine", "check")) != nil
 
-    /// Boots one, hands it to `body`, and ends it whatever happens.
+    /// Boots a machine, runs `body`, and always shuts the machine down.
     static func with(_ body: (Machine) async throws -> Void) async throws {
         let machine = Machine()
         try machine.succeed("up")
@@ -25,7 +25,7 @@ struct Machine {
         ).outcome()
     }
 
-    /// The same, and expects it to go well; gives what was printed.
+    /// Runs `scripts/machine`, requires success, and returns its output.
     @discardableResult
     func succeed(_ arguments: String...) throws -> String {
         let outcome = try run(arguments)
@@ -46,7 +46,7 @@ struct Machine {
         try run(["login", editor, command])
     }
 
-    /// Starts a command in a login that lasts as long as it.
+    /// Starts a command in a login session that ends with the command.
     func start(_ editor: String, _ command: String, output: URL) throws -> Child {
         try Command.start(
             ["scripts/machine", "login", editor, command], lab: name, output: output,
@@ -56,7 +56,7 @@ struct Machine {
     private var environment: [String: String] {
         ProcessInfo.processInfo.environment.merging([
             "LAB_NAME": name, "BYLINE_BIN": Programs.directory.path,
-            // Nobody downloads this package.
+            // The package is not distributed, so skip compression.
             "DPKG_DEB_COMPRESSOR_TYPE": "none", "DEBIAN_FRONTEND": "noninteractive",
         ]) { $1 }
     }

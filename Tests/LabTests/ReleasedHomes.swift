@@ -3,7 +3,7 @@ import TestSupport
 
 /// The three homes that a release left behind, and what it showed for each of them.
 struct ReleasedHomes {
-    /// What one machine printed, as far as a later version must print the same.
+    /// The parts of one machine's output that a later version must reproduce.
     struct Shown: Decodable {
         let members: [Member]
         let locks: [Lock]
@@ -78,7 +78,7 @@ struct ReleasedHomes {
         os._exit(0)
         """
 
-    /// By host number.
+    /// The release's output, by host number.
     private(set) var shown: [Int: Shown] = [:]
 
     /// Copies the homes to hosts 1 to 3 of a lab.

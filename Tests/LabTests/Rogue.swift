@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The rogue: a peer in Python that breaks the rules, and shares no line with the daemon. Its
+/// The rogue is a Python peer that violates the protocol and shares no code with the daemon. Its
 /// attacks are functions of `rogue/stranger.py` and `rogue/member.py`.
 extension Host {
     /// Debian's own Python, which has the packages that `scripts/bootstrap` installs. It leaves no
     /// compiled files beside the sources.
     private static let rogue = ["/usr/bin/python3", "-B", "Tests/LabTests/rogue"]
 
-    /// Lets the rogue make an attack from this host, and waits until it has done all it could.
+    /// Runs an attack from this host, and waits until it has finished.
     @discardableResult
     func attack(_ name: String, _ arguments: String...) throws -> Outcome {
         let outcome = try run(Self.rogue + [name] + arguments)
@@ -19,7 +19,7 @@ extension Host {
         return outcome
     }
 
-    /// The key of this host's member, as others call it.
+    /// Returns the public key of this host's member.
     func memberID() throws -> String {
         guard let own = try who().first(where: \.isSelf) else {
             throw NotAsExpected(description: "\(self) is no member")
@@ -27,7 +27,7 @@ extension Host {
         return own.member
     }
 
-    /// Starts an attack that goes on beside the test.
+    /// Starts an attack in the background.
     func begin(_ name: String, _ arguments: String...) throws -> Child {
         try Command.start(
             ["scripts/lab", "exec", "\(number)"] + Self.rogue + [name] + arguments,
@@ -35,7 +35,7 @@ extension Host {
     }
 }
 
-/// All that passes a host's network card from the start of the recording to its end.
+/// A packet capture of a host's network interface.
 struct Recording {
     let file: URL
     private let process: Child
@@ -49,7 +49,7 @@ struct Recording {
         }
     }
 
-    /// Ends it, and gives the bytes of all frames.
+    /// Stops the capture, and returns the bytes of all frames.
     func end() throws -> Data {
         process.send(SIGTERM)
         guard process.wait() == .exit(0) else {
@@ -60,8 +60,8 @@ struct Recording {
 }
 
 extension Lab {
-    /// What must hold between Ada on host 1 and Grace on host 2, whatever others said: they agree,
-    /// see every lock in time, one of them may save, and tokens rise.
+    /// Verifies the invariants between Ada on host 1 and Grace on host 2: they converge, see every
+    /// lock in time, only one of them may save, and tokens increase.
     func expectSound() async throws {
         let asked = ContinuousClock.now
         let ada = try #require(try self[1].claim("sound").lock)

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// A session's D-Bus on a host, where a login has it, and the desktop on it.
+/// A D-Bus session bus at a login's usual path on a host, with a notification service.
 final class SessionBus {
     private let bus: Child
     private let desktop: NotificationService
@@ -21,7 +21,7 @@ final class SessionBus {
                 "--config-file=\(settings.path)", "--nofork",
                 "--nopidfile", "--nosyslog", "--address=unix:path=\(socket)",
             ], lab: host.lab.name, output: log, errors: log)
-        // The host has a /run of its own, which its processes show.
+        // The host has a private /run, which is reachable through its processes in /proc.
         let holder = try Command.text(of: host.directory.appendingPathComponent("holder"))
         let process = holder.trimmingCharacters(in: .whitespacesAndNewlines)
         let address = "unix:path=/proc/\(process)/root\(socket)"
@@ -34,7 +34,7 @@ final class SessionBus {
         try await eventually("the desktop is on the bus", within: .seconds(5)) { desktop.isReady }
     }
 
-    /// The summaries and bodies that the desktop was told to show.
+    /// The summary and body of each notification.
     var shown: [[String]] { desktop.shown.map { [$0.summary, $0.body] } }
 
     /// The keys and labels of the last notification that had buttons.

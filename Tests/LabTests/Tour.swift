@@ -3,7 +3,7 @@ import TestSupport
 
 /// One command of the README's tour, and what the README shows of its output.
 struct TourStep: CustomStringConvertible {
-    /// Who types it.
+    /// The editor who types the command.
     let editor: String
     let command: String
     /// The lines below the command; three dots stand for any text.
@@ -11,9 +11,9 @@ struct TourStep: CustomStringConvertible {
 
     var description: String { "\(editor)$ \(command)" }
 
-    /// Whether it goes on until something happens: the next command is typed meanwhile.
+    /// Whether the command keeps running while the next one is typed.
     var waits: Bool { command.contains("--wait") || command.hasPrefix("byline watch") || isSilent }
-    /// Whether it runs on and shows no lines: in the background, or as an editor.
+    /// Whether the command keeps running without output: in the background, or as an editor.
     var isSilent: Bool { command.hasSuffix(" &") || command.hasPrefix("vim ") }
 
     /// The steps in the fenced blocks below the heading "A tour of five minutes".
@@ -35,8 +35,8 @@ struct TourStep: CustomStringConvertible {
         return steps
     }
 
-    /// Whether the command said what is shown, or the first `count` lines of it. Times, dates and
-    /// tokens may be others.
+    /// Returns whether the output, or its first `count` lines, matches the README. Times, dates and
+    /// tokens may differ.
     func isShown(_ output: String, lines count: Int = .max) throws -> Bool {
         let said = output.split(separator: "\n", omittingEmptySubsequences: true)
         let pattern = NSRegularExpression.escapedPattern(
@@ -70,19 +70,19 @@ struct TypedCommand {
             lab: host.lab.name, output: output, errors: output)
     }
 
-    /// Waits until it said all that the README shows, or, of a command that goes on, the beginning.
+    /// Waits for all the output in the README, or for its first line if the command keeps running.
     func expectBeginning() async throws {
         try await expect(lines: step.waits ? 1 : .max) { step.waits || !process.isRunning }
     }
 
-    /// Waits until it said all; ends it with Ctrl-C if it goes on.
+    /// Waits for all the output, and then sends SIGINT in case the command is still running.
     func expectEnd() async throws {
         try await expect(lines: .max) { true }
         process.send(SIGINT)
         process.wait()
     }
 
-    /// Ends it if it is an editor; true if it was.
+    /// Terminates the command if it is a running editor, and returns whether it was.
     func quitEditor() -> Bool {
         guard step.command.hasPrefix("vim "), process.isRunning else { return false }
         process.send(SIGTERM)
@@ -90,7 +90,7 @@ struct TypedCommand {
         return true
     }
 
-    /// The last word that it said.
+    /// The last word of the output.
     var lastWord: String {
         get throws {
             try Command.text(of: output).split(whereSeparator: \.isWhitespace).last

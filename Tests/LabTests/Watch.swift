@@ -7,7 +7,7 @@ struct Watch {
     private let process: Child
     private let file: URL
 
-    /// Starts watching on a host, and waits for the snapshot: nothing after it is missed.
+    /// Starts watching on a host, and waits for the snapshot so that no later event is missed.
     init(_ host: Host, _ options: [String] = []) async throws {
         file = host.directory.appendingPathComponent("watch-\(UUID()).jsonl")
         process = try Command.start(
@@ -19,7 +19,7 @@ struct Watch {
         }
     }
 
-    /// What it has said so far, the snapshot included.
+    /// Returns the events so far, including the snapshot.
     func events() throws -> [Event] {
         let lines = try Command.text(of: file).split(
             separator: "\n", omittingEmptySubsequences: true)
@@ -33,7 +33,7 @@ struct Watch {
         try events().filter { $0.event == name && $0.article == article }
     }
 
-    /// Waits until it has said an event that concerns an article, and finds that it said it once.
+    /// Waits for an event about an article, and verifies that it occurred only once.
     func once(_ name: String, _ article: String) async throws {
         try await eventually("a watcher is told \(name)", within: .seconds(5)) {
             try !events(name, article).isEmpty

@@ -51,7 +51,7 @@ struct Office {
         ])
     }
 
-    /// Runs a command of `office.py`, and gives its answer.
+    /// Runs a command of `office.py`, and returns its output.
     @discardableResult
     func callAsFunction(_ verb: String, _ argument: String = "") async throws -> String {
         // Its first start creates a profile, which takes long on a busy machine.
@@ -64,7 +64,7 @@ struct Office {
         }
     }
 
-    /// Ends it as a crash does. Its processes have the group of the one that was started.
+    /// Kills LibreOffice's process group to simulate a crash.
     func kill() {
         killpg(process.pid, SIGKILL)
         process.wait()

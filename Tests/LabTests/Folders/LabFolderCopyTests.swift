@@ -6,7 +6,7 @@ extension LabSuite {
     /// Text editors on two copies, which the test syncs late.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FolderCopy {
-        @Test("Vim, nano and Emacs name the holder, and the markers go when her text has arrived")
+        @Test("Vim, nano and Emacs name the holder, and markers stay until her text arrives")
         func planted() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")
@@ -67,7 +67,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a write, rename or deletion of a colleague's file tells both before any sync")
+        @Test("changing a colleague's file alerts both editors before any sync")
         func intrusion() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 _ = try Terminal.vim(ada, "story.md")
@@ -92,7 +92,7 @@ extension LabSuite {
             }
         }
 
-        @Test("planted markers go with a killed watcher, a removed folder, and a last known lock")
+        @Test("markers are removed when the watcher ends, the folder goes, or the host is cut off")
         func cleanUp() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 try ada.sh("byline claim story.md")
@@ -145,7 +145,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the button Wait gets the article in its turn, and closing the file releases it")
+        @Test("the Wait button joins the line, and closing the file releases the article")
         func buttons() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let desktop = try await SessionBus(grace.host)

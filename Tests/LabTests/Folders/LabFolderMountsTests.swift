@@ -6,8 +6,7 @@ extension LabSuite {
     /// A share that each host mounts, so that inotify misses the other host's changes.
     @Suite(.enabled(if: Lab.hasEditors && Lab.hasMounts, "needs the editors, bindfs and FUSE"))
     struct FolderMounts {
-        @Test(
-            "the writer of an overwrite is named, and the holder's saves and renames alarm nobody")
+        @Test("an overwrite names its writer, and the holder's saves and renames raise no alert")
         func origins() async throws {
             try await Lab.withFolder("--share", isMounted: true) { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")
@@ -37,7 +36,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a server that hangs is reported, keeps the open document, and works when it is back")
+        @Test("a hung file server is reported, and the lock survives until it recovers")
         func hanging() async throws {
             try await Lab.withFolder("--share", isMounted: true) { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")

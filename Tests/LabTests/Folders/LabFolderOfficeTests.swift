@@ -16,9 +16,7 @@ extension LabSuite {
             try await station.seesFree("story.odt")
         }
 
-        @Test(
-            "on a share it holds through saves, and a crash ends the lock although the marker stays"
-        )
+        @Test("on a share, the lock survives saves, and a crash ends it although the marker stays")
         func share() async throws {
             try await Lab.withFolder("--share") { ada, grace in
                 let (first, second) = (try Office(ada), try Office(grace))
@@ -41,7 +39,7 @@ extension LabSuite {
             }
         }
 
-        @Test("in a copy it opens read-only, and after a take-over it refuses to save")
+        @Test("in a copy, a held document opens read-only, and a take-over blocks saving")
         func takeOver() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let (first, second) = (try Office(ada), try Office(grace))
@@ -57,7 +55,7 @@ extension LabSuite {
                 #expect(try await second("open", grace.path("story.odt")) == "read-only")
                 try await second("close")
 
-                // She takes it back before anything has changed, and may save again.
+                // Ada takes the article back before it has changed, and may save again.
                 let own = try ada.text(of: marker)
                 try grace.sh("byline take story.odt --yes --now")
                 try await eventually("it is replaced") {
@@ -96,7 +94,7 @@ extension LabSuite {
             }
         }
 
-        @Test("it refuses to save after a take-over that its machine has missed entirely")
+        @Test("LibreOffice refuses to save after a take-over that its machine missed")
         func missedTakeOver() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let office = try Office(ada)

@@ -6,7 +6,7 @@ extension LabSuite {
     /// Saves at awkward moments, and by programs without markers.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FolderSaves {
-        @Test("a save right before the release is recorded and kept, and alarms nobody")
+        @Test("a save right before the release is recorded and kept, and raises no alert")
         func lastMoment() async throws {
             try await Lab.withFolder("--share") { ada, grace in
                 try ada.sh("byline edit story.md -- sh -c 'echo Edited >> story.md'")
@@ -36,7 +36,7 @@ extension LabSuite {
             }
         }
 
-        @Test("Vim's save counts although she types on, and typing does not hide an overwrite")
+        @Test("a save in Vim is recorded during typing, and typing does not hide an overwrite")
         func typing() async throws {
             try await Lab.withFolder("--copy", "--poll") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")
@@ -55,7 +55,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a save over the text of a colleague who has finished tells both, and keeps hers")
+        @Test("saving over a later holder's text notifies both editors and keeps that text")
         func afterLoss() async throws {
             try await Lab.withFolder("--copy") { ada, grace in
                 let first = try Terminal.vim(ada, "story.md")

@@ -63,7 +63,7 @@ extension LabSuite {
             }
         }
 
-        @Test("a lock outlasts restarts of the watcher and the daemon, but not a crash of Vim")
+        @Test("a lock survives restarts of the watcher and the daemon, but not a crash of Vim")
         func restarts() async throws {
             try await Lab.withFolder("--share") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")
@@ -93,7 +93,7 @@ extension LabSuite {
             }
         }
 
-        @Test("an overwrite alarms both editors, and both texts can be restored")
+        @Test("an overwrite alerts both editors, and both texts can be restored")
         func overwrite() async throws {
             try await Lab.withFolder("--share") { ada, grace in
                 let vim = try Terminal.vim(ada, "story.md")

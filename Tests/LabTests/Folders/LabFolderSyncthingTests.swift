@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension LabSuite {
-    /// Two copies that a real Syncthing carries, on the lab's network alone.
+    /// Two copies synced by a real Syncthing, which uses only the lab's network.
     @Suite(.enabled(if: Lab.hasEditors, "needs the editors that scripts/test installs"))
     struct FolderSyncthing {
         private func startSyncthing(on stations: [Workstation]) throws -> [Child] {
@@ -50,7 +50,7 @@ extension LabSuite {
             }
         }
 
-        @Test("saves and renames travel without an alarm, and markers do not travel")
+        @Test("saves and renames sync without an alert, and markers do not sync")
         func day() async throws {
             try await Lab.withFolder("--copy", "--write-ignores") { station in
                 try station.sh("mkdir .stfolder; echo '!keep.md' > .stignore")

@@ -14,7 +14,7 @@ final class Workstation {
     private let account: String
     private let programs: String
     private var watcher: Child?
-    /// The process that answers for a mounted folder.
+    /// The process that serves a mounted folder.
     private(set) var fileServer: Child?
 
     init(_ host: Host, folder: String, in scratch: String) throws {
@@ -47,7 +47,7 @@ final class Workstation {
             ["env"] + asUser + ["sh", "-ec", #"cd "$0"; "# + script, folder] + arguments)
     }
 
-    /// The same, and expects it to succeed; gives its output.
+    /// Runs a shell command as the editor, requires success, and returns its output.
     @discardableResult
     func sh(_ script: String, _ arguments: String...) throws -> String {
         let outcome = try attempt(script, arguments)
@@ -111,7 +111,7 @@ final class Workstation {
 
     var watcherHasDied: Bool { watcher?.isRunning == false }
 
-    /// What `byline folder list --json` gives.
+    /// The output of `byline folder list --json`.
     struct Listing: Decodable {
         struct Folder: Decodable {
             let fileCount: Int
@@ -193,11 +193,11 @@ final class Workstation {
             .map { "\($0.reason) \($0.revision)" }
     }
 
-    /// What a sync tool does: it copies a file to another workstation, and keeps its time.
+    /// Copies a file to another workstation and keeps its modification time, as a sync tool does.
     func sync(_ name: String, to other: Workstation) throws {
         try other.sh(#"cp --preserve=timestamps "$1" .part; mv .part "$2""#, path(name), name)
     }
 
-    /// Several suites and LibreOffice share the processors.
+    /// A generous timeout, because several suites and LibreOffice share the processors.
     private var patience: Duration { .seconds(25) }
 }

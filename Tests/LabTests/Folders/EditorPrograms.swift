@@ -32,7 +32,7 @@ struct Terminal {
         }
     }
 
-    /// Ends the program as a crash does.
+    /// Kills the program to simulate a crash.
     func kill() throws {
         try station.sh(#"kill -9 "$(tmux -S "$1" display-message -p '#{pane_pid}')""#, socket)
     }

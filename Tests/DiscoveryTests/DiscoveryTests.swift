@@ -3,7 +3,7 @@ import Testing
 
 @testable import Discovery
 
-/// Real responders on a LAN of namespaces, one test after the other.
+/// Tests real responders on a LAN of network namespaces, one test at a time.
 @Suite(
     .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
     .timeLimit(.minutes(3)))
@@ -97,7 +97,7 @@ struct LANDiscoveryTests {
             try await watcher.awaitServices("the newest service") { services in
                 services.contains { $0.memberTag == "m2" }
             }
-            // Whatever came and went on its own host, it never lost sight of the other.
+            // The node never lost the other host, despite the changes on its own host.
             #expect(node.lost == [])
             #expect(node.members == ["m1"])
         }
@@ -112,7 +112,7 @@ struct LANDiscoveryTests {
             try await node.awaitMembers("m1")
             let events = node.eventCount
             hosts[1].kill("avahi-daemon")
-            try await eventually("the death is noticed") { node.eventCount > events }
+            try await eventually("the killed service is reported lost") { node.eventCount > events }
             try await hosts[1].startAvahi()
             try await node.awaitBackend(.avahi)
             try await watcher.awaitServices("a second announcement") { services in
@@ -125,8 +125,8 @@ struct LANDiscoveryTests {
     @Test func aTakenNameIsReplacedByTheNext() async throws {
         try await LAN.with(hosts: 5) { hosts in
             let watcher = try hosts[4].node(.embedded, member: "m5")
-            // One member and one random number: the first two want the same host name, the
-            // others the same service name.
+            // With the same member and run number, the first two nodes conflict on the host name
+            // and the others on the service name.
             for host in hosts[0..<2] { _ = try host.node(.embedded, member: "twin", run: 7) }
             for host in hosts[2..<4] {
                 try await host.startBus()
@@ -186,7 +186,7 @@ struct LANDiscoveryTests {
             let second = try hosts[0].node(.embedded, member: "m2", interfaces: ["lo"])
             try await first.awaitMembers("m2")
             try await second.awaitMembers("m1")
-            // By IPv4 only: Linux has no route for IPv6 multicast on this interface.
+            // IPv4 only: Linux has no route for IPv6 multicast on this interface.
             #expect(first.seen.values.first?.addresses == ["127.0.0.1"])
         }
     }

@@ -13,7 +13,7 @@ import Testing
         return header + DNSMessage.query.dropFirst(12) + record
     }
 
-    @Test func `a response names its instances, unlike a goodbye or a query`() {
+    @Test func `a response yields its instances, and a goodbye or a query yields none`() {
         #expect(DNSMessage.instances(in: Self.response()) == ["abc"])
         #expect(DNSMessage.instances(in: Self.response(lifetime: 0)).isEmpty)
         var knownAnswer = Self.response()
@@ -21,7 +21,7 @@ import Testing
         #expect(DNSMessage.instances(in: knownAnswer).isEmpty)
     }
 
-    @Test func `a truncated response, or one whose name loops, names nothing`() {
+    @Test func `a truncated response, or one with a name compression loop, yields no instances`() {
         var response = Self.response()
         for length in response.indices {
             #expect(DNSMessage.instances(in: Array(response.prefix(length))).isEmpty)
@@ -30,7 +30,7 @@ import Testing
         #expect(DNSMessage.instances(in: response).isEmpty)
     }
 
-    @Test func `no changed byte makes more of a response than its one record`() {
+    @Test func `a response with any byte changed yields at most one instance`() {
         for index in Self.response().indices {
             let counts = (0...255).map { (byte: UInt8) in
                 var response = Self.response()

@@ -1,11 +1,11 @@
 import TestSupport
 
-/// A LAN of namespaces: hosts on one bridge, cut off from the machine's own network.
+/// A LAN of network namespaces: hosts on one bridge, isolated from the machine's own network.
 final class LAN {
     private let bridge: NamespacedThread
     private(set) var hosts: [LANHost] = []
 
-    /// Why none can be made here, or nil if one can.
+    /// The reason why this machine cannot create a LAN, or nil if it can.
     static let obstacle: String? = {
         if let obstacle = NamespacedThread.obstacle { return obstacle }
         for tool in ["ip", "setpriv", "dbus-daemon", "avahi-daemon", "avahi-browse"] {
@@ -36,7 +36,7 @@ final class LAN {
         }
     }
 
-    /// Makes one, and ends it whatever happens.
+    /// Creates a LAN, runs `body`, and always tears the LAN down.
     static func with(hosts count: Int, _ body: ([LANHost]) async throws -> Void) async throws {
         let lan = try LAN(hosts: count)
         defer {

@@ -3,8 +3,8 @@ import TestSupport
 
 @testable import Discovery
 
-/// One host of a `LAN`: `eth0` with 10.88.0.N and a link-local IPv6 address, an own `/run`, and
-/// what the test starts on it.
+/// One host of a `LAN`. It has `eth0` with 10.88.0.N and a link-local IPv6 address, its own `/run`,
+/// and the programs that the test starts on it.
 final class LANHost {
     let thread: NamespacedThread
     let number: Int
@@ -31,7 +31,7 @@ final class LANHost {
         }
     }
 
-    /// Starts a discovery on this host.
+    /// Starts discovery on this host.
     func node(
         _ mode: DiscoveryMode, member: String, interfaces: [String] = [], run: UInt32? = nil
     ) throws -> LANNode {
@@ -60,19 +60,19 @@ final class LANHost {
         }
     }
 
-    /// Starts a program that runs until `kill`, by a name to kill it by. It dies with this host.
+    /// Starts a program that runs until `kill` is called with `name`, or until this host ends.
     func start(_ name: String, _ words: [String]) throws {
         daemons[name] = try thread.run { try Child(["setpriv", "--pdeathsig", "KILL"] + words) }
     }
 
-    /// Kills a program with no chance to say goodbye.
+    /// Kills a program without letting it send a goodbye.
     func kill(_ name: String) {
         guard let daemon = daemons.removeValue(forKey: name) else { return }
         daemon.send(SIGKILL)
         daemon.wait()
     }
 
-    /// Runs a program on this host and gives what it printed.
+    /// Runs a program on this host and returns its output.
     @discardableResult
     func run(_ words: String...) throws -> String {
         try thread.run { try Command.run(words) }

@@ -4,7 +4,7 @@ import TestSupport
 
 @testable import Discovery
 
-/// A discovery, and what it reported.
+/// A running `Discovery` and the events that it has reported.
 final class LANNode: @unchecked Sendable {
     private let lock = NSLock()
     private var events: [DiscoveryEvent] = []
@@ -26,7 +26,7 @@ final class LANNode: @unchecked Sendable {
         relay.node = self
     }
 
-    /// Breaks the circle that a handler with `self` would need before `self` is there.
+    /// Lets the handler refer to `self`, which does not exist yet when the handler is created.
     private final class Relay: @unchecked Sendable {
         weak var node: LANNode?
     }
@@ -37,7 +37,7 @@ final class LANNode: @unchecked Sendable {
     /// The members seen now, in order.
     var members: [String] { locked { services.values.map(\.memberTag).sorted() } }
 
-    /// How many events came so far.
+    /// The number of events so far.
     var eventCount: Int { locked { events.count } }
 
     /// The names reported lost so far, in order.
@@ -47,12 +47,12 @@ final class LANNode: @unchecked Sendable {
         }
     }
 
-    /// Waits until the members seen are these, all at their addresses.
+    /// Waits until exactly these members are seen, each at its addresses.
     func awaitMembers(_ members: String..., within limit: Duration = .seconds(15)) async throws {
         try await settle(within: limit, "members \(members)") { self.members == members }
     }
 
-    /// Waits until this backend runs.
+    /// Waits until this backend is running.
     func awaitBackend(
         _ backend: DiscoveryState.Backend, within limit: Duration = .seconds(20)
     ) async throws {

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct FolderTreeTests {
     @Test(arguments: [false, true])
-    func `after random changes it equals a fresh reading`(pollsOnly: Bool) async throws {
+    func `after random changes, the tree equals a fresh scan`(pollsOnly: Bool) async throws {
         let scratch = try Scratch()
         let tree = FolderTree(root: scratch.root, pollsOnly: pollsOnly) {}
         var table = MarkerTable(folder: Folder(root: scratch.root, name: "A"))
@@ -49,7 +49,7 @@ import Testing
         try scratch.sh("rm -r in")
     }
 
-    @Test func `the newest files are listed, of however many`() throws {
+    @Test func `the newest files are listed, however many files there are`() throws {
         let scratch = try Scratch()
         for number in (1...1_500).shuffled() {
             try FileManager.default.setAttributes(

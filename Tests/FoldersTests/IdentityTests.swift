@@ -16,7 +16,7 @@ import Testing
             [0xFF, 0xFE, 0x43, 0, 0x61, 0, 0x66, 0, 0xE9, 0, 0x0D, 0, 0x0A, 0],
             [0xFE, 0xFF, 0, 0x43, 0, 0x61, 0, 0x66, 0, 0xE9],
         ] as [[UInt8]])
-    func `a name is read however its file was saved`(bytes: [UInt8]) throws {
+    func `a name is parsed regardless of encoding and line endings`(bytes: [UInt8]) throws {
         #expect(Array(try FolderName.parse(bytes).utf8) == Array("Caf\u{E9}".utf8))
     }
 
@@ -30,10 +30,10 @@ import Testing
         #expect(error?.description.contains(cause) == true)
     }
 
-    @Test func `an id is the name and the path, composed`() {
+    @Test func `an id is the folder name and the path in composed form`() {
         let id = folder.article(of: "my desk/cafe\u{301} 東京.md")
         #expect(Array(id.utf8) == Array("Articles/my desk/caf\u{E9} 東京.md".utf8))
-        // Every machine and every release must derive these two alike.
+        // Every machine and every release must derive the same two ids.
         #expect(folder.article(of: "a\tb.md") == "Articles/a_b.md~d89f1776efca7270")
         #expect(
             folder.article(of: String(repeating: "x", count: 300))

@@ -31,7 +31,9 @@ import Testing
             (WriteFacts(holder: .nobody), .expected),
             (WriteFacts(holder: .nobody, isByOwnProgram: true), .ownSave),
         ] as [(WriteFacts, WriteFacts.Verdict)])
-    func `a write is judged by its signs`(facts: WriteFacts, verdict: WriteFacts.Verdict) {
+    func `a write is classified by the available evidence`(
+        facts: WriteFacts, verdict: WriteFacts.Verdict
+    ) {
         #expect(facts.verdict == verdict)
     }
 
@@ -47,7 +49,7 @@ import Testing
             (Copy(revision: "older", modified: -60, changed: -50, now: 86_400), true),
             (Copy(revision: "unknown", modified: -60, changed: -50, now: 9), true),
             (Copy(revision: "older", modified: -60, changed: -50, now: 8 * 86_400), false),
-            // An earlier save arrives late, with its own time or by git.
+            // An earlier save arrives late, with its original modification time or through git.
             (Copy(revision: "older", modified: -60, changed: 5, now: 86_400), true),
             (Copy(revision: "older", modified: 5, changed: 5, now: 60), true),
             // A revert, and other changes outside Byline.
@@ -55,7 +57,7 @@ import Testing
             (Copy(revision: "unknown", modified: 5, changed: 5, now: 9), false),
             (Copy(revision: "unknown", modified: -60, changed: 5, now: 9), false),
         ])
-    func `a copy is stale only while it can lack the last save`(copy: Copy, isStale: Bool) {
+    func `a copy is stale only while it may lack the last save`(copy: Copy, isStale: Bool) {
         let saved = Duration.seconds(1_000_000)
         let last = Revision(revision: "0123456789abcdef", by: .ada, at: Timestamp(since1970: saved))
         let missing = RevisionList(last: last, known: ["older", last.revision]).missingSave(

@@ -19,16 +19,16 @@ import Testing
             (".a.md.kate-swp", .kate, "a.md"), ("~$a.docx", .microsoftOffice, "a.docx"),
             (".\u{301}a.swp", .swap, "\u{301}a"),
         ] as [(String, MarkerName.Kind, String)])
-    func `a name tells the format and the document`(
+    func `a marker's file name identifies its format and document`(
         name: String, kind: MarkerName.Kind, document: String
     ) {
         #expect(MarkerName(name) == MarkerName(kind, of: document))
     }
 
     @Test(arguments: ["a.swp", ".a.swx", ".swp", ".~lock.#", ".byline", "~a", ".#"])
-    func `other names are no markers`(name: String) { #expect(MarkerName(name) == nil) }
+    func `other file names are not markers`(name: String) { #expect(MarkerName(name) == nil) }
 
-    @Test func `a name that Office has cut finds its document`() {
+    @Test func `a marker name truncated by Office still matches its document`() {
         let names = ["Annual report.docx", "minutes.doc", "memo.docx", "Annual report.xlsx"]
         let markers = ["~$nual report.docx", "~$inutes.doc", "~$memo.docx", "~$Annual report.xlsx"]
         #expect(markers.map { MarkerName($0)?.document(among: names) } == names)
@@ -60,13 +60,13 @@ import Testing
                 == .replaced(original: original, revision: "12ab"))
     }
 
-    @Test func `a host is this one with a domain, or cut to a field's length`() {
+    @Test func `the local host name matches with a domain, or truncated to the field's length`() {
         let user = LocalUser(login: "ada", host: String(repeating: "h", count: 45))
         #expect(user.isOn(host: user.host.uppercased() + ".example.org"))
         #expect(user.isOn(host: String(user.host.prefix(39))) && !user.isOn(host: "hhh"))
     }
 
-    @Test("Kate's marker counts while a process has it open, and Emacs's not for another program")
+    @Test("a Kate marker counts while it is open, and an Emacs marker only if its pid is Emacs")
     func liveness() async throws {
         let scratch = try Scratch()
         let (folder, user) = (Folder(root: scratch.root, name: "A"), LocalUser.current)

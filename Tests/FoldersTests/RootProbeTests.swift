@@ -5,7 +5,7 @@ import Testing
 @testable import Folders
 
 @Suite struct RootProbeTests {
-    @Test func `a server that blocks is an outage until it answers`() async throws {
+    @Test func `a blocking file server counts as an outage until it responds`() async throws {
         let scratch = try Scratch()
         try scratch.write(".byline", "Articles")
         let server = DispatchSemaphore(value: 0)

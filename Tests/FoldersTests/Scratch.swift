@@ -4,7 +4,7 @@ import TestSupport
 
 @testable import Folders
 
-/// A temporary directory that goes with its last reference.
+/// A temporary directory that is deleted with its last reference.
 final class Scratch {
     let root = Path.resolved(NSTemporaryDirectory()) + "/byline-folders-\(UUID())"
 
@@ -12,7 +12,7 @@ final class Scratch {
 
     deinit { try? FileManager.default.removeItem(atPath: root) }
 
-    /// Writes a file, and gives its path.
+    /// Writes a file and returns its path.
     @discardableResult
     func write(_ name: String, _ text: String = "text") throws -> String {
         let path = Path.join(root, name)

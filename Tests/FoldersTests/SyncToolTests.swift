@@ -12,7 +12,9 @@ import Testing
             ("touch .sync_1a2b.db; printf old > .sync-exclude.lst", .nextcloud),
             ("git init -q .; printf old > .git/info/exclude", .git),
         ] as [(String, SyncTool.Kind)])
-    func `written rules are verified, and keep the old ones`(setUp: String, kind: SyncTool.Kind)
+    func `added ignore rules are verified, and existing rules are kept`(
+        setUp: String, kind: SyncTool.Kind
+    )
         throws
     {
         let scratch = try Scratch()
@@ -31,7 +33,7 @@ import Testing
             (".*", true), ("(?d)(?i).~lock.*#\r\n**/*.swp\r\n.#*", true), ("#include more", true),
             (".~lock.*\n*.swp", false), ("/.*", false), ("!/a\n.*", false), ("// .*", false),
         ])
-    func `rules of Syncthing count only if they hold in every directory`(rules: String, count: Bool)
+    func `Syncthing rules count only if they apply to every directory`(rules: String, count: Bool)
         throws
     {
         let scratch = try Scratch()

@@ -36,7 +36,7 @@ import Testing
         #expect(FileStamp(scratch.root + "/state/versions").map { $0.mode & 0o077 } == 0)
     }
 
-    @Test mutating func `the oldest go first, by age and by size`() throws {
+    @Test mutating func `the age and size limits evict the oldest versions first`() throws {
         store.limits.totalMiB = 1
         try save("too old", daysAgo: 15)
         let contents = try ["a", "b", "c"].map { try save(String(repeating: $0, count: 400_000)) }
@@ -53,7 +53,7 @@ import Testing
         #expect(throws: FolderError.self) { try store.keep(content, of: "a", because: .saved) }
     }
 
-    @Test func `a restore replaces nothing, and refuses a damaged copy`() throws {
+    @Test func `a restore overwrites nothing, and rejects a damaged copy`() throws {
         try save("abc")
         let (version, document) = (store.versions(of: "a")[0], try scratch.write("a.md", "new"))
         try scratch.sh("ln -s a.md a.restored-ba7816bf.md")

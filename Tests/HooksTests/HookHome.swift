@@ -4,12 +4,12 @@ import Hooks
 import Logging
 import Synchronization
 
-/// A home with hooks, and what its daemon would log of them. Gone with this value.
+/// A temporary home with hooks, and the daemon's log of them. The home is deleted with this value.
 final class HookHome: Sendable {
     let path = FileManager.default.temporaryDirectory.path + "/byline-hooks-\(UUID())"
     let log = Lines()
 
-    /// What was logged, a line a message with its metadata.
+    /// The log: one line per message, with its metadata.
     final class Lines: Sendable {
         private let lines = Mutex<[String]>([])
 
@@ -26,7 +26,7 @@ final class HookHome: Sendable {
 
     deinit { try? FileManager.default.removeItem(atPath: path) }
 
-    /// Writes a hook, or a script that one calls.
+    /// Writes a hook, or a script that a hook calls.
     func write(_ name: String, _ script: String, mode: Int = 0o700) throws {
         let file = "\(path)/hooks/\(name)"
         try ("#!/bin/sh\n" + script + "\n").write(toFile: file, atomically: true, encoding: .utf8)
@@ -44,7 +44,7 @@ final class HookHome: Sendable {
             logger: Logger(label: "hooks") { _ in Recording(lines: self.log) })
     }
 
-    /// What a hook wrote into a file of the home.
+    /// Returns the contents of a file that a hook wrote in the home.
     func text(_ name: String) -> String {
         (try? String(contentsOfFile: "\(path)/\(name)", encoding: .utf8)) ?? ""
     }
@@ -65,7 +65,7 @@ private struct Recording: LogHandler {
     }
 }
 
-/// Events as a daemon tells them.
+/// Sample daemon events.
 enum Events {
     static let grace = Holder(member: "bb", editor: "Grace", device: "host-2", isSelf: false)
 

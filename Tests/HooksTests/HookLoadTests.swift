@@ -4,13 +4,13 @@ import Hooks
 import TestSupport
 import Testing
 
-/// Hooks under load, and at the daemon's end.
+/// Tests hooks under load and at shutdown.
 @Suite(.timeLimit(.minutes(1))) struct HookLoadTests {
     private let home: HookHome
 
     init() throws { home = try HookHome() }
 
-    @Test("four run at once and no more; the rest waits its turn, and too many are dropped")
+    @Test("at most four hooks run at once, the rest are queued, and overflow is dropped")
     func atOnce() async throws {
         try home.write(
             "on-claimed",
@@ -31,7 +31,7 @@ import Testing
         await runner.close()
     }
 
-    @Test("without hooks nothing is run, kept or counted; one that appears is found")
+    @Test("without hooks nothing is run, queued or counted, and a new hook is detected")
     func none() async throws {
         let hooks = home.path + "/hooks"
         try FileManager.default.moveItem(atPath: hooks, toPath: hooks + "-not")
@@ -48,7 +48,7 @@ import Testing
         #expect(home.log.all.allSatisfy { $0.contains("ran") })
     }
 
-    @Test("when the daemon stops, what runs has a moment to end, and what waits is not run")
+    @Test("at shutdown, running hooks get a grace period and queued hooks are not run")
     func close() async throws {
         try home.write("on-claimed", "echo + >> runs; trap '' TERM; while :; do sleep 0.05; done")
         let runner = try home.runner(grace: .milliseconds(300))

@@ -4,13 +4,13 @@ import Hooks
 import TestSupport
 import Testing
 
-/// Real scripts, started as a daemon starts them.
+/// Tests real scripts, started the way a daemon starts them.
 @Suite(.timeLimit(.minutes(1))) struct HookRunnerTests {
     private let home: HookHome
 
     init() throws { home = try HookHome() }
 
-    @Test("a hook gets the event as JSON and its variables, in the home, and no file of the daemon")
+    @Test("a hook runs in the home with the event's JSON and variables, and no inherited files")
     func input() async throws {
         try home.write(
             "on-lost",
@@ -29,18 +29,18 @@ import Testing
         let told = try APICoding.decode(Event.self, from: Data(home.text("got.json").utf8))
         #expect(told == event)
         #expect(home.text("got.env") == "lost|café 1|\(home.path)|\(home.path)\n")
-        // ls has its own directory open beside the three streams.
+        // ls has the listed directory open in addition to the three standard streams.
         #expect(home.text("got.fds").split(separator: "\n").count == 4)
         #expect(runner.problems.isEmpty && runner.counts.failed == 0)
     }
 
-    @Test("each event runs its hooks; a loss that leaves two versions is a conflict too")
+    @Test("each event runs its hooks, and a loss that leaves two versions is also a conflict")
     func mapping() async throws {
         for name in ["lost", "asked", "given", "claimed", "released", "conflict"] {
             try home.write("on-\(name)", "echo \"${0##*/} $BYLINE_ARTICLE\" >> runs")
         }
         let runner = try home.runner()
-        // One article keeps to one lane: its hooks run in this order.
+        // All events of one article share a queue, so their hooks run in this order.
         for event in [
             Events.claimed("a"), Event(.taken, "Grace took a over", of: "a"),
             .change(.orphaned, of: "a", lock: nil), .change(.pending, of: "a", lock: nil),
@@ -48,7 +48,7 @@ import Testing
             Events.released("a"), .overflow,
         ] {
             runner.take(event)
-            // The first look finds that there are hooks; until then one event at a time is taken.
+            // Until the first scan has found hooks, the runner accepts one event at a time.
             #expect(await eventually { home.log.all.count >= (event == .overflow ? 8 : 1) })
         }
         #expect(
@@ -58,7 +58,7 @@ import Testing
             ])
     }
 
-    @Test("a hook that others may write, or that cannot be run, is refused with the remedy")
+    @Test("a hook that is writable by others or cannot be run is rejected with a remedy")
     func refusals() async throws {
         let runner = try home.runner()
         try home.write("on-lost", "touch ran", mode: 0o600)
@@ -89,11 +89,11 @@ import Testing
 
         runner.take(Events.lost("a", .takenOver))
         #expect(
-            await eventually { runner.problems.count == 1 }, "one that runs is a problem no more")
+            await eventually { runner.problems.count == 1 }, "a successful run clears the problem")
         #expect(FileManager.default.fileExists(atPath: home.path + "/ran"))
     }
 
-    @Test("nothing is run where others could have put it: in a loose home, or behind a link")
+    @Test("no hook runs from a home that others can write to, or through a symbolic link")
     func planted() async throws {
         let runner = try home.runner()
         try home.write("on-lost", "touch ran")
@@ -111,7 +111,7 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: home.path + "/ran"))
     }
 
-    @Test("a hook that ends badly is told with what it said, of which some is kept")
+    @Test("a failed hook is reported with the start of its output")
     func failure() async throws {
         try home.write(
             "on-released", "echo no such printer >&2; head -c 100000 /dev/zero | tr '\\0' x; exit 3"
@@ -128,7 +128,7 @@ import Testing
         #expect(await eventually { runner.problems.first?.contains("signal 9") == true })
     }
 
-    @Test("a hook that does not end is ended with all that it started, deaf to SIGTERM or not")
+    @Test("a hook that times out is terminated with its children, even if they ignore SIGTERM")
     func late() async throws {
         try home.write("deaf", "trap '' TERM; echo $$ >> pids; while :; do sleep 0.05; done")
         try home.write("on-claimed", "hooks/deaf & trap '' TERM; echo $$ >> pids; wait; wait")
@@ -146,7 +146,7 @@ import Testing
         #expect(home.text("ended") == "in order\n")
     }
 
-    @Test("what a hook leaves in the background holds nobody up")
+    @Test("a hook's background process does not block the runner")
     func background() async throws {
         try home.write("on-claimed", "sleep 20 & echo $! > left")
         let runner = try home.runner()
@@ -155,10 +155,10 @@ import Testing
         #expect(await eventually { runner.counts.done == 1 })
         #expect(ContinuousClock.now - start < .seconds(5))
         let left = try #require(pid_t(home.text("left").dropLast()))
-        #expect(kill(left, SIGKILL) == 0, "it was let live")
+        #expect(kill(left, SIGKILL) == 0, "the background process is still running")
     }
 
-    /// Nobody has waited for an orphan of a killed hook where process 1 does not.
+    /// The orphan of a killed hook stays a zombie if process 1 does not reap it.
     private func isZombie(_ pid: pid_t) -> Bool {
         let status = (try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8)) ?? ""
         return status.contains(") Z ")

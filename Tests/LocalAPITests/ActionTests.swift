@@ -6,14 +6,14 @@ import Testing
 
 @testable import LocalAPI
 
-/// What applications tell each other, through client, routes and command line.
+/// Tests application actions through the client, the routes and the command line.
 @Suite(.timeLimit(.minutes(1))) struct ActionTests {
     private struct Flag: Codable, Equatable {
         let article: String
         let count: Int?
     }
 
-    @Test func `an action is told as it was emitted, with who emitted it`() async throws {
+    @Test func `an action is delivered unchanged, with its author`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()
@@ -35,14 +35,14 @@ import Testing
         }
     }
 
-    @Test func `no payload is not the same as null`() throws {
+    @Test func `a missing payload differs from a null payload`() throws {
         for json in [#"{"type":"a"}"#, #"{"payload":null,"type":"a"}"#] {
             let request = try APICoding.decode(ActionRequest.self, from: Data(json.utf8))
             #expect(String(decoding: try APICoding.encode(request), as: UTF8.self) == json)
         }
     }
 
-    @Test func `what nests too deep is refused at once, however deep`() {
+    @Test func `a payload that is nested too deeply is rejected at any depth`() {
         for depth in [33, 60, 500] {
             for (open, close) in [("[", "]"), (#"{"a":"#, "}")] {
                 let value =
@@ -56,8 +56,7 @@ import Testing
         }
     }
 
-    @Test func `a program reads payloads of its own type, and goes on after a break`() async throws
-    {
+    @Test func `a program reads typed payloads, and resumes from a cursor`() async throws {
         try await TestServer.run { server async throws in
             let client = server.client
             var cursor = ActionCursor()
@@ -81,7 +80,9 @@ import Testing
         }
     }
 
-    @Test func `the command emits an argument, standard input, or nothing`() async throws {
+    @Test func `the command emits an action with or without a payload, and rejects invalid JSON`()
+        async throws
+    {
         try await TestServer.run { server async throws in
             let home = server.home
             let first = try await Command.run(["emit", "cms/flagged", #"{"a": 1}"#], home: home)

@@ -3,11 +3,11 @@ import Testing
 
 @testable import LocalAPI
 
-/// Pages from elsewhere that the user allowed by name.
+/// Tests pages from other origins that the user has allowed.
 @Suite struct AllowedOriginTests {
     private static let cms = "https://cms.example"
 
-    @Test func `an allowed page asks first, and is let in with a token only`() async throws {
+    @Test func `an allowed page passes the preflight, and needs a token`() async throws {
         try await TestServer.runBoard(allowing: [Self.cms]) { server, browser in
             let headers = ["Origin: \(Self.cms)", "Sec-Fetch-Site: cross-site"]
             let preflight = try await browser.ask(
@@ -28,7 +28,8 @@ import Testing
 
             let stranger = try await browser.ask("GET /v1/locks", headers)
             #expect(stranger.status == 401)
-            #expect(stranger.header("Access-Control-Allow-Origin") == Self.cms, "it may read why")
+            #expect(
+                stranger.header("Access-Control-Allow-Origin") == Self.cms, "the error is readable")
             let code = try Browser.code(of: try await server.client.boardLink().url)
             let redeemed = try await browser.ask(
                 "POST /v1/board/token", headers, body: "{\"code\":\"\(code)\"}")
@@ -41,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func `an allowed page may edit, and neither invite nor link devices`() async throws {
+    @Test func `an allowed page can edit, but cannot invite or link devices`() async throws {
         try await TestServer.runBoard(allowing: [Self.cms]) { server, browser in
             let token = try await browser.token(server.client)
             func status(_ line: String, _ headers: [String]) async throws -> Int {
@@ -61,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func `an allowed page may give each of its tabs a name of its own for the daemon`()
+    @Test func `an allowed page can use a separate localhost subdomain for each tab`()
         async throws
     {
         try await TestServer.runBoard(allowing: [Self.cms]) { server, browser in
@@ -85,7 +86,7 @@ import Testing
         }
     }
 
-    @Test func `a browser that asks for leave to reach this machine gets it`() async throws {
+    @Test func `a preflight for private network access is granted`() async throws {
         try await TestServer.runBoard(allowing: [Self.cms]) { _, browser in
             let preflight = try await browser.ask(
                 "OPTIONS /v1/locks", type: nil,
@@ -97,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func `an allowed page sends JSON as all do`() async throws {
+    @Test func `an allowed page must also send JSON`() async throws {
         try await TestServer.runBoard(allowing: [Self.cms]) { server, browser in
             let token = try await browser.token(server.client)
             let answer = try await browser.ask(
@@ -111,7 +112,7 @@ import Testing
         "https://cms.example", "http://localhost:8080", "http://192.168.1.7",
         "https://[2001:db8::1]:8443", "https://xn--zeitung-b2a.example", "http://cms:65535",
     ])
-    func `an origin is what a browser would send`(text: String) throws {
+    func `an origin in the form that browsers send is accepted`(text: String) throws {
         #expect(try WebOrigin(text).description == text)
     }
 
@@ -132,7 +133,7 @@ import Testing
         ("http://[::1", "bracket"), ("http://[::1]x", "its port is not a number"),
         ("https://a https://b", "slash"),
     ])
-    func `anything else is refused with what is wrong`(text: String, cause: String) {
+    func `an invalid origin is rejected with the cause`(text: String, cause: String) {
         let error = #expect(throws: Obstacle.self) { try WebOrigin(text) }
         #expect(error?.description.contains(cause) == true, "\(error.debugDescription)")
         #expect(error?.description.contains("https://cms.example") == true)

@@ -2,13 +2,13 @@ import BylineClient
 import Foundation
 import Testing
 
-/// The answers whose `encode(to:)` lists their fields itself.
+/// Tests the responses that have a custom `encode(to:)`.
 @Suite struct AnswerEncodingTests {
     private func object(_ value: some Encodable) throws -> [String: Any] {
         try #require(JSONSerialization.jsonObject(with: APICoding.encode(value)) as? [String: Any])
     }
 
-    @Test func `an answer that is not a success repeats its text as message`() throws {
+    @Test func `an unsuccessful response repeats its text as message`() throws {
         #expect(try object(LockAnswer(.refused, "no", lock: nil))["message"] as? String == "no")
         #expect(try object(CheckAnswer(.stale, "no", lock: nil))["message"] as? String == "no")
         #expect(try object(LockAnswer(.held, "yes", lock: nil))["message"] == nil)
@@ -17,12 +17,12 @@ import Testing
         #expect([error["message"], error["detail"]] as? [String] == ["too many", "too many"])
     }
 
-    @Test func `a question has no null for its seconds`() throws {
+    @Test func `an asked event omits seconds instead of encoding null`() throws {
         let keys = try object(Event(.asked, "may I?", of: "a")).keys
         #expect(keys.contains("message") && !keys.contains("seconds"))
     }
 
-    @Test func `an event writes each of its fields`() throws {
+    @Test func `an event encodes all of its fields`() throws {
         let (ada, noon) = (FakeNewsroom.ada, FakeNewsroom.noon)
         let emission = Emission(id: "1-aa", stamp: 1, by: ada, at: noon, window: false)
         let event = Event(.lost, "text", of: "a") {

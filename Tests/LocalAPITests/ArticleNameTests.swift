@@ -9,25 +9,28 @@ import Testing
         "front-page\u{200E}", "front-page\u{FE0F}", "front-page\u{200D}", "front\u{200C}page",
         "\u{2060}front-page", "front-page\u{3164}", "front-page\u{2800}", "🗞\u{200D}", "می\u{200C}",
     ])
-    func `what would look like another id is refused, and the character named`(typed: String) {
+    func `an id with an invisible character is rejected, and the error names the character`(
+        typed: String
+    ) {
         let error = #expect(throws: Obstacle.self) { try ArticleName.normalized(typed) }
         #expect(error?.description.contains("U+") == true)
         #expect(error?.description.contains("remove it") == true)
     }
 
     @Test(arguments: [".", ".."])
-    func `a step in a path is refused: no browser can ask for it`(typed: String) {
+    func `a relative path segment is rejected, because browsers cannot request it`(typed: String) {
         let error = #expect(throws: Obstacle.self) { try ArticleName.normalized(typed) }
         #expect(error?.description.contains("a relative path segment") == true)
     }
 
-    /// A space within, emoji with their selectors, joiners and tags, Persian, a Japanese variant.
+    /// Covers an inner space, emoji with selectors, joiners and tags, Persian, and a Japanese
+    /// variant.
     @Test(arguments: [
         "front page", "...", ".profile", "🗞️", "👩‍💻 desk", "🏴󠁧󠁢󠁥󠁮󠁧󠁿", "می‌روم",
         "葛\u{E0100}城", "葛\u{E0100}",
         "記事", "e\u{301}",
     ])
-    func `what is seen is taken`(typed: String) throws {
+    func `an id of visible characters is accepted`(typed: String) throws {
         #expect(try ArticleName.normalized(typed) == typed)
     }
 }

@@ -2,7 +2,7 @@ import BylineClient
 import Foundation
 import Testing
 
-/// What a client may do wrong, byte for byte, and the status and code that answer it.
+/// Sends invalid raw requests, and checks the status and error code of each response.
 @Suite struct BadRequestTests {
     static func check(
         _ request: String, status: Int, code: String, mentions: String = ""
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: ["/", "/v1", "/v2/status", "/v1/locks/a/steal", "/v1/locks/a/claim/now", "//"])
-    func `an unknown route is answered with the routes there are`(path: String) async throws {
+    func `an unknown route is answered with the list of routes`(path: String) async throws {
         try await Self.check(
             RawConnection.request("GET \(path)"), status: 404, code: "noRoute",
             mentions: "GET /v1/locks/{article}")
@@ -36,7 +36,9 @@ import Testing
         ("POST /v1/status", "GET, HEAD"), ("DELETE /v1/locks/a", "GET, HEAD"),
         ("GET /v1/locks/a/claim", "POST"), ("PUT /v1/locks/a/take", "POST"),
     ])
-    func `a wrong method is told the right one`(line: String, right: String) async throws {
+    func `a wrong method is answered with the allowed methods`(line: String, right: String)
+        async throws
+    {
         try await Self.check(
             RawConnection.request(line), status: 405, code: "wrongMethod",
             mentions: "use \(right.replacing(", ", with: " or "))")
@@ -47,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func `a refusal of HEAD has no body`() async throws {
+    @Test func `an error response to HEAD has no body`() async throws {
         try await TestServer.run { server async throws in
             let answer = try await RawConnection.exchange(
                 server.socket, RawConnection.request("HEAD /v1/locks/a/claim"))
@@ -70,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func `a free article is not found, and the answer says how to claim it`() async throws {
+    @Test func `a free article returns 404 and says how to claim it`() async throws {
         try await Self.check(
             RawConnection.request("GET /v1/locks/a%2Fb"), status: 404, code: "free",
             mentions: "POST /v1/locks/a%2Fb/claim")
@@ -80,13 +82,13 @@ import Testing
         "{", "nonsense", "[]", "7", "{\"note\":7}", "{\"offline\":\"yes\"}", "{\"note\":1e999}",
         "\u{FF}",
     ])
-    func `a body that is not understood is refused`(body: String) async throws {
+    func `an invalid body is rejected`(body: String) async throws {
         try await Self.check(
             RawConnection.request("POST /v1/locks/a/claim", body: body), status: 400,
             code: "badRequest")
     }
 
-    @Test func `a field of the wrong type is named`() async throws {
+    @Test func `the error names a field of the wrong type`() async throws {
         let request = RawConnection.request(
             "POST /v1/invites", body: #"{"expiresSeconds":"soon"}"#)
         try await Self.check(
@@ -103,7 +105,8 @@ import Testing
         }
     }
 
-    @Test func `a body of the most bytes is read, and one more is refused`() async throws {
+    @Test func `a body at the size limit is accepted, and one more byte is rejected`() async throws
+    {
         let frame = #"{"note":""}"#.utf8.count
         let full = #"{"note":""# + String(repeating: "x", count: 64 * 1024 - frame) + #""}"#
         try await TestServer.run { server async throws in
@@ -117,7 +120,7 @@ import Testing
     }
 
     @Test(arguments: ["xchunked", "chunkedx", "identity"])
-    func `a body in an unknown encoding is the client's fault`(encoding: String) async throws {
+    func `an unknown transfer encoding is a client error`(encoding: String) async throws {
         let request = RawConnection.request(
             "POST /v1/locks/a/claim", headers: ["Transfer-Encoding: \(encoding)"])
         try await Self.check(
@@ -125,7 +128,7 @@ import Testing
             mentions: "Content-Length")
     }
 
-    @Test func `bytes that are not HTTP end the connection and nothing else`() async throws {
+    @Test func `bytes that are not HTTP close only that connection`() async throws {
         try await TestServer.run { server async throws in
             let answer = try await RawConnection.exchange(
                 server.socket, "\u{0}\u{1}nonsense\r\n\r\n")

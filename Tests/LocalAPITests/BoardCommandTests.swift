@@ -7,14 +7,14 @@ import Testing
 
 /// `byline board`, with and without a desktop.
 @Suite struct BoardCommandTests {
-    /// Runs `byline board` with the environment that `settings` make, in shell.
+    /// Runs `byline board` in a shell, after the shell commands in `settings`.
     private static func run(
         _ settings: String, home: String
     ) async throws -> Command.Outcome {
         try await Command(["board"], home: home, script: settings + #"; exec "$0" "$@""#).result()
     }
 
-    /// A directory with an `xdg-open` that does what `body` says.
+    /// Returns a directory with an `xdg-open` script that runs `body`.
     private static func opener(_ body: String) throws -> String {
         let directory = TestServer.freshHome()
         try FileManager.default.createDirectory(
@@ -25,7 +25,7 @@ import Testing
         return directory
     }
 
-    @Test func `--print gives the link alone, and --json when it ends, too`() async throws {
+    @Test func `--print prints only the link, and --json adds its expiry`() async throws {
         try await TestServer.runBoard { server, browser in
             let printed = try await Command.run(["board", "--print"], home: server.home)
             #expect(printed.status == 0 && printed.errors.isEmpty)
@@ -40,7 +40,7 @@ import Testing
     }
 
     @Test(arguments: ["DISPLAY=:7", "WAYLAND_DISPLAY=wayland-0"])
-    func `on a desktop its browser opens the link`(desktop: String) async throws {
+    func `on a desktop, the link opens in the browser`(desktop: String) async throws {
         try await TestServer.runBoard { server, browser in
             let tools = try Self.opener(#"printf %s "$1" > "${0%/*}/opened""#)
             defer { try? FileManager.default.removeItem(atPath: tools) }
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func `elsewhere the link is printed, with the reason`() async throws {
+    @Test func `if no browser can be opened, the link is printed with the reason`() async throws {
         let failing = try Self.opener("exit 3")
         defer { try? FileManager.default.removeItem(atPath: failing) }
         try await TestServer.runBoard { server, browser in
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `where there is no board it says why`() async throws {
+    @Test func `if the board is disabled, the command says so`() async throws {
         try await TestServer.run { server async throws in
             let result = try await Command.run(["board", "--print"], home: server.home)
             #expect(result.status == 1 && result.output.isEmpty)

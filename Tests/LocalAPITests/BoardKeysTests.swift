@@ -6,7 +6,7 @@ import Testing
 @testable import LocalAPI
 
 @Suite struct BoardKeysTests {
-    /// A time that stands still until it is told.
+    /// A clock that the test advances manually.
     private final class Hand: Sendable {
         private let time = Mutex(ContinuousClock.Instant.now)
 
@@ -15,7 +15,7 @@ import Testing
         func now() -> ContinuousClock.Instant { time.withLock { $0 } }
     }
 
-    /// A home that is there for one test.
+    /// Runs `body` with a temporary home.
     private static func withHome(_ body: (String) throws -> Void) throws {
         let home = TestServer.freshHome()
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
@@ -23,7 +23,7 @@ import Testing
         try body(home)
     }
 
-    @Test func `a token outlives the daemon, and a code does not`() throws {
+    @Test func `a token survives a daemon restart, and a code does not`() throws {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             let keys = BoardKeys(file: file)
@@ -41,7 +41,7 @@ import Testing
         }
     }
 
-    @Test func `a token that is not used for seven days is void, and one that is used is not`()
+    @Test func `a token expires after seven days without use`()
         throws
     {
         try Self.withHome { home in
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func `a file that nobody can read costs the tokens, and nothing else`() throws {
+    @Test func `a damaged file loses only the stored tokens`() throws {
         try Self.withHome { home in
             let file = BoardFile(home: home)
             for damage in ["", "{", "[]", "{\"tokens\":[{}]}"] {
@@ -73,7 +73,9 @@ import Testing
         }
     }
 
-    @Test func `a link in the file's place is replaced, and what it leads to stays`() throws {
+    @Test func `a symbolic link at the file's path is replaced, and its target is unchanged`()
+        throws
+    {
         try Self.withHome { home in
             let (file, novel) = (BoardFile(home: home), home + "/novel.txt")
             try Data("Chapter 1".utf8).write(to: URL(fileURLWithPath: novel))
@@ -86,7 +88,7 @@ import Testing
         }
     }
 
-    @Test func `a code is good once`() throws {
+    @Test func `a code works once`() throws {
         let keys = BoardKeys()
         let code = keys.code()
         let token = try #require(keys.redeem(code))
@@ -96,19 +98,19 @@ import Testing
         #expect(keys.redeem("") == nil && keys.redeem(token) == nil)
     }
 
-    @Test func `secrets are as long as they should be, and never the same`() {
+    @Test func `secrets are long enough and unique`() {
         let keys = BoardKeys()
         let codes = (0..<100).map { _ in keys.code() }
         #expect(Set(codes).count == 100)
         #expect(codes.allSatisfy { $0.count == 32 && $0.allSatisfy(\.isHexDigit) })
         #expect(Limits.boardCodeBytes * 8 >= 128 && Limits.boardTokenBytes * 8 >= 256)
-        // A byte that never changes would show in all of a hundred.
+        // Detects a digit that is the same in all 100 codes.
         for place in 0..<32 {
             #expect(Set(codes.map { Array($0)[place] }).count > 1)
         }
     }
 
-    @Test func `a code is good for five minutes and not a moment longer`() {
+    @Test func `a code expires after exactly five minutes`() {
         let hand = Hand()
         let keys = BoardKeys(now: hand.now)
         let (early, late) = (keys.code(), keys.code())
@@ -118,14 +120,14 @@ import Testing
         #expect(keys.redeem(late) == nil)
     }
 
-    @Test func `the oldest of too many codes falls`() {
+    @Test func `the oldest code is evicted at the limit`() {
         let keys = BoardKeys()
         let codes = (0...Limits.boardCodes).map { _ in keys.code() }
         #expect(keys.redeem(codes[0]) == nil)
         for code in codes.dropFirst() { #expect(keys.redeem(code) != nil) }
     }
 
-    @Test func `the longest unused of too many tokens falls`() throws {
+    @Test func `the least recently used token is evicted at the limit`() throws {
         let keys = BoardKeys()
         let tokens = try (0..<Limits.boardTokens).map { _ in
             try #require(keys.redeem(keys.code()))
@@ -136,7 +138,7 @@ import Testing
         for token in tokens.dropFirst(2) + [tokens[0], last] { #expect(keys.admits(token)) }
     }
 
-    @Test func `a code that is no more is told so, with the way to a new one`() async throws {
+    @Test func `the error for an invalid code says how to get a new one`() async throws {
         let hand = Hand()
         try await TestServer.runBoard(keys: BoardKeys(now: hand.now)) { server, browser in
             let used = try Browser.code(of: try await server.client.boardLink().url)

@@ -45,7 +45,7 @@ import Testing
         try await taken.close()
     }
 
-    @Test func `at the cap, connections that close on one address make room on the other`()
+    @Test func `at the limit, connections that close on one address make room on the other`()
         async throws
     {
         try await TestServer.runBoard { _, browser in

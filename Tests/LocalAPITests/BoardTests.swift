@@ -6,7 +6,7 @@ import Testing
 
 @testable import LocalAPI
 
-/// The board as its page uses it.
+/// Tests the board's listener with the requests that its page sends.
 @Suite struct BoardTests {
     @Test(arguments: [
         ("/", "text/html; charset=utf-8", "<!doctype html>"),
@@ -14,7 +14,7 @@ import Testing
         ("/byline-redux.js", "text/javascript; charset=utf-8", "/v1/board/token"),
         ("/board.css", "text/css; charset=utf-8", "{"),
     ])
-    func `its files need no token, and trust nothing but themselves`(
+    func `the static files need no token, and have strict security headers`(
         path: String, type: String, text: String
     ) async throws {
         try await TestServer.runBoard { _, browser in
@@ -39,7 +39,7 @@ import Testing
         }
     }
 
-    @Test func `whatever file the page names is served, and no other`() async throws {
+    @Test func `exactly the files that the page references are served`() async throws {
         try await TestServer.runBoard { _, browser in
             var waiting = ["/"]
             var seen: Set<String> = []
@@ -59,7 +59,8 @@ import Testing
         }
     }
 
-    @Test func `a link's code gives a token, and the token all of the API`() async throws {
+    @Test func `a link's code is exchanged for a token that gives access to the API`() async throws
+    {
         try await TestServer.runBoard { server, browser in
             let link = try await server.client.boardLink()
             let name = #/http:\/\/(board-[0-9a-f]{12}\.localhost:\d+)\/#code=\w+/#
@@ -88,7 +89,7 @@ import Testing
         }
     }
 
-    @Test func `each run's links have a name of their own, where nobody left a service worker`()
+    @Test func `each run uses a new host name, so that no old service worker applies`()
         async throws
     {
         let names = Mutex<Set<Substring>>([])
@@ -105,7 +106,7 @@ import Testing
         #expect(names.withLock(\.count) == 3)
     }
 
-    @Test func `localhost is as good a name as 127.0.0.1, each for its own pages`() async throws {
+    @Test func `localhost and 127.0.0.1 both work, each for its own origin`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             for host in ["127.0.0.1:PORT", "localhost:PORT"] {
@@ -121,7 +122,7 @@ import Testing
         }
     }
 
-    @Test func `a stream of events goes on live, and a page that leaves is forgotten`()
+    @Test func `an event stream delivers live events, and ends when the page disconnects`()
         async throws
     {
         try await TestServer.runBoard { server, browser in
@@ -164,7 +165,7 @@ import Testing
         }
     }
 
-    @Test func `pages and programs share the streams there may be`() async throws {
+    @Test func `pages and programs share the stream limit`() async throws {
         var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.runBoard(pace: pace) { server, browser in
@@ -175,7 +176,7 @@ import Testing
         }
     }
 
-    @Test func `a daemon that stops ends the board's streams in order`() async throws {
+    @Test func `a daemon that stops closes the board's streams cleanly`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             let text = try await RawConnection.open(try browser.address) { inbound, outbound in
@@ -192,7 +193,9 @@ import Testing
         }
     }
 
-    @Test func `without a name it takes another port where the usual one is taken`() async throws {
+    @Test func `without a configured port, the board falls back if the default port is in use`()
+        async throws
+    {
         let (first, second) = (Board(), Board())
         try await TestServer.run(board: first) { _ in
             try await TestServer.run(board: second) { server async throws in
@@ -208,7 +211,7 @@ import Testing
         }
     }
 
-    @Test func `without a board there is no link, and the reason is told`() async throws {
+    @Test func `if the board is disabled, a link request fails with the reason`() async throws {
         try await TestServer.run { server async throws in
             #expect(server.board.warnings.isEmpty)
             let error = await #expect(throws: ClientError.self) {

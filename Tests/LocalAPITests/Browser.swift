@@ -4,7 +4,7 @@ import NIOCore
 
 @testable import LocalAPI
 
-/// Asks a test server's board as a browser does, or as one that means no good.
+/// Sends valid or malicious browser requests to a test server's board.
 struct Browser {
     let port: Int
 
@@ -23,7 +23,7 @@ struct Browser {
         get throws { try SocketAddress(ipAddress: "127.0.0.1", port: port) }
     }
 
-    /// One request as bytes. `PORT` in a header stands for the board's.
+    /// Returns the text of one request. `PORT` in a header is replaced by the board's port.
     func request(
         _ line: String, token: String? = nil, host: String? = "127.0.0.1:PORT",
         type: String? = "application/json", _ headers: [String] = [], body: String = ""
@@ -39,7 +39,7 @@ struct Browser {
             .replacingOccurrences(of: "PORT", with: "\(port)") + body
     }
 
-    /// Sends one request on a connection of its own; gives the whole answer.
+    /// Sends one request on a new connection, and returns the whole response.
     func ask(
         _ line: String, token: String? = nil, host: String? = "127.0.0.1:PORT",
         type: String? = "application/json", _ headers: [String] = [], body: String = ""
@@ -53,7 +53,7 @@ struct Browser {
         try await ask("POST /v1/board/token", body: "{\"code\":\"\(code)\"}")
     }
 
-    /// A token for a link that `client` asks for.
+    /// Requests a link through `client`, and redeems it for a token.
     func token(_ client: DaemonClient) async throws -> String {
         let code = try Self.code(of: try await client.boardLink().url)
         return try await redeem(code).decoded(LocalAPI.BoardToken.self).token
@@ -71,7 +71,7 @@ struct Browser {
             Int(text.dropFirst("HTTP/1.1 ".count).prefix(3)) ?? 0
         }
 
-        /// The word of an error.
+        /// The error code.
         var error: String? { try? decoded(APIError.self).error.rawValue }
 
         var body: String {
@@ -82,7 +82,7 @@ struct Browser {
             try APICoding.decode(type, from: Data(body.utf8))
         }
 
-        /// The header of that name, nil when there is none, or several.
+        /// Returns the value of a header, or nil if it is missing or repeated.
         func header(_ name: String) -> String? {
             let lines = text.components(separatedBy: "\r\n\r\n")[0].components(separatedBy: "\r\n")
             let fields = lines.filter { $0.lowercased().hasPrefix(name.lowercased() + ": ") }
@@ -92,7 +92,7 @@ struct Browser {
 }
 
 extension TestServer {
-    /// Runs `body` beside a server with a board at any port.
+    /// Runs `body` with a server whose board listens on a free port.
     static func runBoard(
         allowing origins: [String] = [], pace: StreamLimits = StreamLimits(),
         keys: BoardKeys = BoardKeys(),

@@ -5,7 +5,7 @@ import Testing
 
 @testable import LocalAPI
 
-/// Who does not get into the board, byte for byte.
+/// Tests which raw requests the board rejects.
 @Suite struct BrowserGateTests {
     @Test(arguments: [
         "evil.example", "evil.example:PORT", "127.0.0.1", "localhost", "localhost:1",
@@ -13,7 +13,7 @@ import Testing
         "user@localhost:PORT", "localhost:PORT, localhost:PORT",
         "tab-1.localhost:PORT",
     ])
-    func `a request that means another host finds nothing`(host: String) async throws {
+    func `a request for another host is rejected`(host: String) async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             for line in ["GET /", "GET /v1/locks", "POST /v1/board/token", "HEAD /", "OPTIONS /"] {
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func `neither does one that means no host, or two`() async throws {
+    @Test func `a request with no host or two hosts is rejected`() async throws {
         try await TestServer.runBoard { _, browser in
             #expect(try await browser.ask("GET /", host: nil).status == 421)
             let both = try await browser.ask("GET /", ["Host: 127.0.0.1:PORT"])
@@ -40,7 +40,7 @@ import Testing
         "http://localhost:PORT", "", "https://cms.example.evil.example", "https://CMS.example",
         "https://cms.example:444", "http://cms.example",
     ])
-    func `pages of other origins are refused, and get no leave to read it`(
+    func `pages of other origins are rejected without CORS headers`(
         origin: String
     ) async throws {
         try await TestServer.runBoard(allowing: ["https://cms.example"]) { server, browser in
@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test(arguments: ["cross-site", "same-site", "anything"])
-    func `a request that another page caused is refused`(site: String) async throws {
+    func `a request initiated by another site is rejected`(site: String) async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             for line in ["GET /", "GET /v1/events", "POST /v1/locks/a/claim"] {
@@ -77,7 +77,7 @@ import Testing
         nil, "text/plain", "application/x-www-form-urlencoded", "multipart/form-data; boundary=x",
         "text/plain; application/json", "application/jsonp", "application/json, text/plain", "",
     ])
-    func `what no page may send without asking is not taken`(type: String?) async throws {
+    func `a POST without the JSON content type is rejected`(type: String?) async throws {
         try await TestServer.runBoard { server, browser in
             let code = try Browser.code(of: try await server.client.boardLink().url)
             let token = try await browser.token(server.client)
@@ -88,12 +88,12 @@ import Testing
                 #expect(answer.error == "notJSON", "\(line)")
             }
             #expect(try await server.newsroom.lock(of: "a") == nil)
-            #expect(try await browser.redeem(code).status == 200, "it is as good as before")
+            #expect(try await browser.redeem(code).status == 200, "the code is still valid")
         }
     }
 
     @Test(arguments: ["application/json; charset=utf-8", "Application/JSON;charset=UTF-8"])
-    func `JSON may name its charset`(type: String) async throws {
+    func `the JSON content type may include a charset`(type: String) async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             let answer = try await browser.ask("POST /v1/locks/a/claim", token: token, type: type)
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    @Test func `every route but the way to a token wants one`() async throws {
+    @Test func `every route except the token route requires a token`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             let wrong = [
@@ -130,7 +130,7 @@ import Testing
         }
     }
 
-    @Test func `each listener has routes that the other has not`() async throws {
+    @Test func `each listener has routes that the other lacks`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             let link = try await browser.ask("POST /v1/board/links", token: token)
@@ -149,7 +149,7 @@ import Testing
         }
     }
 
-    @Test func `HEAD needs a token like GET, and its answer has no body`() async throws {
+    @Test func `HEAD needs a token like GET, and its response has no body`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             for (line, token, status) in [
@@ -162,7 +162,7 @@ import Testing
         }
     }
 
-    @Test func `headers beyond the limit end the connection and nothing else`() async throws {
+    @Test func `headers over the limit close only that connection`() async throws {
         try await TestServer.runBoard { server, browser in
             let token = try await browser.token(server.client)
             let long = String(repeating: "x", count: 16 * 1_024)

@@ -2,9 +2,10 @@ import BylineClient
 import Foundation
 import TestSupport
 
-/// The real `byline`, see `Programs`.
+/// Runs the real `byline`; see `Programs`.
 extension Command {
-    /// Runs in a home; through a shell, so that a test can pass bytes that are no Swift string.
+    /// Runs `byline` with a home, through a shell, so that a test can pass bytes that are not a
+    /// valid Swift string.
     convenience init(
         _ arguments: [String], home: String, input: FileHandle? = nil,
         output: FileHandle? = nil, script: String = #"exec "$0" "$@""#
@@ -25,7 +26,7 @@ extension Command {
 }
 
 extension Command.Outcome {
-    /// The output as a value of the API.
+    /// Decodes the output as an API value.
     func decoded<Value: Decodable>(_ type: Value.Type) throws -> Value {
         try APICoding.decode(type, from: Data(output.utf8))
     }

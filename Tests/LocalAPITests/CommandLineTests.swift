@@ -4,7 +4,7 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// The real program against a real server: what it prints and how it exits.
+/// Tests the output and exit status of the real program against a real server.
 @Suite(.timeLimit(.minutes(1))) struct CommandLineTests {
     @Test func `who and locks print one JSON array`() async throws {
         try await TestServer.run { server async throws in
@@ -16,7 +16,7 @@ import Testing
         }
     }
 
-    @Test func `people read tables`() async throws {
+    @Test func `the default output is a table`() async throws {
         try await TestServer.run { server async throws in
             let who = try await Command.run(["who"], home: server.home)
             let lines = who.output.split(separator: "\n")
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func `a claim that still waits at the end of its time exits with 4`() async throws {
+    @Test func `a claim that is still pending at the timeout exits with 4`() async throws {
         try await TestServer.run { server async throws in
             let waiting = ["claim", "budget", "--note", "pending", "--wait"]
             let said = try await Command.run(waiting + ["0s"], home: server.home)
@@ -70,7 +70,8 @@ import Testing
         }
     }
 
-    @Test func `waiting in line tells the place, and ends with 3 when time is over`() async throws {
+    @Test func `waiting in line prints the position, and exits with 3 at the timeout`() async throws
+    {
         try await TestServer.run { server async throws in
             let late = try await Command.run(["claim", "mayor", "--wait", "1s"], home: server.home)
             #expect(late.status == 3)
@@ -82,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func `who waits gets the article, or is told that it left the line`() async throws {
+    @Test func `a waiter gets the article, or is notified that it left the line`() async throws {
         try await TestServer.run { server async throws in
             var waits = server.newsroom.waits.makeAsyncIterator()
             async let waiting = Command.run(["claim", "mayor", "--wait"], home: server.home)
@@ -106,7 +107,7 @@ import Testing
         }
     }
 
-    @Test func `who asks and waits is told the answer, and gets the article or does not`()
+    @Test func `ask --wait prints the answer, and succeeds only if it gets the article`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -134,7 +135,7 @@ import Testing
         }
     }
 
-    @Test func `an answer is one of three`() async throws {
+    @Test func `answer takes exactly one of --give, --decline and --in`() async throws {
         try await TestServer.run { server async throws in
             for (arguments, status, words) in [
                 (["answer", "mayor", "--decline"], Int32(3), "nobody asks you"),
@@ -153,7 +154,7 @@ import Testing
         }
     }
 
-    @Test func `unwait and give say what became of it`() async throws {
+    @Test func `unwait and give report their outcome`() async throws {
         try await TestServer.run { server async throws in
             for (arguments, status, words) in [
                 (["unwait", "mayor"], Int32(0), "You left the line for mayor.\n"),
@@ -183,7 +184,7 @@ import Testing
             ("mayor --token -1", 64),
             ("mayor --token x", 64), ("a\u{7F}", 64),
         ] as [(String, Int32)])
-    func `check exits with 0 for the current claim alone`(
+    func `check exits with 0 only for the current claim`(
         arguments: String, status: Int32
     ) async throws {
         try await TestServer.run { server async throws in
@@ -196,7 +197,7 @@ import Testing
         }
     }
 
-    @Test func `take wants --yes where it cannot ask whether to interrupt somebody`()
+    @Test func `take requires --yes if it cannot prompt for confirmation`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -211,7 +212,9 @@ import Testing
     }
 
     @Test(arguments: [("n\n", Int32(1)), ("\n", 1), ("y\n", 0)])
-    func `take asks on a terminal and heeds the reply`(reply: String, status: Int32) async throws {
+    func `take prompts on a terminal and follows the reply`(reply: String, status: Int32)
+        async throws
+    {
         try await TestServer.run { server async throws in
             let terminal = try PseudoTerminal()
             try terminal.type(reply)
@@ -226,7 +229,7 @@ import Testing
         }
     }
 
-    @Test func `an invitation's code is the last word`() async throws {
+    @Test func `the invite code is the last word of the output`() async throws {
         try await TestServer.run { server async throws in
             let invited = try await Command.run(["invite", "--expires", "2h"], home: server.home)
             #expect(invited.output.split(whereSeparator: \.isWhitespace).last == "code-7200")
@@ -235,7 +238,7 @@ import Testing
         }
     }
 
-    @Test func `watch prints one object an event and goes on when the daemon is back`()
+    @Test func `watch prints one object per event, and continues when the daemon is back`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -258,7 +261,7 @@ import Testing
         }
     }
 
-    @Test func `people read a sentence an event, and which command goes with it`() async throws {
+    @Test func `watch prints one sentence per event, with the relevant command`() async throws {
         let question = Event(.asked, "Grace asks you for budget", of: "budget") {
             $0.by = FakeNewsroom.grace
         }
@@ -295,7 +298,7 @@ import Testing
         }
     }
 
-    @Test func `remote names cannot command the terminal`() async throws {
+    @Test func `remote text cannot inject terminal control sequences`() async throws {
         try await TestServer.run { server async throws in
             let note = "\u{1B}]0;owned\u{7}\u{202E}"
             _ = try await server.client.perform(
@@ -308,12 +311,12 @@ import Testing
             #expect(locks.output.contains("\u{FFFD}]0;owned\u{FFFD}\u{FFFD}"))
             #expect(!locks.output.unicodeScalars.contains("\u{1B}"))
             let json = try await Command.run(["locks", "--json"], home: server.home)
-            #expect(json.output.contains("\\u202e"), "it means the same, and reorders no line")
+            #expect(json.output.contains("\\u202e"), "the bidi control is escaped")
             #expect(try json.decoded([Lock].self).first?.note == note)
         }
     }
 
-    @Test func `without a daemon every question exits with 5 and says how to start one`()
+    @Test func `without a daemon, commands exit with 5 and say how to start one`()
         async throws
     {
         let home = TestServer.freshHome()

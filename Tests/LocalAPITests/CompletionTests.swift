@@ -5,8 +5,8 @@ import Testing
 
 /// The completions that the package installs, in the real shells.
 @Suite(.timeLimit(.minutes(1))) struct CompletionTests {
-    /// What each shell offers after `byline WORDS`, a line each: bash as it would type it, the
-    /// others with what they tell about it.
+    /// Scripts that print each shell's completions for `byline WORDS`, one per line. bash prints
+    /// the text that it would insert, and the others add descriptions.
     private static let drivers = [
         "bash": #"""
         source "$1"
@@ -15,7 +15,7 @@ import Testing
         _byline byline '' "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}"
         """#,
-        // The others complete on a terminal only, and are asked on one.
+        // fish and zsh complete only on a terminal, so they run on one.
         "fish": #"""
         printf 'source %s\ncomplete --do-complete "byline %s "\nexit\n' "$1" "$2" |
             script --quiet --command 'fish --no-config --interactive' /dev/null
@@ -34,12 +34,13 @@ import Testing
         """#,
     ]
 
-    /// Those that are installed.
+    /// The shells that are installed.
     static let shells = ["bash", "fish", "zsh"].filter { shell in
         (try? Command.run("sh", "-c", "command -v \(shell)")) != nil
     }
 
-    /// What it offers once `word` is there: of a machine that is busy it gets no answer in time.
+    /// Retries until the completions contain `word`, because the request can time out on a busy
+    /// machine.
     private func offered(
         by shell: String, after words: String, until word: String, _ server: TestServer
     ) async throws -> String {
@@ -72,7 +73,7 @@ import Testing
     }
 
     @Test(arguments: shells)
-    func `a shell offers what the command can be done with`(shell: String) async throws {
+    func `a shell offers only the arguments that apply to the command`(shell: String) async throws {
         try await TestServer.run { server async throws in
             server.newsroom.hold("budget", by: FakeNewsroom.ada)
             let mine = try await offered(by: shell, after: "release", until: "budget", server)
@@ -86,7 +87,7 @@ import Testing
     }
 
     @Test(arguments: shells)
-    func `an article's name is no command to a shell`(shell: String) async throws {
+    func `a shell does not execute an article's name`(shell: String) async throws {
         try await TestServer.run { server async throws in
             let names = ["$(touch pwned)", "`touch pwned`", "it's; touch pwned", "a:b c"]
             for name in names { server.newsroom.hold(name, by: FakeNewsroom.grace) }
@@ -96,7 +97,7 @@ import Testing
         }
     }
 
-    @Test func `without a daemon nothing is offered, and nothing said`() async throws {
+    @Test func `without a daemon, completion prints nothing`() async throws {
         let said = try await Command.run(
             ["---completion", "release", "--", "positional@0", "2", "0", "byline", "release", ""],
             home: TestServer.freshHome())

@@ -6,7 +6,7 @@ import Testing
 
 @testable import LocalAPI
 
-/// What HTTP/1.1 lets a client do with its connection.
+/// Tests HTTP/1.1 connection handling.
 @Suite(.timeLimit(.minutes(1))) struct ConnectionTests {
     private static func kept(_ line: String, body: String = "") -> String {
         RawConnection.request(line, body: body).replacing("Connection: close\r\n", with: "")
@@ -16,7 +16,7 @@ import Testing
         answers.components(separatedBy: "HTTP/1.1 ").dropFirst().map { $0.prefix(3) }
     }
 
-    /// What a client in Python prints, whose `connect()` gives a socket.
+    /// Runs a Python client, in which `connect()` returns a socket, and returns its output.
     private static func said(by client: String, to server: TestServer) async throws -> String {
         let script = """
             import socket
@@ -28,7 +28,7 @@ import Testing
         return try await Command(["python3", "-c", script]).result().output
     }
 
-    @Test func `requests that are sent ahead are answered in their order`() async throws {
+    @Test func `pipelined requests are answered in order`() async throws {
         let round = Self.kept("GET /v1/status") + Self.kept("GET /nowhere")
         let requests = String(repeating: round, count: 100) + RawConnection.request("PUT /v1/locks")
         try await TestServer.run { server async throws in
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test func `the rest of a body that is too large is not taken for requests`() async throws {
+    @Test func `the rest of an oversized body is not parsed as requests`() async throws {
         let body = String(repeating: Self.kept("GET /nowhere"), count: 3_000)
         let requests =
             Self.kept("POST /v1/locks/a/claim", body: body)
@@ -48,8 +48,7 @@ import Testing
         }
     }
 
-    @Test func `HEAD is answered with the headers of GET, and the connection goes on`() async throws
-    {
+    @Test func `HEAD returns the headers of GET, and the connection stays open`() async throws {
         let requests = Self.kept("HEAD /v1/status") + RawConnection.request("GET /v1/status")
         try await TestServer.run { server async throws in
             let parts = try await RawConnection.exchange(server.socket, requests)
@@ -60,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func `HEAD of a stream ends after the headers, and frees its place`() async throws {
+    @Test func `HEAD of a stream ends after the headers, and frees its stream slot`() async throws {
         var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in
@@ -74,7 +73,8 @@ import Testing
     }
 
     @Test(arguments: [0, 2])
-    func `a client that expects 100 Continue gets it after earlier answers`(ahead: Int) async throws
+    func `a client that expects 100 Continue gets it after earlier responses`(ahead: Int)
+        async throws
     {
         let head = RawConnection.request(
             "POST /v1/locks/a/claim", headers: ["Expect: 100-Continue", "Content-Length: 2"])
@@ -118,7 +118,7 @@ import Testing
         }
     }
 
-    @Test func `a client that has closed its half is answered`() async throws {
+    @Test func `a client that has half-closed its connection gets its responses`() async throws {
         let client = """
             one = connect(); one.sendall(status * 2); one.shutdown(socket.SHUT_WR)
             print(one.makefile().read())
@@ -128,7 +128,7 @@ import Testing
         }
     }
 
-    @Test func `a connection beyond the cap is answered once another closes`() async throws {
+    @Test func `a connection over the limit is served once another closes`() async throws {
         let client = """
             held = [connect() for _ in range(\(Limits.connections))]
             last = connect(); last.sendall(status)
@@ -142,7 +142,7 @@ import Testing
     }
 
     @Test(arguments: ["", "GET /v1/sta", "POST /v1/invites HTTP/1.1\r\nContent-Length: 9\r\n\r\n{"])
-    func `a client that falls silent is hung up on`(request: String) async throws {
+    func `an idle client is disconnected`(request: String) async throws {
         var pace = StreamLimits()
         pace.idle = .milliseconds(20)
         try await TestServer.run(pace: pace) { server async throws in

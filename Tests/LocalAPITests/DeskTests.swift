@@ -3,11 +3,11 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// Lists and streams that are confined to one desk.
+/// Tests lists and streams that are filtered by desk.
 @Suite struct DeskTests {
     private static let sports = LockRequest { $0.desk = "sports" }
 
-    @Test func `locks and presence are of the desk that was named`() async throws {
+    @Test func `locks and presence are filtered by desk`() async throws {
         try await TestServer.run { server async throws in
             let lock = try await server.client.perform(.claim, "match", Self.sports).lock
             #expect(try await server.client.locks(desk: "sports") == [lock])
@@ -19,7 +19,9 @@ import Testing
         }
     }
 
-    @Test func `a stream tells of its desk, of members, and of every loss`() async throws {
+    @Test func `a filtered stream has its desk's events, member events and every loss`()
+        async throws
+    {
         try await TestServer.run { server async throws in
             let (ada, grace) = (FakeNewsroom.ada, FakeNewsroom.grace)
             let match = FakeNewsroom.lock("match", grace, request: Self.sports)
@@ -44,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `commands take a desk, and say so when there is nothing`() async throws {
+    @Test func `commands filter by desk, and report an empty result`() async throws {
         try await TestServer.run { server async throws in
             _ = try await server.client.perform(.claim, "match", Self.sports)
             let locks = try await Command.run(["locks", "--desk", "sports"], home: server.home)
@@ -72,7 +74,7 @@ import Testing
     }
 
     @Test(arguments: ["who", "locks", "watch", "history"])
-    func `an empty desk is wrong usage`(command: String) async throws {
+    func `an empty or overlong desk name is a usage error`(command: String) async throws {
         let long = String(repeating: "d", count: 65)
         for (desk, cause) in [("", "is empty"), (long, "at most 64")] {
             let result = try await Command.run([command, "--desk", desk], home: "/nowhere")
@@ -82,7 +84,7 @@ import Testing
     }
 
     @Test(arguments: ["presence", "locks", "events"])
-    func `a wrong query is refused by name`(route: String) async throws {
+    func `an invalid query is rejected`(route: String) async throws {
         try await TestServer.run { server async throws in
             for query in ["desk=", "dsk=sports", "desk=%", "desk=a&desk=b"] {
                 let raw = try await RawConnection.exchange(

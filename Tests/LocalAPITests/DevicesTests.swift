@@ -2,9 +2,9 @@ import BylineClient
 import TestSupport
 import Testing
 
-/// Other machines of the same editor, on the command line.
+/// Tests `byline devices`.
 @Suite struct DevicesTests {
-    @Test func `a machine is added by its name, listed, and taken back`() async throws {
+    @Test func `a machine is linked by name, listed and unlinked`() async throws {
         try await TestServer.run { server async throws in
             let none = try await Command.run(["devices"], home: server.home)
             #expect(none.output == "You have no linked machines; see `byline help devices`.\n")
@@ -21,7 +21,7 @@ import Testing
         }
     }
 
-    @Test func `whom a name means is the daemon's to say`() async throws {
+    @Test func `the daemon resolves device names`() async throws {
         try await TestServer.run { server async throws in
             let added = try await Command.run(["devices", "--add", "host-9"], home: server.home)
             #expect(added.status == 1)

@@ -4,13 +4,14 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// `byline edit` against a real server that knows no daemon.
+/// Tests `byline edit` against a real server with a fake newsroom.
 @Suite struct EditCommandTests {
     private func edit(_ arguments: String..., home: String) async throws -> Command.Outcome {
         try await Command.run(["edit"] + arguments, home: home)
     }
 
-    @Test func `the command's exit status and streams are passed on, and its lock is known to it`()
+    @Test
+    func `the command's exit status and streams pass through, and its environment has the lock`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -36,7 +37,7 @@ import Testing
     }
 
     @Test(arguments: [("code", "--wait"), ("gvim", "--nofork"), ("kate", "--block")])
-    func `a known editor's wait flag is named`(name: String, flag: String) async throws {
+    func `the warning names a known editor's wait flag`(name: String, flag: String) async throws {
         try await TestServer.run { server async throws in
             let editor = "\(server.home)/\(name)"
             try FileManager.default.createSymbolicLink(
@@ -47,7 +48,7 @@ import Testing
         }
     }
 
-    @Test func `an article of someone else's is not obtained, and nothing runs`() async throws {
+    @Test func `the command does not run if someone else holds the article`() async throws {
         try await TestServer.run { server async throws in
             let refused = try await edit("mayor", "-n", "--", "echo", "ran", home: server.home)
             #expect(refused.status == 3)
@@ -63,7 +64,7 @@ import Testing
         }
     }
 
-    @Test func `a command that is not there exits with 127, one that cannot run with 126`()
+    @Test func `a missing command exits with 127, and a non-executable one with 126`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -76,7 +77,7 @@ import Testing
     }
 
     @Test(arguments: [SIGTERM, SIGHUP, SIGINT, SIGQUIT])
-    func `signals go to the command, which decides`(signal: Int32) async throws {
+    func `signals are forwarded to the command`(signal: Int32) async throws {
         try await TestServer.run { server async throws in
             let script = """
                 trap 'echo heard; exit 9' \(signal)
@@ -89,13 +90,13 @@ import Testing
         }
     }
 
-    @Test func `a command has the system's own signal actions`() async throws {
+    @Test func `the command starts with the default signal dispositions`() async throws {
         try await TestServer.run { server async throws in
             let result = try await edit(
                 "budget", "--", "sh", "-c", "grep SigIgn /proc/self/status", home: server.home)
             let mask = result.output.split(whereSeparator: \.isWhitespace).last
                 .flatMap { UInt64($0, radix: 16) }
-            // The thread library's own signals, 32 and up, are not the command's business.
+            // Ignores signals 32 and up, which include the thread library's own.
             #expect(mask.map { $0 & 0x7fff_ffff } == 0, "\(result.output)")
         }
     }
@@ -105,7 +106,7 @@ import Testing
         ["budget", "-w", "soon", "--", "true"], ["budget", "-E", "256", "--", "true"],
         ["budget", "--on-loss", "panic", "--", "true"], ["a\nb", "--", "true"],
     ])
-    func `wrong usage exits with 64 before anything is asked`(arguments: [String]) async throws {
+    func `a usage error exits with 64 before any request`(arguments: [String]) async throws {
         let result = try await Command.run(["edit"] + arguments, home: "/nowhere")
         #expect(result.status == 64)
         #expect(!result.errors.isEmpty)

@@ -4,19 +4,19 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// What `byline edit` does while nobody can tell whether its lock is good.
+/// Tests `byline edit` while its lock is unverified.
 @Suite(.timeLimit(.minutes(1))) struct EditDoubtTests {
     private let lock = FakeNewsroom.lock("budget", FakeNewsroom.ada)
     private let loss = FakeNewsroom.lost("budget", .takenOver, "9999-aa")
 
-    /// A program within a program, which says that it runs, and ends with 7 once it is told to.
+    /// A nested process that writes its pid, and exits with 7 once the file `stop` exists.
     private static let work = """
         sh -c 'echo $$ > "$BYLINE_HOME/pid"
         trap "exit 8" TERM INT
         while [ ! -e "$BYLINE_HOME/stop" ]; do sleep 0.05; done; exit 7'; exit $?
         """
 
-    /// Waits until the inner program runs; gives its process.
+    /// Waits until the inner process runs, and returns its pid.
     private func begun(in home: String) async throws -> Int32 {
         var pid: Int32?
         _ = await eventually {
@@ -32,7 +32,7 @@ import Testing
         return stat?.split(separator: ")").last?.hasPrefix(" T") ?? false
     }
 
-    @Test func `it says once that the lock is unverified, and once that it is again`()
+    @Test func `repeated unverified and verified events are each reported once`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    @Test func `with stop the command and what it started do nothing meanwhile`() async throws {
+    @Test func `--on-unverified stop suspends the command and its children`() async throws {
         try await TestServer.run { server async throws in
             async let edited = Command.run(
                 ["edit", "budget", "--on-unverified", "stop", "--", "sh", "-c", Self.work],
@@ -72,11 +72,11 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a stopped command is let go on to end, when the lock is lost or at a signal`(
+    func `a suspended command is resumed so that it can exit on a loss or a signal`(
         isLost: Bool
     ) async throws {
         try await TestServer.run { server async throws in
-            // The shell itself, so that the signal reaches whoever waits for it.
+            // No nested shell here, so that the signal reaches the process that traps it.
             let script = """
                 trap 'exit 8' TERM INT; echo $$ > "$BYLINE_HOME/pid"
                 while :; do sleep 0.05; done

@@ -9,7 +9,7 @@ import Testing
         .claimed, of: "budget", lock: FakeNewsroom.lock("budget", FakeNewsroom.ada))
     static let lost = FakeNewsroom.lost("budget", .tie, "n1")
 
-    @Test func `a stream starts with a snapshot and goes on live`() async throws {
+    @Test func `a stream starts with a snapshot and continues with live events`() async throws {
         let events = [
             Self.claimed, .change(.released, of: "budget", lock: nil), Self.lost,
             .member(FakeNewsroom.presence(FakeNewsroom.grace, editing: ["mayor"]), isHere: true),
@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    @Test func `a loss that was only streamed is still to be seen`() async throws {
+    @Test func `streaming a loss does not mark it as seen`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()
@@ -39,7 +39,7 @@ import Testing
         }
     }
 
-    @Test func `an event has a name and one line of data, and an id follows the beginning`()
+    @Test func `an event has a name and one data line, and an id follows the initial events`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -52,12 +52,12 @@ import Testing
                 }
                 #expect(text.contains("text/event-stream"))
                 #expect(text.contains("event: snapshot\ndata: {\"event\":\"snapshot\""))
-                #expect(text.split(separator: "id: ").count == 2, "only its end has one")
+                #expect(text.split(separator: "id: ").count == 2, "only the end marker has an id")
             }
         }
     }
 
-    @Test func `a stream without news is kept alive`() async throws {
+    @Test func `an idle stream is kept alive`() async throws {
         var pace = StreamLimits()
         pace.heartbeat = .milliseconds(10)
         try await TestServer.run(pace: pace) { server async throws in
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `a reader that never reads is cut off, and its place given to another`()
+    @Test func `a stalled reader is disconnected, which frees its stream slot`()
         async throws
     {
         var pace = StreamLimits()
@@ -88,7 +88,7 @@ import Testing
                 let note = String(repeating: "x", count: 16_384)
                 let lock = FakeNewsroom.lock(
                     "budget", FakeNewsroom.ada, request: LockRequest { $0.note = note })
-                // Far more than the kernel buffers; the hub forgets whom it cut off.
+                // Publishes more than the kernel buffers, until the hub drops the reader.
                 while hub.count > 0 {
                     hub.publish(.change(.claimed, of: "budget", lock: lock))
                     await Task.yield()
@@ -98,7 +98,7 @@ import Testing
         }
     }
 
-    @Test func `signs of life do not pile up for a reader that never reads`() async throws {
+    @Test func `heartbeats do not accumulate for a stalled reader`() async throws {
         var pace = StreamLimits()
         pace.heartbeat = .milliseconds(1)
         try await TestServer.run(pace: pace) { server async throws in
@@ -119,7 +119,7 @@ import Testing
         }
     }
 
-    @Test func `a reader that was cut off is told so, and the others are told all`() {
+    @Test func `a slow reader gets an overflow event, and other readers get every event`() {
         let hub = EventHub(capacity: 4)
         let slow = hub.subscribe(startingWith: [FakeNewsroom.snapshot([], [])])
         let quick = hub.subscribe(startingWith: [])
@@ -130,7 +130,7 @@ import Testing
             #expect(hub.count == (behind > 4 ? 1 : 2))
         }
         #expect(slow.told()?.event?.name == .snapshot)
-        #expect(slow.told()?.id != nil, "the end of the beginning")
+        #expect(slow.told()?.id != nil, "the marker after the initial events")
         #expect(slow.told()?.event == .overflow)
         #expect(slow.hasEnded && !quick.hasEnded)
     }
@@ -147,7 +147,7 @@ import Testing
         }
     }
 
-    @Test func `the client throws when it was cut off`() async throws {
+    @Test func `the client throws after an overflow`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()
@@ -156,7 +156,7 @@ import Testing
         }
     }
 
-    @Test func `a client that leaves is forgotten at once`() async throws {
+    @Test func `a client that disconnects is unsubscribed immediately`() async throws {
         try await TestServer.run { server async throws in
             let hub = server.newsroom.hub
             try await RawConnection.open(server.socket) { inbound, outbound in
@@ -169,7 +169,7 @@ import Testing
         }
     }
 
-    @Test func `no more streams are opened than allowed`() async throws {
+    @Test func `the stream limit is enforced`() async throws {
         var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in
@@ -181,7 +181,7 @@ import Testing
         }
     }
 
-    @Test func `a daemon that stops ends its streams in order`() async throws {
+    @Test func `a daemon that stops closes its streams cleanly`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.events().makeAsyncIterator()
             _ = try await stream.next()

@@ -5,7 +5,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// What standard output does not take is an error, and never the program's end.
+/// A failed write to standard output is reported as an error, and never crashes the program.
 @Suite(.timeLimit(.minutes(1))) struct FailedOutputTests {
     private static func full() throws -> FileHandle {
         try #require(FileHandle(forWritingAtPath: "/dev/full"))
@@ -27,11 +27,13 @@ import Testing
                 said.errors.hasPrefix(
                     "byline: standard output cannot be written: No space left on device; "),
                 "\(said)")
-            #expect(try await server.newsroom.notices().count == 2, "nobody has seen them")
+            #expect(try await server.newsroom.notices().count == 2, "the notices are still unseen")
         }
     }
 
-    @Test func `what is shown once can be had again`() async throws {
+    @Test func `if a one-time code cannot be printed, the error says how to get another`()
+        async throws
+    {
         try await TestServer.run { server async throws in
             let invited = try await Command(["invite"], home: server.home, output: try Self.full())
                 .result()
@@ -48,7 +50,9 @@ import Testing
         #expect(again.status == 0 && again.output.contains("recovery code"), "\(again)")
     }
 
-    @Test func `notices to a closed pipe, or to no output at all, are not seen`() async throws {
+    @Test func `notices written to a closed pipe or descriptor are not marked as seen`()
+        async throws
+    {
         try await TestServer.run { server async throws in
             let pipe = Pipe()
             try pipe.fileHandleForReading.close()
@@ -63,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func `watch ends with its reader, and not at the next event`() async throws {
+    @Test func `watch exits when its reader does, without waiting for an event`() async throws {
         try await TestServer.run { server async throws in
             let script = #"{ "$0" watch; echo $? >&2; } | head -1"#
             let said = try await Command([], home: server.home, script: script).result()
@@ -73,7 +77,7 @@ import Testing
     }
 
     @Test(arguments: ["2>&-", "2>/dev/full", ">&- 2>&-", "<&- >&- 2>&-"])
-    func `a daemon that cannot say why it does not start exits with 1`(
+    func `a daemon that cannot print its startup error exits with 1`(
         streams: String
     ) async throws {
         let daemon = Command.executable("bylined").path
@@ -83,7 +87,7 @@ import Testing
     }
 
     @Test(arguments: ["--help", "--version", "help replay"])
-    func `what is asked of the daemon itself and not taken ends it with 74`(line: String)
+    func `bylined exits with 74 if it cannot write its help or version`(line: String)
         async throws
     {
         let daemon = Command.executable("bylined").path
@@ -93,7 +97,7 @@ import Testing
         #expect(said.errors.contains("No space left on device"), "\(said)")
     }
 
-    @Test func `what a command prints never reaches a connection in the place of its output`()
+    @Test func `output never goes to a connection that reuses a closed standard descriptor`()
         async throws
     {
         try await TestServer.run { server async throws in

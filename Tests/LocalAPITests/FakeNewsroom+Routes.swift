@@ -4,7 +4,7 @@ import Synchronization
 @testable import LocalAPI
 
 extension FakeNewsroom {
-    /// What the tests' clients ask for.
+    /// The routes that the tests use.
     var routes: [Route] {
         [
             Route(.get, "/v1/status") { _ in Self.status },

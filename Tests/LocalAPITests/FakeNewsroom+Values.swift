@@ -1,7 +1,7 @@
 import BylineClient
 import Foundation
 
-/// What the newsroom in memory consists of, and tells.
+/// The fake newsroom's sample values and events.
 extension FakeNewsroom {
     static func lock(
         _ article: String, _ holder: Holder, request: LockRequest = LockRequest(),
@@ -32,7 +32,7 @@ extension FakeNewsroom {
         }
     }
 
-    /// Grace answers Ada's question.
+    /// Grace answers Ada's request.
     static func answered(_ word: AnswerWord, _ notice: String) -> Event {
         Event(.answered, "Grace on host-2 says \(word.rawValue)", of: "mayor") {
             $0.by = grace
@@ -84,7 +84,7 @@ extension FakeNewsroom {
             learned: Timestamp(milliseconds: noon.milliseconds + 3_600_001), end: nil),
     ]
 
-    /// What everybody is told once Ada has emitted this.
+    /// The action that subscribers receive when Ada emits `request`.
     static func action(_ request: ActionRequest, stamp: UInt64) -> EmittedAction {
         let emission = Emission(
             id: "\(stamp)-aa", stamp: stamp, by: ada, at: noon, window: false)

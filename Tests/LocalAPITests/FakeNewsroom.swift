@@ -2,7 +2,7 @@ import BylineClient
 import LocalAPI
 import Synchronization
 
-/// A newsroom in memory: Ada, who asks, and Grace, who holds "mayor" from the start.
+/// An in-memory newsroom. Ada is the local member, and Grace holds "mayor" from the start.
 final class FakeNewsroom: Sendable {
     static let ada = Holder(member: "aa", editor: "Ada", device: "host-1", isSelf: true)
     static let grace = Holder(member: "bb", editor: "Grace", device: "host-2", isSelf: false)
@@ -10,7 +10,7 @@ final class FakeNewsroom: Sendable {
     static let noon = Timestamp(milliseconds: 1_763_899_200_250)
 
     let hub: EventHub
-    /// What Ada lost or was answered, until she has seen it.
+    /// Ada's unseen notices.
     let unseen = Mutex<[Event]>([
         FakeNewsroom.lost("essay", .takenOver, "n1"), FakeNewsroom.lost("poem", .expired, "n2"),
     ])
@@ -18,26 +18,26 @@ final class FakeNewsroom: Sendable {
     let subscriptions: AsyncStream<Void>
     /// The session of each connection that was closed.
     let closings: AsyncStream<String>
-    /// What was asked of the history.
+    /// The history queries received.
     let queries: AsyncStream<HistoryQuery>
-    /// What sessions said their people do.
+    /// The activity reports received from sessions.
     let reports: AsyncStream<ActivityRequest>
-    /// The waits that began, or began again.
+    /// The waits that were started or resumed.
     let waits: AsyncStream<LockRequest>
-    /// Those that go on.
+    /// The waits in progress.
     private let waiting = Mutex<[AsyncStream<LockAnswer>.Continuation]>([])
-    /// What Ada emitted.
+    /// The actions that Ada emitted.
     let emitted = Mutex<[EmittedAction]>([])
-    /// How often an article was claimed.
+    /// The number of claim requests.
     let claims = Mutex(0)
-    /// The releases and take-overs that were asked for.
+    /// The release requests received.
     let releases = Mutex<[LockRequest]>([])
     private let vouched = Mutex<[Device]>([])
     private let shown = Mutex<[Presence]>([])
     let takes = Mutex<[LockRequest]>([])
-    /// What was asked about members.
+    /// The membership requests received.
     let changes = Mutex<[MemberRequest]>([])
-    /// What the history has of "mayor".
+    /// The history of "mayor".
     let past = Mutex(FakeNewsroom.tenures)
     private let noteWait: AsyncStream<LockRequest>.Continuation
     private let noteReport: AsyncStream<ActivityRequest>.Continuation
@@ -57,7 +57,7 @@ final class FakeNewsroom: Sendable {
 
     func status() async throws(APIError) -> Status { Self.status }
 
-    /// Nobody edits anything of a desk but "politics".
+    /// Only the desk "politics" has an editor.
     func presence(desk: String? = nil) async throws(APIError) -> [Presence] {
         let shown = shown.withLock { $0 }
         if !shown.isEmpty { return shown }
@@ -66,12 +66,12 @@ final class FakeNewsroom: Sendable {
         return desk == "politics" ? [grace] : []
     }
 
-    /// From here on somebody holds an article.
+    /// Makes `holder` hold an article.
     func hold(_ article: String, by holder: Holder, line: [Waiter] = []) {
         state.withLock { $0[article] = Self.lock(article, holder, line: line) }
     }
 
-    /// From here on these are the members.
+    /// Replaces the presence list.
     func show(_ members: [Presence]) { shown.withLock { $0 = members } }
 
     func locks(desk: String? = nil) async throws(APIError) -> [Lock] {
@@ -85,7 +85,7 @@ final class FakeNewsroom: Sendable {
         state.withLock { $0[article] }
     }
 
-    /// Everything of "mayor", nothing of others; Eve and the desk "sport" are not known.
+    /// Only "mayor" has a history. The editor Eve and the desk "sport" are unknown.
     func history(_ query: HistoryQuery) async throws(APIError) -> History {
         noteQuery.yield(query)
         if query.editor == "Eve" {
@@ -102,7 +102,7 @@ final class FakeNewsroom: Sendable {
         }
     }
 
-    /// Grace alone can be changed, once that is confirmed of her key.
+    /// Only Grace can be changed, and every change except a rename needs confirmation.
     func change(
         _ verb: MemberRequest.Verb, _ request: MemberRequest
     ) async throws(APIError) -> MemberAnswer {
@@ -139,7 +139,7 @@ final class FakeNewsroom: Sendable {
             warning: warning(having: revision))
     }
 
-    /// Grace saved revision 42 of everything.
+    /// The last revision of every article is 42, saved by Grace.
     private static func warning(having revision: String?) -> String? {
         revision.flatMap { $0 == "42" ? nil : "Grace saved 42, and you have \($0)" }
     }
@@ -182,7 +182,7 @@ final class FakeNewsroom: Sendable {
         return Self.held(lock, having: request.revision)
     }
 
-    /// Whoever asks for what Grace holds is next in line for it.
+    /// A waiter for an article that Grace holds is first in line.
     func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
         let claim = LockRequest {
             $0.desk = request.desk
@@ -194,7 +194,7 @@ final class FakeNewsroom: Sendable {
         return LockAnswer(.waiting, "you are number 1 in line", lock: lock, place: 1)
     }
 
-    /// Time flies: whoever waits for less than a minute has waited at once.
+    /// A wait of less than a minute times out immediately.
     func keepWaiting(
         for article: String, _ request: LockRequest
     ) async throws(APIError) -> Feed {
@@ -217,7 +217,7 @@ final class FakeNewsroom: Sendable {
         return Feed(answers)
     }
 
-    /// Tells all who wait how it goes on; the last answer ends it.
+    /// Sends an update to all waiters. The last update ends their waits.
     func tell(_ answer: LockAnswer, isLast: Bool = true) {
         var answer = answer
         answer.more = isLast ? nil : true
@@ -225,7 +225,7 @@ final class FakeNewsroom: Sendable {
         if isLast { breakWaits() }
     }
 
-    /// Ends all waits without a last answer, as a daemon does that stops.
+    /// Ends all waits without a final response, as a stopping daemon does.
     func breakWaits() {
         let all = waiting.withLock { tellers in
             defer { tellers = [] }
@@ -242,7 +242,7 @@ final class FakeNewsroom: Sendable {
             .left, "you left the line for \(article)", lock: Self.lock(article, Self.grace))
     }
 
-    /// Only Grace is there to take anything.
+    /// Grace is the only possible recipient.
     func give(_ article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
         guard let heir = request.to else { throw .badRequest("say to whom") }
         guard heir == "Grace" else {
@@ -255,7 +255,7 @@ final class FakeNewsroom: Sendable {
             .given, "you gave \(article) to \(Self.grace)", lock: nil, next: Self.grace)
     }
 
-    /// Grace is asked for whatever she holds.
+    /// Asks Grace for an article that she holds.
     func ask(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
         let answer = try await claim(article, LockRequest())
         guard answer.outcome == .refused, let lock = answer.lock else {
@@ -267,7 +267,7 @@ final class FakeNewsroom: Sendable {
             question: "q1")
     }
 
-    /// Grace asks for whatever Ada holds.
+    /// Behaves as if Grace had asked for every article that Ada holds.
     func answer(_ article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
         guard let word = request.answer else { throw .badRequest("say what") }
         if word == .give {
@@ -279,7 +279,7 @@ final class FakeNewsroom: Sendable {
         return LockAnswer(.answered, "you answered \(Self.grace)", lock: lock, next: Self.grace)
     }
 
-    /// Tokens above the one that is known are not verified.
+    /// A token above the holder's is unverified.
     func check(_ article: String, _ request: LockRequest) async throws(APIError) -> CheckAnswer {
         guard let lock = state.withLock({ $0[article] }) else {
             return CheckAnswer(.free, "nobody holds it", lock: nil)
@@ -333,7 +333,7 @@ final class FakeNewsroom: Sendable {
         return hub.subscribe(startingWith: [snapshot], where: filter.admits)
     }
 
-    /// Publishes what Ada emits, as number 1, 2 and so on.
+    /// Publishes Ada's actions, numbered from 1.
     func emit(_ request: ActionRequest) async throws(APIError) -> EmittedID {
         let number = emitted.withLock { actions in
             actions.append(Self.action(request, stamp: UInt64(actions.count + 1)))

@@ -4,9 +4,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// The history's route, and what `byline history` prints of it.
+/// Tests the history route and the output of `byline history`.
 @Suite struct HistoryTests {
-    @Test func `a question reaches the service as it was asked`() async throws {
+    @Test func `a query reaches the service unchanged`() async throws {
         try await TestServer.run { server async throws in
             var query = HistoryQuery()
             (query.article, query.editor, query.desk) = ("a/b & c=d", "Gra+ce é", "a?b#c")
@@ -34,7 +34,7 @@ import Testing
         ("?editor=Eve", "404", "noEditor", "name Ada, Grace"),
         ("?desk=sport", "404", "noDesk", "ask for one of politics"),
     ])
-    func `a wrong question is refused by name`(
+    func `an invalid query is rejected with the cause`(
         query: String, status: String, code: String, words: String
     ) async throws {
         try await TestServer.run { server async throws in
@@ -45,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func `people read a table of 80 columns, the newest last`() async throws {
+    @Test func `the table fits 80 columns and lists the newest entry last`() async throws {
         try await TestServer.run { server async throws in
             let all = try await Command.run(["history"], home: server.home)
             #expect(
@@ -70,7 +70,7 @@ import Testing
         }
     }
 
-    @Test func `a question about a time is answered in sentences`() async throws {
+    @Test func `--at prints sentences`() async throws {
         try await TestServer.run { server async throws in
             let said = try await Command.run(
                 ["history", "mayor", "--at", "2025-11-23 12:30"], home: server.home)
@@ -101,7 +101,7 @@ import Testing
         }
     }
 
-    @Test func `programs read JSON, spreadsheets CSV`() async throws {
+    @Test func `--json and --csv print every tenure`() async throws {
         try await TestServer.run { server async throws in
             let json = try await Command.run(["history", "mayor", "--json"], home: server.home)
             #expect(try json.decoded(History.self).tenures == FakeNewsroom.tenures)
@@ -127,7 +127,7 @@ import Testing
             ("1-1=0", "1-1=0"), ("a;=1", "\"a;'=1\""), ("\"=1", "\"\"\"'=1\""),
             ("\"\u{301},=1", "\"\"\"\u{301},=1\""),
         ])
-    func `no cell is a formula, reorders its line or breaks out`(
+    func `a CSV cell cannot inject a formula, reorder its line or escape its quotes`(
         note: String, cell: String
     ) async throws {
         try await TestServer.run { server async throws in
@@ -160,7 +160,7 @@ import Testing
             (["--editor", "Eve"], 1, "nobody here is called \"Eve\""),
             (["--desk", "sport"], 1, "ask for one of politics"),
         ] as [([String], Int32, String)])
-    func `wrong usage is named and exits as documented`(
+    func `invalid arguments give the cause and the documented exit status`(
         arguments: [String], status: Int32, words: String
     ) async throws {
         try await TestServer.run { server async throws in
@@ -170,7 +170,7 @@ import Testing
         }
     }
 
-    @Test func `lengths and days count back from now`() async throws {
+    @Test func `--since counts durations and days back from now`() async throws {
         try await TestServer.run { server async throws in
             let before = Timestamp(Date())
             for since in ["2w", "yesterday", "2025-11-23"] {

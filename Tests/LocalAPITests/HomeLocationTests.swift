@@ -3,7 +3,7 @@ import Foundation
 import Testing
 
 @Suite struct HomeLocationTests {
-    @Test func `the option goes before the variable, and that before the default`() throws {
+    @Test func `the option overrides the variable, which overrides the default`() throws {
         let environment = ["BYLINE_HOME": "/b", "XDG_STATE_HOME": "/s"]
         let named = try HomeLocation(home: "/a/", environment: environment)
         #expect(named.state == "/a")
@@ -26,7 +26,7 @@ import Testing
         #expect(home.startCommand == "bylined")
     }
 
-    @Test func `systemd starts the daemon of the user's own home where it knows it, and no other`()
+    @Test func `systemd starts only the default home's daemon, and only if the unit is installed`()
         throws
     {
         let user = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())")
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `each home has a socket of its own, whatever else its environment names`() throws {
+    @Test func `each home has its own socket, regardless of the runtime directory`() throws {
         for runtime in [[:], ["XDG_RUNTIME_DIR": "/r"]] {
             for state in ["/one", "/two"] {
                 let environment = runtime.merging(["XDG_STATE_HOME": state]) { $1 }
@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    @Test func `107 bytes of socket path are well, 108 are an error that says what to do`() throws {
+    @Test func `a socket path may have 107 bytes, and 108 give an error with a remedy`() throws {
         let longest = "/" + String(repeating: "a", count: 107 - 1 - "/byline.sock".utf8.count)
         #expect(try HomeLocation(home: longest, environment: [:]).socket.utf8.count == 107)
         let error = try #require(throws: Obstacle.self) {

@@ -6,9 +6,9 @@ import Testing
 
 @testable import LocalAPI
 
-/// Whom the kernel names as a connection's other end.
+/// Tests the lookup of the user at the other end of a loopback connection.
 @Suite struct LoopbackPeerTests {
-    /// Runs `body` with the address of a server that takes all, and of a client of it.
+    /// Runs `body` with the addresses of a connected client and server.
     private func withConnection(
         to host: String = "127.0.0.1",
         _ body: (_ client: SocketAddress, _ server: SocketAddress, any Channel) async throws -> Void
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test(arguments: ["127.0.0.1", "::ffff:127.0.0.1", "::1"])
-    func `an open connection is its user's, by a socket of either family`(host: String)
+    func `an open connection resolves to its user, over IPv4 and IPv6`(host: String)
         async throws
     {
         try await withConnection(to: host) { client, server, _ in
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: ["127.0.0.1", "::1"])
-    func `what is closed, or was never connected, is nobody's`(host: String) async throws {
+    func `a closed or unknown connection resolves to no user`(host: String) async throws {
         try await withConnection(to: host) { client, server, channel in
             #expect(LoopbackPeer.user(at: server, connectedTo: server) == nil)
             let ipv6 = try SocketAddress(ipAddress: "::1", port: 1)
@@ -49,7 +49,9 @@ import Testing
     @Test(
         .enabled(if: geteuid() == 0, "only root can play another user"),
         arguments: ["127.0.0.1", "::1"])
-    func `another user's connections are closed at once, and take nobody's room`(host: String)
+    func `another user's connections are closed immediately, and use no connection slots`(
+        host: String
+    )
         async throws
     {
         try await TestServer.runBoard { server, browser in
@@ -69,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func `this user is let in, and root, and nobody else`() {
+    @Test func `only this user and root are admitted`() {
         #expect(PeerCheck.admits(geteuid()) && PeerCheck.admits(0))
         #expect(!PeerCheck.admits(geteuid() + 1))
     }

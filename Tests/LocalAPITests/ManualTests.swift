@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The manual pages that `scripts/man` writes of the real programs.
+/// Tests the manual pages that `scripts/man` generates from the real programs.
 @Suite struct ManualTests {
     private let directory = FileManager.default.temporaryDirectory
         .appendingPathComponent("byline-man-\(UUID())")
@@ -15,12 +15,12 @@ import Testing
         struct Command: Decodable {
             var commandName: String
             let abstract: String
-            /// Whether it is for people, not for another program alone.
+            /// Whether the command appears in the help.
             let shouldDisplay: Bool
             let arguments: [Argument]?
             let subcommands: [Command]?
 
-            /// It and its subcommands, with their full names.
+            /// The command and its subcommands, with their full names.
             var family: [Command] {
                 [self]
                     + (subcommands ?? []).map { inner in
@@ -45,7 +45,7 @@ import Testing
         let command: Command
     }
 
-    /// Runs a program of the system's or of ours; gives what it printed on both streams.
+    /// Runs a program, and returns its standard output and standard error.
     private func run(
         _ program: String, _ arguments: [String]
     ) async throws -> (said: Data, errors: Data) {
@@ -63,7 +63,7 @@ import Testing
         ).components(separatedBy: "\n")
     }
 
-    /// What a page calls an option or argument.
+    /// Returns the labels of an option or argument in a page.
     private func labels(_ argument: Tool.Argument) -> [String] {
         guard let names = argument.names else { return ["\\fI\(argument.valueName ?? "")\\fP"] }
         return names.map { name in
@@ -72,7 +72,8 @@ import Testing
         }
     }
 
-    @Test func `they have every command and option, and no other command, and man takes them`()
+    @Test
+    func `the pages list exactly the commands, have every option, and render without warnings`()
         async throws
     {
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
@@ -118,12 +119,12 @@ import Testing
         try expectExitStatuses()
     }
 
-    /// Said once for all commands.
+    /// Whether the option is documented once for all commands.
     private static func isCommon(_ label: String) -> Bool {
         ["help", "version"].contains { label.contains("-\($0)\\") } || label == "\\fB\\-h\\fP"
     }
 
-    /// The page has the codes that the program's source knows, and no others for all commands.
+    /// Expects that the page's EXIT STATUS section lists exactly the statuses in the source.
     private func expectExitStatuses() throws {
         let source = try String(
             contentsOf: Self.root.appendingPathComponent("Sources/byline/Daemon/Failure.swift"),

@@ -3,9 +3,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// Who is a member, and as what, on the command line.
+/// Tests the commands that change members and their roles.
 @Suite struct MembershipTests {
-    @Test func `nothing final is done before somebody has confirmed it`() async throws {
+    @Test func `an irreversible change requires confirmation`() async throws {
         try await TestServer.run { server async throws in
             let asked = try await Command.run(["remove", "Grace"], home: server.home)
             #expect(asked.status == 1 && asked.output.isEmpty)
@@ -21,7 +21,7 @@ import Testing
         }
     }
 
-    @Test func `who gets a fresh key goes on with the code that is the last word`() async throws {
+    @Test func `rekey prints the invite code as the last word`() async throws {
         try await TestServer.run { server async throws in
             let said = try await Command.run(["rekey", "Grace", "--yes"], home: server.home)
             #expect(said.status == 0, "\(said)")
@@ -31,7 +31,7 @@ import Testing
     }
 
     @Test(arguments: [("y\n", 0), ("n\n", 1), ("\n", 1)] as [(String, Int32)])
-    func `on a terminal the user is asked, about the member that the daemon named`(
+    func `on a terminal, the confirmation applies to the member that the daemon resolved`(
         reply: String, status: Int32
     ) async throws {
         try await TestServer.run { server async throws in
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func `a new name is given without blanks around it, and at once`() async throws {
+    @Test func `rename trims the new name and needs no confirmation`() async throws {
         try await TestServer.run { server async throws in
             let said = try await Command.run(["rename", " Ada L. "], home: server.home)
             #expect(said.status == 0, "\(said)")
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `whom a name means is the daemon's to say`() async throws {
+    @Test func `the daemon resolves member names`() async throws {
         try await TestServer.run { server async throws in
             let unknown = try await Command.run(["promote", "Eve"], home: server.home)
             #expect(unknown.status == 1 && unknown.errors.contains("name Grace"))

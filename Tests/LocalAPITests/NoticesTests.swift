@@ -7,7 +7,7 @@ import Testing
 
 /// Notices stay until they are seen, and no longer.
 @Suite struct NoticesTests {
-    @Test func `only what is said to be seen is gone`() async throws {
+    @Test func `only notices that are marked as seen are removed`() async throws {
         try await TestServer.run { server async throws in
             #expect(try await server.client.notices().map(\.article) == ["essay", "poem"])
             #expect(try await server.client.see(["n2", "n9"]) == ["n2"])

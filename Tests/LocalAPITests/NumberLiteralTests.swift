@@ -29,7 +29,7 @@ import Testing
         #expect(NumberLiterals.wrap(json, everywhere: false) == json)
     }
 
-    @Test func `the client and the core agree on an action's size`() {
+    @Test func `the client and the core agree on an action's size limit`() {
         #expect(Limits.actionBytes == NewsroomLimits.actionPayloadBytes)
     }
 }

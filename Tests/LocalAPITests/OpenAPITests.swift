@@ -4,7 +4,7 @@ import Testing
 
 @testable import LocalAPI
 
-/// The written description says what the table of routes does.
+/// Compares the schemas in `openapi.yaml` with the API's types.
 @Suite struct OpenAPITests {
     private let lines: [String]
 
@@ -14,7 +14,8 @@ import Testing
         lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
     }
 
-    /// The properties of a schema, each on a line of its own; and those that are never absent.
+    /// Returns the properties of a schema, which must each have their own line, and the required
+    /// ones.
     private func schema(_ name: String) throws -> (properties: Set<String>, required: Set<String>) {
         let start = try #require(lines.firstIndex(of: "    \(name):"))
         let schema = lines[(start + 1)...].prefix { $0.hasPrefix("     ") }
@@ -38,7 +39,7 @@ import Testing
             ("History", History(tenures: [], isCut: false, begins: nil)),
             ("PastTenure", FakeNewsroom.tenures[0]), ("OpenInvite", FakeNewsroom.openInvite),
         ] as [(String, any Encodable & Sendable)])
-    func `it has every field, and says which are always there`(
+    func `each schema lists every field and marks the required ones`(
         name: String, value: any Encodable & Sendable
     ) throws {
         let schema = try schema(name)

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @Suite struct OpenVocabularyTests {
-    @Test func `words of a newer daemon do not break an older client`() throws {
+    @Test func `a newer daemon's unknown values do not break an older client`() throws {
         let event = Data(#"{"event":"weather","text":"it rains","sky":"grey"}"#.utf8)
         let weather = Event(EventName(rawValue: "weather"), "it rains")
         #expect(try APICoding.decode(Event.self, from: event) == weather)
@@ -31,7 +31,7 @@ import Testing
         #expect(json == expected)
     }
 
-    @Test func `sentences quote others, who cannot command a terminal by them`() {
+    @Test func `control characters in quoted text are replaced`() {
         let note = "\u{1B}]0;owned\u{7}\u{202E}\n"
         #expect(Event(.asked, note).text == "\u{FFFD}]0;owned\u{FFFD}\u{FFFD}\u{FFFD}")
         #expect(LockAnswer(.held, note, lock: nil, warning: note).warning?.contains("\n") == false)

@@ -13,7 +13,7 @@ import Testing
     }
 
     @Test(arguments: ["%", "%4", "%G0", "%FF", "é", " ", "\u{7F}"])
-    func `what is not percent-encoded UTF-8 is refused`(segment: String) {
+    func `a segment that is not percent-encoded UTF-8 is rejected`(segment: String) {
         #expect(PathSegment.decode(segment) == nil)
     }
 }

@@ -1,22 +1,22 @@
 import NIOCore
 import NIOPosix
 
-/// Bytes to and from a server, with nothing helpful in between.
+/// Exchanges raw bytes with a server, without an HTTP client.
 enum RawConnection {
     typealias Body<Result> = (
         inout NIOAsyncChannelInboundStream<ByteBuffer>.AsyncIterator,
         NIOAsyncChannelOutboundWriter<ByteBuffer>
     ) async throws -> Result
 
-    /// Sends `request` and returns all that comes until the server closes.
+    /// Sends `request`, and returns everything received until the server closes the connection.
     static func exchange(_ socket: String, _ request: String) async throws -> String {
         try await exchange(try SocketAddress(unixDomainSocketPath: socket), request)
     }
 
-    /// The same with any server.
+    /// Like the Unix socket variant, for any address.
     static func exchange(_ server: SocketAddress, _ request: String) async throws -> String {
         try await open(server) { inbound, outbound in
-            // A server that has heard enough closes before it took everything.
+            // The server may close the connection before it has read the whole request.
             try? await outbound.write(ByteBuffer(string: request))
             var answer = ""
             while let chunk = try? await inbound.next() { answer += String(buffer: chunk) }
@@ -31,7 +31,7 @@ enum RawConnection {
         try await open(try SocketAddress(unixDomainSocketPath: socket), body)
     }
 
-    /// The same with any server.
+    /// Like the Unix socket variant, for any address.
     static func open<Result: Sendable>(
         _ server: SocketAddress, _ body: Body<Result>
     ) async throws -> Result {
@@ -48,7 +48,7 @@ enum RawConnection {
         }
     }
 
-    /// A request without a body that wants the connection closed.
+    /// Returns a request with `Connection: close`.
     static func request(_ line: String, headers: [String] = [], body: String = "") -> String {
         let length = body.isEmpty ? [] : ["Content-Length: \(body.utf8.count)"]
         let lines =

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `byline-redux.js` has its tests in its own language: here they run.
+/// Runs the JavaScript tests of `byline-redux.js`.
 @Suite(.timeLimit(.minutes(2))) struct ReduxModuleTests {
     private static let node = ["/usr/bin/node", "/usr/bin/nodejs"].first {
         FileManager.default.isExecutableFile(atPath: $0)
@@ -16,7 +16,7 @@ import Testing
     func module() async throws {
         let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .appendingPathComponent("redux").path
-        // It ends the processes of all files, too.
+        // `timeout` also terminates the process of each test file.
         let run = try await Command(["timeout", "90", try #require(Self.node), "--test", tests])
             .result()
         #expect(run.status == 0, "\(run.output)\(run.errors)")

@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func `every option of the daemon is a documented setting, or documented as none`() throws {
+    @Test func `every option of the daemon is documented as a setting or as an exception`() throws {
         let home = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())")
         let json = try output(of: "bylined", "settings", "--home", home.path)
         let settings = try APICoding.decode([Setting].self, from: Data(json.utf8)).map(\.name)

@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test(arguments: parts)
-    func `every frozen release is kept`(part: String) async throws {
+    func `the surface of every frozen release still exists`(part: String) async throws {
         let result = try await check([part])
         #expect(result.status == 0, "\(result.output)\(result.errors)")
     }
@@ -83,7 +83,7 @@ import Testing
     ]
 
     @Test(arguments: parts)
-    func `an item that is gone fails the check, by name`(part: String) async throws {
+    func `a missing item fails the check, and is named`(part: String) async throws {
         let removal = try #require(Self.removals[part])
         let result = try await check(part, files: [removal.file: removal.text])
         let report = removal.gone.map { "v0: is gone; restore it: \(part): \($0)\n" }.joined()

@@ -3,18 +3,18 @@ import Testing
 
 @testable import LocalAPI
 
-/// Streams that go on where their reader was.
+/// Tests streams that resume from a reader's last event id.
 @Suite(.timeLimit(.minutes(1))) struct ResumptionTests {
     private func event(_ number: Int) -> Event {
         .change(.released, of: "article-\(number)", lock: nil)
     }
 
-    @Test func `a reader who comes back is told each event once, and no snapshot`() async throws {
+    @Test func `a reader that resumes gets each event once, and no snapshot`() async throws {
         try await TestServer.run { server async throws in
             let hub = server.newsroom.hub
             var first = try await server.client.events().makeAsyncIterator()
             #expect(try await first.next()?.name == .snapshot)
-            #expect(first.lastID == nil, "whoever misses some of the beginning begins anew")
+            #expect(first.lastID == nil, "initial events have no id to resume from")
             for number in 0..<5 { hub.publish(event(number)) }
             for number in 0..<2 { #expect(try await first.next() == event(number)) }
             let id = first.lastID
@@ -28,7 +28,7 @@ import Testing
         }
     }
 
-    @Test func `every place within the window goes on, and none beyond it`() throws {
+    @Test func `a stream resumes from any id within the window, and from none outside it`() throws {
         for count in 0..<40 {
             let hub = EventHub(capacity: 32)
             let reader = hub.subscribe(startingWith: [])
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test func `after a gap every reader begins anew`() throws {
+    @Test func `after a gap, every reader must start again`() throws {
         let hub = EventHub()
         let reader = hub.subscribe(startingWith: [])
         let id = try #require(reader.told()?.id)
@@ -62,7 +62,7 @@ import Testing
         #expect(hub.subscribe(after: id) == nil)
     }
 
-    @Test func `an id of another run, or of nobody's, leads to a new snapshot`() throws {
+    @Test func `an id from another run, or an invalid id, leads to a new snapshot`() throws {
         let hub = EventHub()
         let other = EventHub().subscribe(startingWith: [])
         let foreign = try #require(other.told()?.id)
@@ -76,7 +76,7 @@ import Testing
 }
 
 extension EventHub.Cursor {
-    /// Takes what comes next, if anything does.
+    /// Returns the next event, if there is one.
     func told() -> OutgoingEvent? { if case .send(let told) = next() { told } else { nil } }
 
     var hasEnded: Bool { if case .end = next() { true } else { false } }

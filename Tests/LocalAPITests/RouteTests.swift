@@ -2,7 +2,7 @@ import BylineClient
 import Testing
 
 @Suite struct RouteTests {
-    @Test func `every route that reads answers what the service says`() async throws {
+    @Test func `every read route returns the service's data`() async throws {
         try await TestServer.run { server async throws in
             let (client, newsroom) = (server.client, server.newsroom)
             #expect(try await client.status() == FakeNewsroom.status)
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `a refusal is an answer that names the holder`() async throws {
+    @Test func `a refusal is a response that names the holder`() async throws {
         try await TestServer.run { server async throws in
             let lock = FakeNewsroom.lock("mayor", FakeNewsroom.grace)
             let claimed = try await server.client.perform(.claim, "mayor")
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `a claim that waits for acks is an answer with status 202`() async throws {
+    @Test func `a pending claim returns status 202`() async throws {
         try await TestServer.run { server async throws in
             let answer = try await server.client.perform(
                 .claim, "budget", LockRequest { $0.note = "pending" })
@@ -65,7 +65,7 @@ import Testing
         ("mayor", 4710, .stale, "409"), ("mayor", nil, .stale, "409"),
         ("mayor", 4712, .unverified, "503"), ("budget", 1, .free, "409"),
     ])
-    func `a check answers with one status an outcome`(
+    func `each outcome of a check has its HTTP status`(
         article: String, token: UInt64?, outcome: CheckOutcome, status: String
     ) async throws {
         try await TestServer.run { server async throws in
@@ -92,7 +92,7 @@ import Testing
         }
     }
 
-    @Test func `waiting, leaving and giving have a status an outcome`() async throws {
+    @Test func `each outcome of wait, unwait and give has its HTTP status`() async throws {
         try await TestServer.run { server async throws in
             let grace = FakeNewsroom.lock("mayor", FakeNewsroom.grace)
             let waiting = try await server.client.perform(
@@ -116,7 +116,7 @@ import Testing
         }
     }
 
-    @Test func `asking and answering have a status an outcome`() async throws {
+    @Test func `each outcome of ask and answer has its HTTP status`() async throws {
         try await TestServer.run { server async throws in
             let grace = FakeNewsroom.lock("mayor", FakeNewsroom.grace)
             let asked = try await server.client.perform(
@@ -143,7 +143,8 @@ import Testing
         }
     }
 
-    @Test func `an invitation is made for the time that was asked for`() async throws {
+    @Test func `an invite is created with the requested lifetime, listed and revoked`() async throws
+    {
         try await TestServer.run { server async throws in
             let invitation = try await server.client.invite(InviteRequest(expiresSeconds: 60))
             #expect(invitation == Invitation(code: "code-60", expires: FakeNewsroom.noon))
@@ -153,7 +154,7 @@ import Testing
         }
     }
 
-    @Test func `a failure of the service reaches the client with its status and words`()
+    @Test func `a service error reaches the client with its status and message`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -169,7 +170,7 @@ import Testing
         "a/b", "a%2Fb", "100%", "two words", "Ünïcödé 記事 🗞️", "...", ".a", "a?b#c", "+", "claim",
         "a\\b\"c'", String(repeating: "é", count: 128), "/", "//",
     ])
-    func `any article id survives the way there and back`(article: String) async throws {
+    func `any article id survives a round trip`(article: String) async throws {
         try await TestServer.run { server async throws in
             let answer = try await server.client.perform(.claim, article)
             #expect(answer.lock?.article == article)
@@ -178,7 +179,7 @@ import Testing
         }
     }
 
-    @Test func `an article id is brought to normal form C`() async throws {
+    @Test func `an article id is normalized to NFC`() async throws {
         try await TestServer.run { server async throws in
             let answer = try await server.client.perform(.claim, "e\u{301}te\u{301}")
             let article = try #require(answer.lock?.article)

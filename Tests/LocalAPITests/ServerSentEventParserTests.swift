@@ -7,7 +7,7 @@ import Testing
     static let stream =
         ": hello\n\nevent: a\nid: 1\ndata: {1}\n\nid: 2\r\ndata:x\r\ndata: y\r\n\r\nid:3\n\n"
 
-    @Test func `a stream cut anywhere gives the same events`() throws {
+    @Test func `a stream split at any byte gives the same events`() throws {
         let bytes = Array(Self.stream.utf8)
         for cut in 0...bytes.count {
             var parser = ServerSentEventParser()

@@ -5,7 +5,7 @@ import Testing
 @testable import LocalAPI
 
 @Suite struct SessionTests {
-    @Test func `a session's stream begins with its id and what it holds`() async throws {
+    @Test func `a session's stream begins with its id and its articles`() async throws {
         try await TestServer.run { server async throws in
             var stream = try await server.client.session().makeAsyncIterator()
             let id = FakeNewsroom.session
@@ -16,7 +16,7 @@ import Testing
         }
     }
 
-    @Test func `a session is named to come back to it, and ended by its id`() async throws {
+    @Test func `a session is resumed and ended by its id`() async throws {
         try await TestServer.run { server async throws in
             let id = String(repeating: "0a", count: 16)
             var stream = try await server.client.session(id).makeAsyncIterator()
@@ -44,7 +44,8 @@ import Testing
         }
     }
 
-    @Test func `a session that cannot be opened is an error, and takes no place`() async throws {
+    @Test func `a session that cannot be opened is an error, and uses no stream slot`() async throws
+    {
         var pace = StreamLimits()
         pace.streams = 1
         try await TestServer.run(pace: pace) { server async throws in

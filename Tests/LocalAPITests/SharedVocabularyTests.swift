@@ -2,7 +2,7 @@ import BylineClient
 import Newsroom
 import Testing
 
-/// The client knows nothing of the core, and says the same words.
+/// The client does not depend on the core, but must use the same raw values.
 @Suite struct SharedVocabularyTests {
     private func says<Core: CaseIterable & RawRepresentable<String>>(
         _ core: Core.Type, _ words: [some RawRepresentable<String>]
@@ -10,7 +10,7 @@ import Testing
         words.map(\.rawValue).sorted() == core.allCases.map(\.rawValue).sorted()
     }
 
-    @Test func `each word of the core has its constant`() {
+    @Test func `every enum case of the core has a client constant`() {
         #expect(says(LockView.Condition.self, [LockState.held, .orphaned, .unverified]))
         #expect(says(PeerStatus.self, [PresenceState.here, .quiet, .gone]))
         #expect(
@@ -46,7 +46,7 @@ import Testing
                 [BylineClient.Whereabouts.elsewhere, .here, .nowhere]))
     }
 
-    @Test func `an article id that the client takes fits the core`() {
+    @Test func `the client and the core agree on an article id's size limit`() {
         #expect(Limits.articleBytes == NewsroomLimits.articleBytes)
     }
 }

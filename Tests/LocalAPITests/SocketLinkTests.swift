@@ -22,7 +22,9 @@ import Testing
             environment: ["XDG_STATE_HOME": "\(folder)/\(state)", "XDG_RUNTIME_DIR": folder])
     }
 
-    @Test func `the link leads to the daemon, and a second daemon leaves it alone`() async throws {
+    @Test func `the link points to the daemon's socket, and a second daemon leaves it alone`()
+        async throws
+    {
         let home = try home("first")
         let link = try #require(SocketLink(for: home, logger: logger))
         try await TestServer.run(socket: home.socket) { _ async throws in

@@ -11,7 +11,7 @@ import Testing
         return try #require(attributes[.posixPermissions] as? Int)
     }
 
-    @Test func `only the user may pass`() async throws {
+    @Test func `only the user can access the socket`() async throws {
         try await TestServer.run { server async throws in
             #expect(try Self.mode(server.socket) == 0o600)
         }
@@ -53,7 +53,7 @@ import Testing
         #expect(new.read().port == 2)
     }
 
-    @Test func `a file that is no socket is left alone`() async throws {
+    @Test func `a file that is not a socket is left alone`() async throws {
         let home = TestServer.freshHome()
         let path = home + "/byline.sock"
         try FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
@@ -66,7 +66,8 @@ import Testing
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "precious")
     }
 
-    @Test func `nothing is left behind, and a client then finds no daemon`() async throws {
+    @Test func `the socket is removed at shutdown, and a client then finds no daemon`() async throws
+    {
         let home = TestServer.freshHome()
         let path = home + "/byline.sock"
         try await TestServer.run(socket: path) { server async throws in
@@ -82,12 +83,12 @@ import Testing
     }
 
     @Test(.enabled(if: geteuid() == 0, "only root can play another user"))
-    func `a client says nothing to another user's socket`() async throws {
+    func `a client sends nothing to another user's socket`() async throws {
         let home = TestServer.freshHome()
         let path = home + "/byline.sock"
         try FileManager.default.createDirectory(
             atPath: home, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o777])
-        // Past the umask.
+        // The umask applied to the mode above.
         try FileManager.default.setAttributes([.posixPermissions: 0o777], ofItemAtPath: home)
         defer { try? FileManager.default.removeItem(atPath: home) }
         let trap = """

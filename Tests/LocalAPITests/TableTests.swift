@@ -4,16 +4,16 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// Tables as a terminal shows them, whatever is in their cells.
+/// Tests the layout of tables on a terminal, with any cell contents.
 @Suite(.timeLimit(.minutes(1))) struct TableTests {
     @Test(
         arguments: [
-            // Each is as wide as its spaces leave it: 9 cells up to the next column.
+            // An id and the spaces that pad it to the column's 9 cells.
             ("budget", 3), ("\u{4E88}\u{7B97}", 5), ("\u{1F5DE}\u{FE0F}", 7),
             ("\u{1F469}\u{200D}\u{1F4BB}", 7), ("\u{1F1EB}\u{1F1F7}", 7), ("a\u{0323}\u{0307}", 8),
             ("\u{1112}\u{1161}\u{11AB}", 7), ("\u{FF21}", 7),
         ] as [(String, Int)])
-    func `columns are aligned by a terminal's cells`(article: String, spaces: Int) async throws {
+    func `columns are aligned by terminal cell width`(article: String, spaces: Int) async throws {
         try await TestServer.run { server async throws in
             _ = try await server.client.perform(.claim, article)
             let locks = try await Command.run(["locks"], home: server.home)
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test func `who counts articles that would fill a terminal, and lists them in a pipe`()
+    @Test func `who shows a count of many articles on a terminal, and lists them in a pipe`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `all that one holds is released, or given, with one command`() async throws {
+    @Test func `--all releases or gives every held article`() async throws {
         try await TestServer.run { server async throws in
             for (words, line) in [
                 (["release", "--all"], "You released budget; it is free.\n"),

@@ -4,9 +4,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// Taking over, activity and revisions, as the command line and the API have them.
+/// Tests take-overs, activity and revisions through the command line and the API.
 @Suite struct TakingTests {
-    @Test func `the daemon hears why, and whether it was confirmed or forced`() async throws {
+    @Test func `take sends the reason, the confirmation and the force flag`() async throws {
         try await TestServer.run { server async throws in
             let taken = try await Command.run(
                 ["take", "mayor", "--yes", "--reason", "deadline", "--revision", "42"],
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test func `a program is not asked but refused, unless it forces`() async throws {
+    @Test func `an agent is refused without a prompt, unless it passes --force`() async throws {
         try await TestServer.run { server async throws in
             let terminal = try PseudoTerminal()
             try terminal.type("y\n")
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `whoever claims is warned of another copy than the last`()
+    @Test func `a claim warns if its revision is not the last one saved`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func `view reports what is viewed while its command runs, and claims nothing`()
+    @Test func `view reports the article while its command runs, and claims nothing`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func `people read who is idle, and what programs hold`() async throws {
+    @Test func `who shows idle members and the articles that agents hold`() async throws {
         let hour = Timestamp(Date().addingTimeInterval(-3_700))
         let presence = Presence(
             FakeNewsroom.grace, state: .here,

@@ -4,9 +4,9 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// What people see who sit at a terminal, and those who come to Byline for the first time.
+/// Tests terminal output and the first-run overview.
 @Suite(.timeLimit(.minutes(1))) struct TerminalTests {
-    /// What `byline` shows on a terminal of 80 columns, as soon as it is enough.
+    /// Runs `byline` on an 80-column terminal, and returns its output once `isEnough` accepts it.
     private func shown(
         _ arguments: [String], _ server: TestServer, until isEnough: @Sendable (String) -> Bool
     ) async throws -> String {
@@ -43,12 +43,12 @@ import Testing
             let widest = lines.map { $0.replacing("\u{200E}", with: "").count }.max() ?? 0
             #expect((60...80).contains(widest), "\(plain)")
             #expect(lines[1].hasPrefix("Editor 60 (you)"))
-            #expect(!lines[0].contains("VIEWING"), "a column that says nothing takes no room")
+            #expect(!lines[0].contains("VIEWING"), "an empty column is omitted")
             #expect(plain.contains("גדעון\u{200E}"), "digits after it stay in their column")
         }
     }
 
-    @Test func `watch shows the newsroom as it changes, and leaves the losses behind`()
+    @Test func `watch shows live changes, and leaves lost locks on the screen when it exits`()
         async throws
     {
         try await TestServer.run { server async throws in
@@ -58,7 +58,7 @@ import Testing
             async let watched = command.result()
             for await _ in server.newsroom.subscriptions { break }
             var text = ""
-            try await eventually("it shows who has what") {
+            try await eventually("the locks are shown") {
                 text += terminal.read()
                 return text.contains("mayor") && text.contains("Grace on host-2")
             }
@@ -76,12 +76,12 @@ import Testing
         }
     }
 
-    @Test func `byline alone tells the next step, or how things are`() async throws {
+    @Test func `byline without a command shows the next step or an overview`() async throws {
         let nowhere = try await Command.run([], home: TestServer.freshHome())
         #expect(nowhere.status == 0)
         #expect(nowhere.output.contains("byline join") && nowhere.output.contains("byline init"))
         try await TestServer.run { server async throws in
-            // A home that was founded.
+            // Makes the home look initialized.
             try Data().write(to: URL(fileURLWithPath: server.home + "/byline.sqlite"))
             let waiter = Waiter(who: FakeNewsroom.grace, note: nil, asks: true)
             server.newsroom.hold("budget", by: FakeNewsroom.ada, line: [waiter])
@@ -96,7 +96,7 @@ import Testing
         }
     }
 
-    @Test func `a daemon of another version is named with both versions`() async throws {
+    @Test func `a version mismatch warning names both versions`() async throws {
         try await TestServer.run(version: "9.8.7") { server async throws in
             let who = try await Command.run(["who"], home: server.home)
             #expect(who.status == 0)
@@ -108,14 +108,14 @@ import Testing
         }
     }
 
-    @Test func `a prompt has what the editor holds, and nothing without a daemon`() async throws {
+    @Test func `prompt prints the held articles, and nothing without a daemon`() async throws {
         try await TestServer.run { server async throws in
             #expect(try await Command.run(["prompt"], home: server.home).output.isEmpty)
             let waiter = Waiter(who: FakeNewsroom.grace, note: nil, asks: true)
             server.newsroom.hold("budget", by: FakeNewsroom.ada, line: [waiter])
             server.newsroom.hold("essay", by: FakeNewsroom.ada)
-            // It waits no longer than anybody would notice, even on a busy machine.
-            try await eventually("it has all") {
+            // The command has a short timeout, so it may print nothing on a busy machine.
+            try await eventually("the prompt is complete") {
                 try await Command.run(["prompt"], home: server.home).output == "budget +1 ?1\n"
             }
         }

@@ -6,7 +6,7 @@ import ServiceLifecycle
 
 @testable import LocalAPI
 
-/// A real server on a real socket in a directory of its own.
+/// A real server on a socket in a temporary directory.
 struct TestServer {
     let socket: String
     let newsroom: FakeNewsroom
@@ -17,19 +17,19 @@ struct TestServer {
     /// The directory of the socket.
     var home: String { String(socket.dropLast("/byline.sock".count)) }
 
-    /// Stops the server in order; returns at once.
+    /// Starts a graceful shutdown and returns immediately.
     func stop() async {
         await group.triggerGracefulShutdown()
     }
 
-    /// Ends every stream of events, and waits for the one watcher to come back: it has read all
-    /// that was published.
+    /// Ends every event stream and waits for the watcher to reconnect, which shows that it has read
+    /// all published events.
     func watchersAreBack() async {
         newsroom.hub.finish()
         for await _ in newsroom.subscriptions { break }
     }
 
-    /// Runs `body` beside a server, and stops that afterwards.
+    /// Runs `body` with a server, and then stops the server.
     static func run(
         pace: StreamLimits = StreamLimits(), hub: EventHub = EventHub(),
         board: Board = Board(ports: []), socket: String? = nil, version: String = Version.current,
@@ -69,7 +69,7 @@ struct TestServer {
         try? FileManager.default.removeItem(at: home)
     }
 
-    /// A short path that nobody uses yet.
+    /// Returns a short, unused path.
     static func freshHome() -> String {
         NSTemporaryDirectory() + "byline-" + UUID().uuidString.prefix(8)
     }

@@ -14,7 +14,7 @@ import Testing
         #expect(Timestamp(text) == timestamp)
     }
 
-    @Test func `every millisecond of a second survives`() throws {
+    @Test func `every millisecond survives a round trip`() throws {
         for fraction in 0..<1_000 {
             let timestamp = Timestamp(milliseconds: 1_763_899_200_000 + Int64(fraction))
             #expect(Timestamp(timestamp.description) == timestamp)
@@ -27,7 +27,7 @@ import Testing
         "2025-11-23T12:00:00.000000000000000000001Z", "2025-11-23T11:59:59.9996Z",
         "2025-11-23T13:00:00+0100", "2025-11-23T13:00:00+01",
     ])
-    func `other ways to write it are read`(text: String) {
+    func `alternative formats are parsed`(text: String) {
         #expect(Timestamp(text)?.milliseconds == 1_763_899_200_000)
     }
 
@@ -37,7 +37,7 @@ import Testing
         ("0000-01-01T00:00:00Z", "1970-01-01T00:00:00.000Z"),
         ("9999-12-31T23:59:59-23:59", "9999-12-31T23:59:59.999Z"),
     ])
-    func `leap seconds, leap days and the ends of the range are read`(text: String, utc: String) {
+    func `leap seconds, leap days and the ends of the range are parsed`(text: String, utc: String) {
         #expect(Timestamp(text)?.description == utc)
     }
 
@@ -46,7 +46,7 @@ import Testing
         "2025-13-01T12:00:00Z", "2025-11-23T24:00:00Z", "2025-11-23T12:00:00.Z",
         "2025-11-23T12:00:00+24:00", "2025-11-23T12:00:00+01:", "2025-11-23T12:00:00Zx",
     ])
-    func `what is no time is not read`(text: String) {
+    func `an invalid time is rejected`(text: String) {
         #expect(Timestamp(text) == nil)
     }
 }

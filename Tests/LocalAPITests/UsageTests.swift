@@ -3,7 +3,7 @@ import LocalAPI
 import TestSupport
 import Testing
 
-/// What whoever types something wrong is told.
+/// Tests the messages for usage errors.
 @Suite(.timeLimit(.minutes(1))) struct UsageTests {
     @Test(
         arguments: [
@@ -12,7 +12,7 @@ import Testing
             ("unlock budget", "unlock", "release"), ("hist", "hist", "history"),
             ("lock", "lock", "claim"), ("xyzzy --json", "xyzzy", nil),
         ] as [(String, String, String?)])
-    func `there is no such command, and another one was probably meant`(
+    func `an unknown command is rejected, with a suggestion if one is close`(
         line: String, word: String, meant: String?
     ) async throws {
         let said = try await Command.run(
@@ -23,7 +23,7 @@ import Testing
         if let meant { #expect(said.errors.contains("`byline \(meant)`"), "\(said)") }
     }
 
-    @Test func `help of a command that there is, and of all, exits with 0`() async throws {
+    @Test func `general help and help for a command exit with 0`() async throws {
         for words in [["help"], ["help", "claim"], ["claim", "--help"], ["--help"]] {
             let said = try await Command.run(words, home: "/nowhere")
             #expect(said.status == 0 && said.errors.isEmpty, "\(words): \(said)")
@@ -36,7 +36,7 @@ import Testing
             ("1.5h", 5_400), ("90m", 5_400), ("1h30m", 5_400), ("5400s", 5_400), ("1w", 604_800),
             (".5h", 1_800), ("0.5d", 43_200),
         ] as [(String, Int)])
-    func `every command reads lengths of time alike`(length: String, seconds: Int) async throws {
+    func `every command parses durations the same way`(length: String, seconds: Int) async throws {
         try await TestServer.run { server async throws in
             let invited = try await Command.run(["invite", "--expires", length], home: server.home)
             #expect(invited.output.contains("code-\(seconds)\n"), "\(invited)")
@@ -51,7 +51,7 @@ import Testing
     }
 
     @Test(arguments: ["soon", "h", "1.2.3h", "-1h", "1e3s", "1h30", "", "0x10s", "1 h", "inf"])
-    func `what is no length of time exits with 64`(length: String) async throws {
+    func `an invalid duration exits with 64`(length: String) async throws {
         for words in [["claim", "a", "--wait=\(length)"], ["invite", "--expires=\(length)"]] {
             let said = try await Command.run(words, home: "/nowhere")
             #expect(said.status == 64, "\(words): \(said)")

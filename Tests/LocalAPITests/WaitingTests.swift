@@ -4,11 +4,11 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// How the real program waits for a claim that is not settled at once.
+/// Tests how the real program waits for a claim that is not decided immediately.
 @Suite(.timeLimit(.minutes(1))) struct WaitingTests {
     private let held = FakeNewsroom.held(FakeNewsroom.lock("budget", FakeNewsroom.ada))
 
-    @Test func `who waits for acks claims once, and is told the rest`() async throws {
+    @Test func `a pending claim is sent once, and then only waits for acks`() async throws {
         try await TestServer.run { server async throws in
             let late = try await Command.run(
                 ["claim", "budget", "--note", "pending"], home: server.home)
@@ -21,7 +21,7 @@ import Testing
         }
     }
 
-    @Test func `who waits is told how it goes whenever that changes`() async throws {
+    @Test func `a waiter prints every change of its state`() async throws {
         try await TestServer.run { server async throws in
             async let waiting = Command.run(
                 ["claim", "budget", "--note", "pending", "--wait"], home: server.home)
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test func `who asked hears the answer after the daemon was away`() async throws {
+    @Test func `an asker gets the answer after a daemon outage`() async throws {
         try await TestServer.run { server async throws in
             let newsroom = server.newsroom
             newsroom.unseen.withLock { notices in
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test func `whoever was told how a wait ended can ask something else at once`() async throws {
+    @Test func `a client can send another request immediately after a wait ends`() async throws {
         try await TestServer.run { server async throws in
             let request = LockRequest {
                 $0.acksOnly = true

@@ -1,7 +1,7 @@
 import BylineClient
 import Testing
 
-/// What a watcher is told after a break of its stream: all that changed, once.
+/// After its stream is interrupted, a watcher receives every change exactly once.
 @Suite struct WatchMemoryTests {
     private static let ada = FakeNewsroom.presence(FakeNewsroom.ada, editing: [])
     private static let grace = FakeNewsroom.presence(FakeNewsroom.grace, editing: [])
@@ -22,7 +22,7 @@ import Testing
         .change(.claimed, of: lock.article, lock: lock)
     }
 
-    @Test func `nothing is told twice where nothing happened`() {
+    @Test func `nothing is reported twice if nothing changed`() {
         var memory = memory(mayor, budget)
         let loss = FakeNewsroom.lost("poem", .expired, "n1")
         let question = Event(.asked, "Grace asks you for budget", of: "budget") {
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func `what changed during the break is told with the end of catching up`() {
+    @Test func `changes during an outage are reported once the daemon has caught up`() {
         var memory = memory(mayor, budget)
         let taken = FakeNewsroom.lock("budget", FakeNewsroom.grace)
         let new = FakeNewsroom.lock("essay", FakeNewsroom.ada)
@@ -47,20 +47,20 @@ import Testing
                 Event.change(.released, of: "mayor", lock: nil),
             ])
         let released = Event.change(.released, of: "essay", lock: nil)
-        #expect(memory.news(released) == [released], "from here on it is live")
+        #expect(memory.news(released) == [released], "later events pass through")
     }
 
-    @Test func `a daemon that just started and knows little does not free what others hold`() {
+    @Test func `the incomplete snapshot of a restarted daemon does not report false releases`() {
         var memory = memory(mayor, budget)
         #expect(memory.news(FakeNewsroom.snapshot([Self.ada], [budget])).isEmpty)
-        #expect(memory.news(.member(Self.grace, isHere: true)).isEmpty, "she never went")
+        #expect(memory.news(.member(Self.grace, isHere: true)).isEmpty, "she never left")
         #expect(memory.news(claimed(mayor)).isEmpty, "she had it all the time")
         let new = claimed(FakeNewsroom.lock("essay", FakeNewsroom.grace))
-        #expect(memory.news(new) == [new], "news need not wait")
+        #expect(memory.news(new) == [new], "a new change is reported immediately")
         #expect(memory.news(caughtUp).isEmpty)
     }
 
-    @Test func `a loss tells who has the article, and nothing else does`() {
+    @Test func `only the loss event reports the new holder`() {
         var memory = memory(budget)
         let taken = FakeNewsroom.lock("budget", FakeNewsroom.grace)
         var loss = FakeNewsroom.lost("budget", .takenOver, "n7")

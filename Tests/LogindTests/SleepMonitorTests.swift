@@ -23,7 +23,7 @@ import Testing
         return logind
     }
 
-    @Test func `sleep waits for the inhibitor, which is taken again after the wake`() async throws {
+    @Test func `sleep waits for the inhibitor, which is taken again after waking`() async throws {
         try #require(await bus.start())
         let monitor = monitor()
         let logind = try await startLogind()
@@ -44,7 +44,7 @@ import Testing
         try await eventually("the inhibitor is released") { logind.inhibitors.isEmpty }
     }
 
-    @Test func `a logind that restarts during a sleep ends it, and is asked again`() async throws {
+    @Test func `a logind restart ends a sleep, and the inhibitor is taken again`() async throws {
         try #require(await bus.start())
         let monitor = monitor()
         defer { monitor.stop() }

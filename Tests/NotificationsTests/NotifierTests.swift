@@ -6,7 +6,7 @@ import Testing
 
 @testable import Notifications
 
-/// A real dbus-daemon, and a real service on it.
+/// Tests the notifier against a real dbus-daemon with a notification service.
 @Suite(.serialized, .timeLimit(.minutes(1))) struct NotifierTests {
     private let bus: SessionBusDaemon
 
@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test("buttons are offered where the desktop has them, and a press names its request")
+    @Test("buttons are offered if the desktop supports them, and a press yields its request")
     func buttons() async throws {
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address, capabilities: ["body", "actions"])
@@ -51,7 +51,7 @@ import Testing
         service.stop()
     }
 
-    @Test("a loss is shown, with people's words as text and not as markup; other events are not")
+    @Test("a loss is shown with its markup escaped, and unrelated events are not shown")
     func shown() async throws {
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address)
@@ -98,7 +98,7 @@ import Testing
         service.stop()
     }
 
-    @Test("a question to the holder, its answer and a gift are shown")
+    @Test("a request to the holder, its answer and a hand-over are shown")
     func asking() async throws {
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address)
@@ -115,7 +115,7 @@ import Testing
         service.stop()
     }
 
-    @Test("a bus that comes later, where a login has it, is found; so is one that restarted")
+    @Test("a bus that starts late at the default address, or restarts, is found")
     func later() async throws {
         let notifier = notifier(["XDG_RUNTIME_DIR": bus.directory])
         notifier.take(lost("a"))
@@ -130,12 +130,12 @@ import Testing
         }
     }
 
-    @Test("a bus without a desktop is no desktop, and one that comes in time gets what waited")
+    @Test("notifications are queued until a notification service appears on the bus")
     func withoutDesktop() async throws {
         #expect(try await bus.start())
         let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
         for number in 1...NotificationLimits.waiting + 3 { notifier.take(lost("\(number)")) }
-        #expect(notifier.counts.dropped == 3, "the oldest made room")
+        #expect(notifier.counts.dropped == 3, "the oldest were dropped")
         let service = NotificationService(at: bus.address)
         #expect(await eventually { notifier.counts.shown == UInt64(NotificationLimits.waiting) })
         #expect(service.shown.first?.summary == "4")
@@ -143,7 +143,7 @@ import Testing
     }
 
     @Test(
-        "without a desktop what waits is given up after its tries, and nobody is the worse for it")
+        "without a desktop, queued notifications are dropped after their retries")
     func never() async throws {
         var limits = NotificationLimits()
         limits.pause = .milliseconds(10)
@@ -157,7 +157,7 @@ import Testing
         #expect(await eventually { notifier.counts.dropped == 2 })
     }
 
-    @Test("a desktop that does not answer is told once, and holds nothing else up")
+    @Test("an unresponsive desktop gets each notification once, and blocks nothing")
     func silent() async throws {
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address, answers: false)
@@ -173,7 +173,7 @@ import Testing
         service.stop()
     }
 
-    @Test("long names are cut")
+    @Test("long text is truncated")
     func cut() {
         let long = String(repeating: "é", count: 300)
         let cut = DesktopNotification.truncated(long)

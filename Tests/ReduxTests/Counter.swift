@@ -1,6 +1,6 @@
 import Redux
 
-/// A counter: small enough to see the store itself.
+/// A minimal reducer for testing the store.
 struct Counter: Reducer {
     enum Step: Codable, Sendable, Equatable { case add(Int), reset }
 

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct ExampleTests {
     @Test func theExampleOfTheDocumentationDoesWhatItSays() {
-        // Begin of the example.
+        // Start of the example.
         struct Basket: Equatable, Sendable {
             var items: [String] = []
             var isPaid = false
@@ -54,7 +54,7 @@ import Testing
     @Test func theDocumentationShowsThisVeryExample() throws {
         let file = URL(fileURLWithPath: #filePath)
         let here = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
-        let begin = try #require(here.firstIndex(of: "        // Begin of the example."))
+        let begin = try #require(here.firstIndex(of: "        // Start of the example."))
         let end = try #require(here.firstIndex(of: "        // End of the example."))
         let example = here[(begin + 1)..<end].map { String($0.dropFirst(8)) }
         let page = file.deletingLastPathComponent().deletingLastPathComponent()

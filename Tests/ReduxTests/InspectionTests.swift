@@ -85,7 +85,7 @@ import Testing
         #expect(many.actionsById["49"]?.timestamp == 200)
     }
 
-    /// What DevTools reads of a file.
+    /// The fields that DevTools reads from an export.
     private struct Lifted: Decodable {
         struct Performed: Decodable {
             struct Action: Decodable { let type: String }

@@ -8,7 +8,7 @@ import Testing
 
     private let format = RecordFormat(name: "count", version: 2)
 
-    /// A record in memory, as text.
+    /// A recording in memory, as text.
     private final class Text: Sendable {
         let lines = Mutex<[Data]>([])
 
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    /// The record of a run that ends with 9.
+    /// Returns the recording of a run whose final state is 9.
     private func record() -> [Data] {
         let text = Text()
         let recorder = Recorder(format, of: "a test") { text.add($0) }

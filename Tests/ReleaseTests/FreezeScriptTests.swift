@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(
-        "wrong usage is explained",
+        "a usage error is explained",
         arguments: [
             ([], "usage: scripts/freeze NAME"), (["1.0/beta"], "is not a release name"),
             (["1.0.0", "no-such-directory"], "is not a directory"),

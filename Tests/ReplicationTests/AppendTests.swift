@@ -1,7 +1,7 @@
 import Replication
 import Testing
 
-/// What a node writes itself is checked: a fault here would have others forget what it holds.
+/// A node's own writes are validated, because an invalid one would make peers discard its entries.
 @Suite struct AppendTests {
     @Test func ownWritesFollowEachOtherAndANewRunBeginsAnew() {
         var replica = NoteReplica()

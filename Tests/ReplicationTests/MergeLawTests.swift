@@ -2,7 +2,7 @@ import Newsroom
 import Replication
 import Testing
 
-/// A payload that needs no newsroom.
+/// A payload that does not depend on the Newsroom module.
 struct Note: EntryPayload {
     let text: String
     var instanceBase: Version?
@@ -40,7 +40,7 @@ func permutations<Element>(_ elements: [Element]) -> [[Element]] {
     }
 }
 
-/// A seeded history of a few members: what they would have written, runs and floors included.
+/// Returns a seeded history of writes by a few members, including restarts and floors.
 func history(seed: UInt64, count: Int, members: UInt8 = 2) -> [NoteEntry] {
     var written = NoteReplica()
     return notes(seed: seed, count: count, members: members).map { note in
@@ -100,7 +100,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         let expected = merged(entries)
         let again = entries.shuffled(using: &random) + entries.shuffled(using: &random)
         #expect(merged(again).orderedEntries == expected.orderedEntries, "seed \(seed)")
-        // Two halves that meet by digest and delta instead of entry by entry.
+        // The two halves sync by digest and delta instead of entry by entry.
         var left = merged(entries.prefix(20))
         var right = merged(entries.suffix(20))
         for _ in 0..<3 {
@@ -135,7 +135,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
             for delta in deltas { _ = empty.merge(delta) }
             return deltas.reduce(0) { $0 + $1.entries.count }
         }
-        // Four of the long ones fill a reply, and presences weigh nothing here.
+        // Four long entries fill a reply, and presence entries have no weight here.
         #expect(replies == [5, 5, 2, 0])
         #expect(empty.orderedEntries == full.orderedEntries)
     }
@@ -156,9 +156,10 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 }
 
-/// A member signed two writes of one version, and nodes heard one or the other first.
+/// A member signed two different writes with the same version, and nodes received them in either
+/// order.
 @Suite struct ForkLawTests {
-    /// Two writes of one key, two of different keys, and honest ones around them.
+    /// Conflicting writes to one key and to different keys, surrounded by honest writes.
     private let entries = [
         note(member(1), 1, "presence", base: 1), note(member(1), 2, "a", "one"),
         note(member(1), 2, "a", "another"), note(member(1), 3, "b", "here"),
@@ -192,7 +193,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
         #expect(left.entry(member(1), "b") != nil && left.entry(member(1), "c") != nil)
     }
 
-    /// Of an honest member nothing contradicts, whatever was replaced or collected meanwhile.
+    /// An honest member's entries never conflict, even after replacement or garbage collection.
     @Test(arguments: 0..<60)
     func anHonestMemberNeverContradictsItself(seed: UInt64) {
         var random = SplitMix64(seed: seed &+ 77)
@@ -206,9 +207,9 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
     }
 }
 
-/// A member's census of its run shows a holder whether all is there that counts.
+/// A member's census of its run lets a replica verify that it has all current entries.
 @Suite struct CensusTests {
-    /// Whatever a relay leaves out, and whatever older entries it puts in its place.
+    /// This holds even if a relay omits entries or substitutes older ones.
     @Test(arguments: 0..<60)
     func noSelectionOfARunPassesForAllOfIt(seed: UInt64) {
         let entries = history(seed: seed, count: 9, members: 1)
@@ -224,7 +225,7 @@ private func notes(seed: UInt64, count: Int, members: UInt8) -> [NoteEntry] {
             where Progress(instance: entry.instance, version: entry.version) > shown {
                 _ = replica.merge(entry)
             }
-            // What was held up to there needed nothing more.
+            // No entry up to that version was missing.
             #expect(replica.orderedEntries == all.orderedEntries, "seed \(seed), \(selection)")
         }
     }

@@ -5,10 +5,10 @@ import Testing
 
 @testable import Storage
 
-/// What is on the disk the moment a daemon dies: the database and the log, neither closed.
+/// Tests recovery from the files that a crash leaves: an unclosed database and write-ahead log.
 @Suite struct CrashTests {
-    /// Writes of which each says its number twice, by the ceiling and by a promise, so that half a
-    /// write would show.
+    /// Each write stores its number twice, as the ceiling and in a promise, so that a partial write
+    /// is detectable.
     private func write(_ numbers: ClosedRange<UInt64>, to repository: Repository) throws {
         let article = try ArticleID("a")
         for number in numbers {
@@ -22,7 +22,7 @@ import Testing
         }
     }
 
-    /// The number of the last write that `boot` holds, or nil if it holds half of one.
+    /// Returns the number of the last write in `boot`, or nil if that write is partial.
     private func lastWrite(in boot: Boot) throws -> UInt64? {
         let terms = boot.promises[try ArticleID("a"), default: [:]].keys.map(\.number).sorted()
         let last = boot.ceiling.value
@@ -30,7 +30,7 @@ import Testing
         return terms == Array(first..<last + 1) ? last : nil
     }
 
-    /// A home as a dying daemon leaves it, with the log replaced.
+    /// Returns a copy of the home as a crash leaves it, with `log` as its write-ahead log.
     private func crashed(_ home: TestHome, log: Data) throws -> TestHome {
         let copy = try TestHome(like: home)
         for file in ["identity.key", "byline.sqlite", "daemon.lock"] {

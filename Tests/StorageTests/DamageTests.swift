@@ -8,7 +8,7 @@ import Wire
 @testable import Storage
 
 @Suite struct DamageTests {
-    /// A closed home with something in every table.
+    /// Returns a closed home with rows in every table.
     private func filledHome() throws -> TestHome {
         let home = try TestHome()
         var records: [Newsroom.Record] = [
@@ -35,7 +35,7 @@ import Wire
         return home
     }
 
-    /// What opening and loading ends in, and whether the database is still as it was.
+    /// Opens and loads the home, and returns the error or the loaded state.
     private func opening(_ home: TestHome) -> (error: StorageError?, boot: Boot?) {
         do {
             let repository = try Home.open(at: home.path).repository()
@@ -98,7 +98,7 @@ import Wire
             let noise = Data((0..<count).map { _ in UInt8.random(in: .min ... .max) })
             try overwrite(home, noise)
             guard case .damaged = opening(home).error else {
-                Issue.record("\(count) bytes of noise were taken for a database")
+                Issue.record("\(count) bytes of noise were accepted as a database")
                 continue
             }
             #expect(throws: StorageError.self) { try home.create() }

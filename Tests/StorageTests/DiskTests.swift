@@ -71,7 +71,7 @@ import Testing
         #expect(errors.allSatisfy { "\($0 as Any)".contains("Read-only file system") })
     }
 
-    /// SQLite itself speaks of an I/O error.
+    /// SQLite reports this as an I/O error.
     @Test(.enabled(if: NamespacedThread.obstacle == nil, "needs the right to mount"))
     func aHomeOnAFullDiskIsRefusedAsThat() throws {
         let home = try TestHome(like: try TestHome(created: false))
@@ -87,18 +87,18 @@ import Testing
         #expect(boot.member == home.member)
     }
 
-    /// A disk of 600 kB at a directory.
+    /// Mounts a 600 kB file system at `path`.
     private func mountSmallDisk(at path: String) throws {
         try Command.run("mount", "-t", "tmpfs", "-o", "size=600k,mode=700", "tmpfs", path)
     }
 
-    /// Makes a directory and all below it read-only.
+    /// Makes a directory tree read-only.
     private func makeReadOnly(_ path: String) throws {
         try Command.run("mount", "--bind", path, path)
         try Command.run("mount", "-o", "remount,bind,ro", path)
     }
 
-    /// Leaves no room on the disk of a directory; gives the file that takes it.
+    /// Fills the file system of a directory, and returns the path of the filler file.
     private func fill(_ directory: String) throws -> String {
         let ballast = directory + "/ballast"
         try Data().write(to: URL(fileURLWithPath: ballast))

@@ -7,14 +7,15 @@ import Wire
 
 @testable import Storage
 
-/// What another user of the machine could have changed, read or put there is not used, and the
-/// error has the command that mends it.
+/// Files that another user could have read, changed or created are rejected, and the error includes
+/// the command that fixes the problem.
 @Suite struct ExposureTests {
     private let home: TestHome
 
     init() throws { home = try TestHome() }
 
-    /// Expects that the home is refused for the sake of `path`, until the error's command was run.
+    /// Expects that the home is rejected because of `path`, and accepted after the error's command
+    /// has run.
     private func expectRefusal(
         of path: String, saying words: String, location: SourceLocation = #_sourceLocation
     ) throws {

@@ -8,9 +8,9 @@ import Wire
 
 @testable import Storage
 
-/// Homes that daemons of format 1 left behind.
+/// Tests the upgrade of homes in format 1.
 @Suite struct Format1Tests {
-    /// An unpacked archive, which is deleted with it.
+    /// An unpacked archive, which is deleted with this value.
     private final class Archive {
         let directory: String
 
@@ -114,7 +114,7 @@ import Wire
         #expect(desk.ownDevices == [laptop.member])
     }
 
-    /// A colleague that lacks a change verifies it, and must come to the same row.
+    /// A peer that lacks a change verifies it, and must derive the same row.
     @Test(arguments: ["advisory", "quorum"])
     func oldHistoryCanBePassedOn(name: String) async throws {
         let archive = try Archive(name)
@@ -171,7 +171,7 @@ import Wire
             try manager.copyItem(atPath: path, toPath: copy)
             try manager.removeItem(atPath: copy + "/byline.sqlite-shm")
             try Command.run("truncate", "-s", "\(cut)", copy + "/byline.sqlite-wal")
-            // As if an earlier attempt had ended in the middle of the backup.
+            // Simulates an earlier attempt that was interrupted during the backup.
             try Data([1, 2, 3]).write(
                 to: URL(fileURLWithPath: copy + Self.backup + "byline.sqlite.partial"))
             let reopened = try Home.open(at: copy).repository()
@@ -209,7 +209,7 @@ import Wire
         #expect(failures == ["database", "journal"])
     }
 
-    /// Opens both files as a daemon does; gives what failed.
+    /// Opens both files as a daemon does, and returns the errors.
     private func upgrade(_ path: String) -> [StorageError] {
         do throws(StorageError) {
             let home = try Home.open(at: path)

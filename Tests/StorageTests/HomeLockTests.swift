@@ -21,7 +21,7 @@ import Testing
         let home = try TestHome()
         let opened = try Home.open(at: home.path)
         let lock = try opened.lock()
-        // As over NFS: the lock is another machine's, and so is what the file says.
+        // Simulates NFS: another machine holds the lock and has written its name to the file.
         try Data("77 laptop\n".utf8).write(to: URL(fileURLWithPath: home.daemonLock))
         let error = StorageError.lockedElsewhere(home: home.path, machine: "laptop")
         #expect(throws: error) { _ = try opened.lock() }

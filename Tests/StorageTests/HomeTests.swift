@@ -106,7 +106,7 @@ import Wire
         let first = try Home.prepareIdentity(at: home.path)
         #expect(
             try Home.prepareIdentity(at: home.path).member == first.member,
-            "a try that was cut short")
+            "an interrupted attempt")
         #expect(throws: StorageError.noNewsroom(home: home.path)) { try Home.open(at: home.path) }
         #expect(throws: StorageError.otherKey(path: home.key, holds: first.member)) {
             try home.create()

@@ -7,7 +7,7 @@ import Wire
 @testable import Newsroom
 @testable import Storage
 
-/// Two journals that are compared as two daemons do it, over no network.
+/// Compares two journals the way two daemons do, without a network.
 @Suite struct JournalComparisonTests {
     private let home: TestHome
     private let ada: Signer
@@ -54,7 +54,7 @@ import Wire
                 learned: WallTime(millisecondsSinceEpoch: noon.millisecondsSinceEpoch - ago)))
     }
 
-    /// Compares `peer` with `away`, a tick after the other, until `limit` answers have come.
+    /// Compares `peer` with `away`, tick by tick, until `limit` responses have arrived.
     private func fetch(
         into journal: Journal? = nil, from other: Journal? = nil, answers limit: Int = .max,
         at wall: WallTime? = nil, under policy: LockPolicy = .quorum,
@@ -105,7 +105,7 @@ import Wire
         peer.append([both] + missed, at: now)
         let outcome = try fetch()
         #expect(outcome.taken == 3 && outcome.refused == 0 && outcome.isWhole)
-        #expect(outcome.requestCount == 2, "one for the marks, one for what lacks")
+        #expect(outcome.requestCount == 2, "one for the marks, one for the missing changes")
         #expect(try await told(away) == [both] + missed)
 
         let more = try change("b", stamp: 8, version: 9, status: .released)
@@ -114,7 +114,7 @@ import Wire
         #expect(try fetch().taken == 1)
         let again = try fetch()
         #expect(again.taken == 0 && again.requestCount == 1 && again.isWhole)
-        // And the other way there is nothing to tell but what came from there.
+        // In the other direction, the peer already has every change.
         #expect(try fetch(into: peer, from: away).taken == 0)
     }
 
@@ -146,7 +146,7 @@ import Wire
         #expect(try await told(away).map(\.claim.article.description) == ["a"])
         let honest = try Self.journal("third", home)
         let whole = try fetch(into: honest)
-        #expect(whole.taken == 2 && whole.refused == 1, "the stranger's is none of the newsroom")
+        #expect(whole.taken == 2 && whole.refused == 1, "the non-member's change is rejected")
     }
 
     @Test func aLongHistoryComesInPagesAndGoesOnWhereALinkBroke() async throws {
@@ -158,7 +158,7 @@ import Wire
         #expect(broken.taken == 512 + 2 * 64 && !broken.isWhole)
         let rest = try fetch()
         #expect(rest.taken == 1_300 - 640 && rest.isWhole)
-        #expect(rest.requestCount == 2 + 6 + 5, "of the second page only what lacked")
+        #expect(rest.requestCount == 2 + 6 + 5, "only the missing part of the second page")
         #expect(try await told(away) == changes)
     }
 
@@ -186,7 +186,7 @@ import Wire
             guard case .changes(let journal, _) = answer else { return answer }
             return .changes(journal: journal, [])
         }
-        #expect(empty.requestCount < 3 && empty.taken == 0, "it tells nothing, and is asked once")
+        #expect(empty.requestCount < 3 && empty.taken == 0, "an empty journal is queried once")
     }
 
     @Test func aJournalThatWasBegunAnewIsToldFromItsBeginning() async throws {
@@ -210,7 +210,7 @@ import Wire
         let kept = try await told(away)
         #expect(kept.first == first)
         #expect(kept.last?.learned == noon)
-        // The newer one tells nothing to who has the older.
+        // Fetching from an empty journal adds nothing.
         let outcome = try fetch(into: peer, from: try Self.journal("empty", home))
         #expect(outcome.taken == 0)
     }
@@ -261,7 +261,8 @@ import Wire
             #expect(try await told(fresh).first?.isCertified == isCertified)
             let advised = try Self.journal("advised \(size)", home)
             #expect(try fetch(into: advised, from: source, under: .advisory).taken == 1)
-            #expect(try await told(advised).first?.isCertified == false, "not by its word")
+            #expect(
+                try await told(advised).first?.isCertified == false, "a peer's flag is not trusted")
         }
     }
 

@@ -37,7 +37,7 @@ import Wire
         try Home.open(at: home.path).journal(keeping: days) { Issue.record("\($0)") }
     }
 
-    /// A time, where both clocks have run since day 0.
+    /// Returns a time at which both clocks have run since day 0.
     private func time(day: Int64, hour: Int64 = 0) -> Time {
         let milliseconds = (day * 24 + hour) * 3_600_000
         return Time(
@@ -55,7 +55,7 @@ import Wire
         for _ in 1...2 {
             let journal = try journal()
             journal.append(changes, at: time(day: 0))
-            // The same claim as a restarted daemon writes it: another entry, no other change.
+            // A restarted daemon rewrites the same claim: a new entry, but not a new change.
             journal.append([try change("a", stamp: 5, version: 9, learned: 900)], at: time(day: 0))
             let page = try await journal.changes(of: nil)
             #expect(page.entries == changes)
@@ -118,7 +118,8 @@ import Wire
     @Test func whoeverHasFewerChangesThanItsShareLosesNoneOfThem() {
         let (cap, most) = (StorageLimits.journalChanges, StorageLimits.journalChangesPerMember)
         #expect(JournalPruning.share(of: []) == most)
-        #expect(JournalPruning.share(of: [3, cap]) == most, "one that floods has its quota alone")
+        #expect(
+            JournalPruning.share(of: [3, cap]) == most, "a flooding member gets only its quota")
         for counts in [
             Array(repeating: most, count: 40), Array(1...40).map { $0 * 1_000 }, [1, 2, 3],
         ] {
@@ -134,7 +135,7 @@ import Wire
     ) async throws {
         let learned = now.wall.millisecondsSinceEpoch
         journal.append([try change(article, stamp: stamp, learned: learned)], at: now)
-        // What waits is written together, as at one time.
+        // Flushes the queue, because queued changes would be written together with one time.
         _ = try await journal.changes(of: nil)
     }
 
@@ -162,7 +163,7 @@ import Wire
             let absurd = Time(
                 monotonic: time(day: 3, hour: Int64(hour)).monotonic, wall: time(day: 50_000).wall)
             try await note("absurd \(hour)", UInt64(20 + hour), at: absurd, in: journal)
-            // However many changes come.
+            // This holds for any number of changes.
             for number in 0..<3 {
                 try await note(
                     "\(hour) \(number)", UInt64(30 + 9 * hour + number), at: absurd, in: journal)
@@ -207,7 +208,7 @@ import Wire
             #expect(await eventually { journal.blockedChanges ?? 0 >= part.count })
         }
         #expect(journal.blockedChanges == 500 && journal.dropped == 0)
-        #expect(failures.withLock { $0.count } == 1, "said once")
+        #expect(failures.withLock { $0.count } == 1, "reported once")
         try await journal.queue.writeWithoutTransaction { db in
             try db.execute(sql: "PRAGMA max_page_count = 100000")
         }
@@ -216,7 +217,7 @@ import Wire
         journal.close()
     }
 
-    /// A directory is where the write-ahead log should be, as good as no room for it.
+    /// A directory at the path of the write-ahead log has the same effect as a full disk.
     @Test func aJournalThatFoundNoRoomAtTheStartIsOpenedOnceThereIsSome() async throws {
         let path = home.path + "/journal.sqlite"
         let obstacle = path + "-wal"

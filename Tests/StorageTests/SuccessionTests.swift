@@ -41,7 +41,7 @@ import Wire
         let third = NewsroomKey(generation: 3, secret: .zero)
         let second = NewsroomKey(generation: 2, secret: home.member.key)
         #expect(try home.rebooted(after: [.newsroomKey(third)]).newsroomKey == third)
-        // The third one's author was removed.
+        // The author of the third key was removed.
         #expect(try home.rebooted(after: [.newsroomKey(second)]).newsroomKey == second)
     }
 }

@@ -6,7 +6,7 @@ import Wire
 
 @testable import Storage
 
-/// A newsroom founded in a directory of its own, which goes away with it.
+/// A new newsroom in a temporary directory, which is deleted with this value.
 final class TestHome {
     let directory: String
     let path: String
@@ -34,7 +34,7 @@ final class TestHome {
         if created { try create() }
     }
 
-    /// An empty directory for a copy of another's home.
+    /// Creates an empty directory for a copy of another home.
     init(like other: TestHome) throws {
         directory =
             FileManager.default.temporaryDirectory.path
@@ -68,7 +68,7 @@ final class TestHome {
         try repository.load(member: member, newsroom: founded.newsroom)
     }
 
-    /// Writes in one run and gives what the next one starts from.
+    /// Writes `records`, reopens the home, and returns the loaded state.
     func rebooted(after records: [Record]) throws -> Boot {
         let repository = try repository()
         try repository.write(records)
@@ -80,7 +80,7 @@ final class TestHome {
         FileManager.default.contents(atPath: path)
     }
 
-    /// Writes a file as the daemon would: nobody else may read it.
+    /// Writes a file that only its owner can read, as the daemon does.
     func write(_ bytes: Data, to path: String) throws {
         try bytes.write(to: URL(fileURLWithPath: path))
         try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: path)
@@ -113,7 +113,7 @@ func action(_ type: String, stamp: UInt64, of member: MemberID) throws -> Applic
         emitted: WallTime(millisecondsSinceEpoch: 1_700_000_000_000))
 }
 
-/// A notice of `member`'s loss to somebody else.
+/// A notice that `member` lost an article to another member.
 func notice(
     _ article: String, stamp: UInt64, of member: MemberID, at milliseconds: Int64
 ) throws -> Notice {

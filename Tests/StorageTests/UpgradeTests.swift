@@ -7,9 +7,9 @@ import Wire
 
 @testable import Storage
 
-/// Homes that former versions wrote.
+/// Tests homes written by older versions.
 @Suite struct UpgradeTests {
-    /// What a home was before notices were kept until they are seen.
+    /// The last migration before notices were kept until seen.
     private static let former = "3 sessions"
 
     @Test func aHomeOfTheFormerSchemaOpensWithAllThatItHeld() throws {
@@ -30,10 +30,10 @@ import Wire
         let next = try home.rebooted(after: [
             .notice(told), .notice(dropped), .noticeSeen(untold.claim),
         ])
-        #expect(next.notices == [dropped], "what was told before the upgrade is not told again")
+        #expect(next.notices == [dropped], "notices delivered before the upgrade are not repeated")
     }
 
-    /// Writes the database as the former version did.
+    /// Writes the database as the older version did.
     private func write(
         _ home: TestHome, _ notices: [(Notice, isDelivered: Bool)], _ held: Claim
     ) throws {

@@ -1,7 +1,7 @@
 public import Foundation
 internal import Synchronization
 
-/// A program that a test runs to its end, in the namespaces of the thread that runs it.
+/// A program that a test runs to completion, in the namespaces of the calling thread.
 public final class Command: Sendable {
     private let words: [String]
     private let directory: URL?
@@ -10,9 +10,9 @@ public final class Command: Sendable {
     private let output: FileHandle?
     private let child = Mutex<Child?>(nil)
 
-    /// A program that has not started; what its words and places mean, `Child` says.
+    /// Creates a command without starting it. `Child` describes the parameters.
     ///
-    /// - Parameter output: where its output goes instead of into the outcome.
+    /// - Parameter output: the destination of standard output; nil captures it in the outcome.
     public init(
         _ words: [String], in directory: URL? = nil, environment: [String: String]? = nil,
         input: FileHandle? = nil, output: FileHandle? = nil
@@ -24,14 +24,14 @@ public final class Command: Sendable {
         self.output = output
     }
 
-    /// Runs a program to its end, while the thread waits, and gives its output; throws unless the
-    /// program exits with 0.
+    /// Runs a program, blocks until it exits, and returns its output. Throws unless it exits with
+    /// 0.
     @discardableResult
     public static func run(_ words: String...) throws -> String {
         try run(words)
     }
 
-    /// The same, for words in an array.
+    /// Like the variadic `run`, for an array of arguments.
     @discardableResult
     public static func run(_ words: [String]) throws -> String {
         let outcome = try Command(words).outcome()
@@ -41,13 +41,13 @@ public final class Command: Sendable {
         return outcome.output
     }
 
-    /// Runs it to its end, while the thread waits.
+    /// Runs the program and blocks until it exits.
     public func outcome() throws -> Outcome {
         let run = try start()
         return try run.outcome(of: run.child.wait())
     }
 
-    /// Runs it to its end, which a test whose time is over brings about.
+    /// Runs the program until it exits. Cancellation, such as a test timeout, terminates it.
     public func result() async throws -> Outcome {
         let run = try start()
         let ending = await withTaskCancellationHandler {
@@ -58,7 +58,7 @@ public final class Command: Sendable {
         return try run.outcome(of: ending)
     }
 
-    /// What Ctrl-C does.
+    /// Sends SIGINT, as Ctrl-C does.
     public func interrupt() {
         child.withLock { $0 }?.send(SIGINT)
     }
@@ -72,7 +72,7 @@ public final class Command: Sendable {
         return Run(child: started, output: said, errors: errors)
     }
 
-    /// A file without a name: it takes any length, and nobody has to read it in time.
+    /// Returns an unlinked temporary file. Unlike a pipe, it never blocks the writer.
     private static func scratchFile() throws -> FileHandle {
         guard let file = tmpfile() else { throw POSIXError(.init(rawValue: errno) ?? .EIO) }
         defer { fclose(file) }
@@ -96,31 +96,31 @@ public final class Command: Sendable {
 }
 
 extension Command {
-    /// What a finished program said.
+    /// The result of a finished program.
     public struct Outcome: CustomStringConvertible, Sendable {
-        /// Its exit status, as a shell gives it.
+        /// The exit status, as a shell reports it.
         public let status: Int32
         /// Its standard output.
         public let output: String
         /// Its standard error.
         public let errors: String
 
-        /// An outcome by its parts.
+        /// Creates an outcome.
         public init(status: Int32, output: String, errors: String) {
             self.status = status
             self.output = output
             self.errors = errors
         }
 
-        /// All of it, for a test that fails.
+        /// The status and both streams, for failure messages.
         public var description: String { "exit \(status), stdout: \(output), stderr: \(errors)" }
 
-        /// The last word of the output, as `byline invite` promises its code.
+        /// The last word of the output, which is where `byline invite` prints its code.
         public var lastWord: String {
             output.split(whereSeparator: \.isWhitespace).last.map(String.init) ?? ""
         }
 
-        /// The output as JSON.
+        /// Decodes the output as JSON.
         public func decoded<Value: Decodable>(as type: Value.Type = Value.self) throws -> Value {
             do {
                 return try JSONDecoder().decode(type, from: Data(output.utf8))

@@ -1,19 +1,18 @@
-/// What a test waited for did not come to hold, or is not as the test needs it.
+/// An error for a wait that timed out, or a precondition of a test that does not hold.
 public struct NotAsExpected: Error, CustomStringConvertible {
     /// What was expected, and what was found.
     public let description: String
 
-    /// An error that says this.
+    /// Creates an error with this description.
     public init(description: String) {
         self.description = description
     }
 }
 
-/// Waits until `probe` gives a value, at most `limit`; a probe that throws is asked again.
+/// Waits at most `limit` until `probe` returns a value. A probe that throws is retried.
 ///
-/// For what happens under the kernel's clock, in other processes or on other threads, where no time
-/// can be injected. Tests wait here and nowhere else: they never sleep, they say what they wait
-/// for.
+/// Use it for events in the kernel, other processes or other threads, where no clock can be
+/// injected. Tests never sleep: they wait here for a named condition.
 @discardableResult
 public func eventually<Value>(
     _ what: String, within limit: Duration = .seconds(10), line: Int = #line,
@@ -32,7 +31,7 @@ public func eventually<Value>(
             throw NotAsExpected(
                 description: "\(file):\(line): not within \(limit): \(what) (last: \(last))")
         }
-        // Many probes start programs, and others wait for the processor meanwhile.
+        // Back off, because many probes start programs and compete with other tests for the CPU.
         try await Task.sleep(for: max(.milliseconds(50), (ContinuousClock.now - start) / 10))
     }
 }
@@ -47,12 +46,12 @@ public func eventually(
     }
 }
 
-/// Whether `condition` comes to hold within ten seconds, for an expectation that shows it.
+/// Returns whether `condition` becomes true within ten seconds, for use in `#expect`.
 public func eventually(_ condition: () -> Bool) async -> Bool {
     (try? await eventually("it holds") { condition() }) != nil
 }
 
-/// Watches that `condition` holds all through `span`: for what must not happen, or only once.
+/// Verifies that `condition` holds throughout `span`, for events that must not happen or repeat.
 public func steadily(
     _ what: String, for span: Duration, line: Int = #line, file: String = #fileID,
     _ condition: () async throws -> Bool

@@ -1,16 +1,16 @@
 internal import Foundation
 
-/// A thread with network, mount and host name namespaces of its own: a machine as far as a test
-/// needs one. Threads and processes that it starts inherit them; the kernel removes them after the
-/// last one of these ends.
+/// A thread with its own network, mount and host name namespaces, which simulates a machine.
+/// Threads and processes that it starts inherit the namespaces. The kernel removes them when the
+/// last of these exits.
 public final class NamespacedThread: @unchecked Sendable {
     private let condition = NSCondition()
     private var work: [() -> Void] = []
     private var isEnding = false
-    /// The kernel's number of the thread, by which `ip` finds its network namespace.
+    /// The kernel's thread id, by which `ip` finds the network namespace.
     public private(set) var id: Int32 = 0
 
-    /// Why this machine does not let the tests make one; nil if it does.
+    /// The reason why this machine cannot create namespaces, or nil if it can.
     public static let obstacle: String? = {
         guard geteuid() == 0 else { return "making namespaces needs root" }
         do {
@@ -21,7 +21,7 @@ public final class NamespacedThread: @unchecked Sendable {
         }
     }()
 
-    /// Starts it, with an empty `/run` and a network without any interface that is up.
+    /// Starts the thread, with an empty `/run` and all network interfaces down.
     public init() throws {
         // swift-subprocess creates its thread at the first use, which must not be in a namespace.
         try Command.run("true")
@@ -39,8 +39,8 @@ public final class NamespacedThread: @unchecked Sendable {
         }
     }
 
-    /// Runs `body` on a thread of its own namespaces, which are gone afterwards. Expectations
-    /// belong outside: that thread is not the test's.
+    /// Runs `body` on a thread in temporary namespaces. Keep expectations outside `body`, because
+    /// that thread does not belong to the test.
     public static func run<Result>(_ body: () throws -> Result) throws -> Result {
         let thread = try NamespacedThread()
         defer { thread.end() }

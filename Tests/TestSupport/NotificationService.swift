@@ -2,21 +2,21 @@ internal import CDBus
 internal import Dispatch
 internal import Synchronization
 
-/// What a desktop has: a program that owns the name of notifications on the bus, and keeps what it
-/// is told to show.
+/// A stand-in for a desktop's notification service. It owns the service's name on the bus and
+/// records the notifications.
 public final class NotificationService: Sendable {
     /// One call of `Notify`.
     public struct Shown: Equatable, Sendable {
-        /// Who says it.
+        /// The name of the sending application.
         public var application: String
-        /// The line above.
+        /// The title.
         public var summary: String
-        /// What is below it, in markup.
+        /// The body, in markup.
         public var body: String
         /// The D-Bus types of the call's arguments.
         public var signature: String
 
-        /// A call by its parts.
+        /// Creates a record of a call.
         public init(application: String, summary: String, body: String, signature: String) {
             self.application = application
             self.summary = summary
@@ -44,7 +44,7 @@ public final class NotificationService: Sendable {
         queue.async { self.serve(address) }
     }
 
-    /// Whether a bus takes connections: its socket is there a moment before.
+    /// Whether the bus accepts connections. Its socket exists slightly earlier.
     public static func isBus(at address: String) -> Bool {
         guard let connection = dbus_connection_open_private(address, nil) else { return false }
         dbus_connection_close(connection)
@@ -52,15 +52,15 @@ public final class NotificationService: Sendable {
         return true
     }
 
-    /// What it was told to show.
+    /// The notifications received so far.
     public var shown: [Shown] { state.withLock { $0.shown } }
-    /// Whether it has the name.
+    /// Whether the service owns its name on the bus.
     public var isReady: Bool { state.withLock { $0.isReady } }
 
-    /// The keys and labels, in turn, of the last notification that had buttons.
+    /// The alternating keys and labels of the last notification that had buttons.
     public var offeredButtons: [String] { buttons.withLock { $0.offered } }
 
-    /// Presses a button, on every notification: they all have one id.
+    /// Presses a button. All notifications share one id, so the press applies to each.
     public func press(_ key: String) { buttons.withLock { $0.pressed.append(key) } }
 
     /// Leaves the bus.

@@ -1,12 +1,12 @@
 public import Foundation
 
-/// A terminal on which a test plays the user (pty(7)).
+/// A pseudo-terminal on which a test acts as the user (pty(7)).
 public struct PseudoTerminal {
-    /// What a program gets as its standard input.
+    /// The end that a program uses as its terminal.
     public let user: FileHandle
     private let keyboard: FileHandle
 
-    /// Opens one.
+    /// Opens a pseudo-terminal.
     public init() throws {
         // unlockpt(3) and ptsname(3), which Glibc's module map leaves out, are these two calls.
         let (unlock, number) = (UInt(0x4004_5431), UInt(0x8004_5430))
@@ -21,7 +21,7 @@ public struct PseudoTerminal {
         user = FileHandle(fileDescriptor: terminal, closeOnDealloc: true)
     }
 
-    /// Gives the terminal a size, as a window does.
+    /// Sets the window size.
     public func resize(lines: UInt16, columns: UInt16) throws {
         var size = winsize(ws_row: lines, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
         guard ioctl(keyboard.fileDescriptor, UInt(TIOCSWINSZ), &size) == 0 else {
@@ -29,7 +29,7 @@ public struct PseudoTerminal {
         }
     }
 
-    /// What programs wrote to it since the last call; a program waits until that is read.
+    /// Returns the output since the last call. A program can block until its output is read.
     public func read() -> String {
         _ = fcntl(keyboard.fileDescriptor, F_SETFL, O_NONBLOCK)
         var shown: [UInt8] = []
@@ -41,7 +41,7 @@ public struct PseudoTerminal {
         }
     }
 
-    /// Types a text.
+    /// Types `text`.
     public func type(_ text: String) throws {
         try keyboard.write(contentsOf: Data(text.utf8))
     }

@@ -1,12 +1,12 @@
 internal import Foundation
 
-/// A real `dbus-daemon --session` of a test's own; it ends with this value.
+/// A private `dbus-daemon --session`, which ends with this value.
 public final class SessionBusDaemon {
     /// Its runtime directory.
     public let directory = FileManager.default.temporaryDirectory.path + "/byline-bus-\(UUID())"
     private var daemon: Child?
 
-    /// A bus that is not started.
+    /// Creates a bus without starting it.
     public init() throws {
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)
@@ -17,7 +17,7 @@ public final class SessionBusDaemon {
         try? FileManager.default.removeItem(atPath: directory)
     }
 
-    /// The socket is where a login has it, in its runtime directory.
+    /// The socket, at its default location in the runtime directory.
     public var socket: String { directory + "/bus" }
     /// Its D-Bus address.
     public var address: String { "unix:path=\(socket)" }
@@ -33,7 +33,7 @@ public final class SessionBusDaemon {
         return marker
     }
 
-    /// Starts it; true once it accepts connections.
+    /// Starts the bus, and returns true once it accepts connections.
     public func start() async throws -> Bool {
         daemon = try Child([
             "env", "XDG_DATA_HOME=\(directory)", "dbus-daemon", "--session", "--nofork",

@@ -1,6 +1,6 @@
-/// Swift source text without its comments and the text of its string literals, so that rules look
-/// at code only. Lines and columns stay as they are. Knows line and nested block comments, and
-/// plain, raw and multi-line literals; what an interpolation names is code.
+/// Swift source text with comments and the contents of string literals blanked, so that rules see
+/// only code. Lines and columns are preserved. It handles line comments, nested block comments, and
+/// plain, raw and multi-line literals. Interpolations count as code.
 struct CodeText {
     private let source: [UInt8]
     private var position = 0
@@ -16,7 +16,7 @@ struct CodeText {
 
     private init(source: [UInt8]) { self.source = source }
 
-    /// Goes on to the end, or to the parenthesis that closes one which opened here.
+    /// Scans to the end of the text, or to the closing parenthesis that matches an opening one.
     private mutating func code() {
         var depth = 0
         while position < source.count {
@@ -53,7 +53,7 @@ struct CodeText {
         } while depth > 0 && position < source.count
     }
 
-    /// How many `#` stand before a literal's opening quote; nil where no literal opens.
+    /// Returns the number of `#` before a literal's opening quote; nil if no literal starts here.
     private func literalHashes() -> Int? {
         guard at("#") || at("\"") else { return nil }
         let hashes = count(of: "#", from: position)

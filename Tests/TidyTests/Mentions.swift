@@ -1,19 +1,19 @@
-/// The names in the code of a file, and what is done with each where it stands. A textual
-/// heuristic: good enough for code that the formatter laid out.
+/// The names in a file's code, and the role of each occurrence. This is a textual heuristic that
+/// relies on the formatter's layout.
 struct Mentions {
-    /// What a line does with a name.
+    /// How a name is used.
     enum Role {
         /// `func name`, `let name`, `struct Name`.
         case declared
         /// `case name` of an enum.
         case declaredCase
-        /// `.name` or `Type.name`, by which a value of an enum is made.
+        /// `.name` or `Type.name`, which constructs an enum value.
         case made
-        /// Anything else, a pattern or a comparison that names an enum's case among them.
+        /// Any other use, including an enum case in a pattern or a comparison.
         case named
     }
 
-    /// A name, the line that it stands on, counted from 0, and its role there.
+    /// A name, its zero-based line and its role.
     typealias Mention = (name: String, line: Int, role: Role)
 
     private(set) var all: [Mention] = []
@@ -23,7 +23,8 @@ struct Mentions {
     private var line = 0
     private var depth = 0
     private var last = (name: "", end: 0, line: -1)
-    /// Within `case ...`: how deep, whether the line began with it, and where its mentions start.
+    /// Inside `case ...`: the nesting depth, whether `case` starts the line, and the index of its
+    /// first mention.
     private var pattern: (depth: Int, startsLine: Bool, first: Int)?
 
     private static let declaring: Set<String> = [
@@ -65,7 +66,7 @@ struct Mentions {
         if last.end == start - 1, last.line == line {
             return last.name.first?.isUppercase == true ? .made : .named
         }
-        // What stands before the dot: a value, a comparison, or nothing that the case belongs to.
+        // The text before the dot distinguishes member access, a comparison and an implicit member.
         var before = start - 2
         if before >= 0, ")]}?!`".utf8.contains(code[before]) { return .named }
         while before > 0, code[before] == UInt8(ascii: " ") { before -= 1 }

@@ -11,7 +11,7 @@ import Testing
         try #require(pages.count > 10)
     }
 
-    @Test("every link leads to a file, and to a heading if it names one")
+    @Test("every link points to a file, and to a heading if it names one")
     func links() throws {
         for page in pages {
             let location = Repository.root.appendingPathComponent(page.path)

@@ -6,7 +6,7 @@ enum Repository {
     static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    /// Names at the top level that are no dotfiles.
+    /// Returns the names at the top level, without dotfiles.
     static func topLevel() throws -> [String] {
         try FileManager.default.contentsOfDirectory(atPath: root.path)
             .filter { !$0.hasPrefix(".") }.sorted()

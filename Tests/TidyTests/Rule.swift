@@ -1,17 +1,17 @@
-/// One habit of the house, as a check of the repository's files.
+/// A project convention, checked against the repository's files.
 struct Rule: Sendable, CustomStringConvertible {
-    /// The habit, as a sentence.
+    /// The convention, as a sentence.
     let description: String
-    /// What is against it.
+    /// Returns the violations in the given files.
     let findings: @Sendable ([SourceFile]) -> [Finding]
 
-    /// A habit that is checked in all files together.
+    /// Creates a rule that checks all files together.
     init(_ description: String, findings: @escaping @Sendable ([SourceFile]) -> [Finding]) {
         self.description = description
         self.findings = findings
     }
 
-    /// A habit that is checked line by line in the files that `concerns` names.
+    /// Creates a rule that checks each line of the files that `concerns` selects.
     init(
         _ description: String, in concerns: @escaping @Sendable (SourceFile) -> Bool,
         line: @escaping @Sendable (SourceFile, Int) -> Finding?
@@ -23,7 +23,7 @@ struct Rule: Sendable, CustomStringConvertible {
         }
     }
 
-    /// A habit against certain words of code, each with what to write in its place.
+    /// Creates a rule that forbids certain words in code, each with advice on its replacement.
     init(
         _ description: String, in concerns: @escaping @Sendable (SourceFile) -> Bool,
         words: [String: String]
@@ -36,14 +36,14 @@ struct Rule: Sendable, CustomStringConvertible {
                     : file.code.indices.compactMap { index in
                         present.first { file.code[index].has($0) }.map { word in
                             file.finding(
-                                index, "`\(word)` is not for here", instead: words[word] ?? "")
+                                index, "`\(word)` is not allowed here", instead: words[word] ?? "")
                         }
                     }
             }
         }
     }
 
-    /// All of the house's habits that a program can check.
+    /// All rules.
     static let all: [Rule] = [
         imports, clocks, randomness, tasks, unorderedIteration,
         traps, leftovers, functionLength, fileLength, lineLength,

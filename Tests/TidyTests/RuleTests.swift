@@ -1,6 +1,6 @@
 import Testing
 
-/// The rules themselves: each finds what is bad, and leaves alone what is good.
+/// Tests the rules themselves against bad and good examples.
 @Suite struct RuleTests {
     struct Example: Sendable, CustomStringConvertible {
         let rule: Rule
@@ -15,7 +15,7 @@ import Testing
         }
     }
 
-    @Test("a rule finds what is bad, at its line, and nothing in what is good", arguments: examples)
+    @Test("a rule reports each bad example at its line, and no good example", arguments: examples)
     func finds(_ example: Example) {
         for text in example.bad {
             let file = SourceFile(path: example.path, text: "\n" + text)
@@ -37,7 +37,7 @@ import Testing
         #expect(Rule.all.map(\.description).filter { !shown.contains($0) } == [])
     }
 
-    @Test("what stands in comments and literals is not code")
+    @Test("comments and literals are not treated as code")
     func comments() {
         let text = ##"""
             let a = "try! \(name("as!")) x" // fatalError(
@@ -53,12 +53,12 @@ import Testing
         #expect(blanked.count == text.count)
     }
 
-    @Test("a stranger at the top level is found")
+    @Test("an unexpected top-level entry is reported")
     func topLevel() {
         #expect(Layout.strangers(among: ["Sources", "notes.txt", "README.md"]) == ["notes.txt"])
     }
 
-    @Test("generated code is left alone")
+    @Test("generated code is ignored")
     func generated() {
         let file = SourceFile(path: "Sources/Wire/byline.pb.swift", text: "try! x()")
         #expect(Rule.traps.findings([file]).isEmpty)

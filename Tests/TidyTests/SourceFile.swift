@@ -1,14 +1,14 @@
 import Foundation
 
-/// One text file of the repository, as the rules look at it.
+/// One text file of the repository, prepared for the rules.
 struct SourceFile: Sendable {
-    /// From the package's directory on, such as `Sources/Redux/Store.swift`.
+    /// The path relative to the package, such as `Sources/Redux/Store.swift`.
     let path: String
     /// The lines as written.
     let lines: [Substring]
-    /// What is in comments and string literals blanked out: only code is left.
+    /// The text with comments and string literals blanked.
     let text: String
-    /// The lines of that.
+    /// The lines of `text`.
     let code: [Substring]
     /// The names in the code of a Swift file.
     let mentions: [Mentions.Mention]
@@ -23,7 +23,7 @@ struct SourceFile: Sendable {
         names = Set(mentions.map(\.name))
     }
 
-    /// Swift that people wrote.
+    /// Whether this is a Swift file that is not generated.
     var isSwift: Bool { path.hasSuffix(".swift") && !path.hasSuffix(".pb.swift") }
 
     /// The target that it belongs to, such as `Redux`.
@@ -35,20 +35,20 @@ struct SourceFile: Sendable {
     var isSource: Bool { path.hasPrefix("Sources/") }
     var isTest: Bool { path.hasPrefix("Tests/") }
 
-    /// Whether its code may have `word`, which is a name with or without marks around it: a quick
-    /// look, before each line is searched.
+    /// A fast check of whether the code may contain `word`, a name with optional punctuation,
+    /// before each line is searched.
     func mayHave(_ word: String) -> Bool {
         word.split { !$0.isNamePart }.allSatisfy { names.contains(String($0)) }
     }
 
-    /// In a target of the pure core, where nothing may differ from one run to the next.
+    /// Whether the file belongs to a target of the pure core.
     var isPure: Bool { isSource && target.map(Arrows.pure.contains) == true }
 
-    /// Where nothing may differ from one run to the next: the pure core, and the simulator, in
-    /// which a seed is a run.
+    /// Whether the file must be deterministic: the pure core, and the simulator, in which a seed
+    /// determines the run.
     var isDeterministic: Bool { isPure || isSource && target == "Simulator" }
 
-    /// Whether line `index` or the one before it says, with a reason, that order does not show.
+    /// Whether line `index` or the previous line gives a reason why the order does not matter.
     func isOrderFree(_ index: Int) -> Bool {
         lines[max(0, index - 1)...index].contains { line in
             guard let mark = line.range(of: "// order-free:") else { return false }
@@ -62,7 +62,7 @@ struct SourceFile: Sendable {
     }
 }
 
-/// Something that a rule does not allow: where, why not, and what to do instead.
+/// A violation of a rule: its location, the problem and the remedy.
 struct Finding: CustomStringConvertible, Equatable {
     let path: String
     let line: Int
@@ -73,7 +73,7 @@ struct Finding: CustomStringConvertible, Equatable {
 }
 
 extension Substring {
-    /// Whether `word` occurs as a word of its own, not as a part of a longer name.
+    /// Whether `word` occurs as a whole word, not as part of a longer name.
     func has(_ word: String) -> Bool {
         var rest = self[...]
         while let found = rest.range(of: word) {

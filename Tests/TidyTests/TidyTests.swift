@@ -1,7 +1,7 @@
 import Testing
 
 @Suite struct TidyTests {
-    @Test("the house keeps its habits", arguments: Rule.all)
+    @Test("the repository follows every rule", arguments: Rule.all)
     func habit(_ rule: Rule) throws {
         for finding in rule.findings(try Repository.files()) {
             Issue.record("\(finding)")
@@ -12,17 +12,17 @@ import Testing
     func topLevel() throws {
         for name in Layout.strangers(among: try Repository.topLevel()) {
             Issue.record(
-                "\(name) has no place at the top level; put it into Sources, Tests or scripts")
+                "\(name) is not allowed at the top level; move it to Sources, Tests or scripts")
         }
     }
 
-    @Test("what is allowed to seem dead does, and is there")
+    @Test("every exception to the dead-code rule is still needed")
     func allowance() throws {
         let dead = Set(DeadCode.names(in: try Repository.files()).map(\.name))
-        #expect(DeadCode.expectedByLibraries.subtracting(dead) == [], "take them off the list")
+        #expect(DeadCode.expectedByLibraries.subtracting(dead) == [], "remove them from the list")
     }
 
-    @Test("the rules look at all of the sources, not at an empty directory")
+    @Test("the rules check the real sources, not an empty directory")
     func seesTheSources() throws {
         let targets = Set(try Repository.files().filter { $0.isSource }.compactMap(\.target))
         #expect(targets.isSuperset(of: ["Redux", "Replication", "Newsroom", "Wire", "byline"]))

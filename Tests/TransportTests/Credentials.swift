@@ -6,10 +6,10 @@ import Testing
 
 @testable import Transport
 
-/// TLS credentials for strangers, right in all but what a test spoils.
+/// TLS credentials for a non-member. They are valid unless a test alters them.
 struct Credentials {
     var key = Curve25519.Signing.PrivateKey()
-    /// Whose key the certificate shows; nil for one's own.
+    /// The key that the certificate presents; nil for the signing key.
     var shown: Curve25519.Signing.PrivateKey?
     var showsCertificate = true
     var version = TLSVersion.tlsv13
@@ -54,7 +54,7 @@ struct Credentials {
         guard shown != nil else {
             return try NIOSSLPrivateKey(bytes: KeyEnvelope.privateKey(key), format: .der)
         }
-        // BoringSSL refuses a pair that does not match; a key of one's own making it cannot check.
+        // BoringSSL rejects a mismatched pair, but cannot check a custom private key.
         return NIOSSLPrivateKey(customPrivateKey: ForeignSigner(key: key))
     }
 }

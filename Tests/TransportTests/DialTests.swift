@@ -4,9 +4,9 @@ import Testing
 
 @testable import Transport
 
-/// Dials that come to nothing, and their caps.
+/// Tests failed dials and the limits on dials.
 struct DialTests {
-    @Test func `a dial to a port where nobody listens is refused`() async throws {
+    @Test func `a dial to a closed port is refused`() async throws {
         let server = try await StrangerServer()
         let endpoint = server.endpoint
         try await server.close()
@@ -22,7 +22,7 @@ struct DialTests {
         }
     }
 
-    @Test func `a host name that nobody has is said to be unknown`() async throws {
+    @Test func `an unresolvable host name is reported as unknown`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             try await ada.call { $0.dial(Endpoint(host: "nobody.invalid", port: 1)) }
@@ -39,7 +39,9 @@ struct DialTests {
         }
     }
 
-    @Test func `so many dials run at once, so many wait, and the rest fail at once`() async throws {
+    @Test func `concurrent and queued dials are limited, and the rest fail immediately`()
+        async throws
+    {
         let server = try await StrangerServer()
         let endpoint = server.endpoint
         let ada = try Node()
@@ -51,7 +53,7 @@ struct DialTests {
             try await eventually("the dials that may run") {
                 server.strangers.count == TransportLimits.dialsAtOnce
             }
-            try await eventually("the dials too many") { ada.dialFailures.count == 3 }
+            try await eventually("the excess dials") { ada.dialFailures.count == 3 }
             #expect(server.strangers.count == TransportLimits.dialsAtOnce)
 
             server.strangers.first?.close()

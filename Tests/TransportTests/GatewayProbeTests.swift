@@ -4,7 +4,7 @@ import Testing
 
 @testable import Transport
 
-/// A machine and its router, on a cable of their own.
+/// Tests a machine and its router on a private virtual cable.
 @Suite(.enabled(if: NamespacedThread.obstacle == nil, "needs network namespaces"))
 struct GatewayProbeTests {
     private let probe = GatewayProbe(interfaces: [])
@@ -63,7 +63,7 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `a local firewall's rejection is no answer`() async throws {
+    @Test func `a local firewall's rejection does not count as an answer`() async throws {
         try await routed { machine, _ in
             try machine.ip("neighbour replace 10.77.0.254 lladdr \(office.gateway) dev lan0")
             try filter(machine, hook: "output", "reject")
@@ -81,7 +81,7 @@ struct GatewayProbeTests {
             #expect(try !changed())
             try router.ip("link set lan0 address 02:00:00:00:0b:01")
             #expect(try (1...3).map { _ in try survey(machine).count } == [1, 1, 0])
-            // The kernel takes up to a minute to give the old entry up.
+            // The kernel takes up to a minute to expire the old entry.
             try machine.ip("neighbour flush dev lan0")
             #expect(try !changed())
             #expect(try survey(machine).map(\.network.gateway) == ["02:00:00:00:0b:01"])

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Transport
 
-/// Other ends that lie, babble or stall; each costs a counted drop and nothing more.
+/// Tests peers that impersonate, send garbage or stall. Each causes only a counted drop.
 struct HostileTests {
-    @Test func `a client that shows a key it does not own does not get up`() async throws {
+    @Test func `a client that presents a key it does not own gets no link`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let impostor = Credentials(shown: Curve25519.Signing.PrivateKey())
@@ -17,7 +17,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `a server that shows a key it does not own does not get up`() async throws {
+    @Test func `a server that presents a key it does not own gets no link`() async throws {
         let impostor = Credentials(shown: Curve25519.Signing.PrivateKey())
         let server = try await StrangerServer(tls: try impostor.server())
         let ada = try Node()
@@ -30,7 +30,7 @@ struct HostileTests {
         try await server.close()
     }
 
-    @Test func `the strangers of these tests do get up when nothing is spoiled`() async throws {
+    @Test func `the test peers get a link when their credentials are valid`() async throws {
         let server = try await StrangerServer(tls: try Credentials().server())
         let ada = try Node()
         try await Node.running(ada) {
@@ -55,7 +55,7 @@ struct HostileTests {
     @Test(arguments: [
         "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n", "\u{16}\u{3}\u{1}\u{0}\u{5}hello", "\u{0}",
     ])
-    func `a client that speaks nonsense is hung up on`(nonsense: String) async throws {
+    func `a client that does not speak TLS is disconnected`(nonsense: String) async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(to: ada.endpoint)
@@ -65,7 +65,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `random garbage crashes nothing, and the port goes on working`() async throws {
+    @Test func `random garbage causes no crash, and the port keeps working`() async throws {
         let seed = UInt64.random(in: 0 ... .max)
         print("seed \(seed)")
         var random = SplitMix64(seed: seed)
@@ -76,7 +76,7 @@ struct HostileTests {
                 var garbage = (0..<Int.random(in: 1...4_000, using: &random)).map { _ in
                     UInt8.random(in: 0...255, using: &random)
                 }
-                // Half of it looks like the start of a TLS record, to get past the first look.
+                // Half of the rounds start like a TLS record, to pass the first check.
                 if round.isMultiple(of: 2) { garbage = [0x16, 0x03, 0x01, 0x00, 0xff] + garbage }
                 stranger.write(garbage)
                 stranger.close()
@@ -86,7 +86,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `a frame announced above the cap ends the link`() async throws {
+    @Test func `a frame announced above the size limit closes the link`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -99,7 +99,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `a frame of no bytes ends the link, after what came before it`() async throws {
+    @Test func `an empty frame closes the link after earlier frames are delivered`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -111,7 +111,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `frames that come in single bytes are put together`() async throws {
+    @Test func `frames that arrive byte by byte are reassembled`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -121,7 +121,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `a frame cut off by the end is not delivered`() async throws {
+    @Test func `a frame truncated by the end of the link is not delivered`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -134,7 +134,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `a reader that stalls is closed once too much waits for it`() async throws {
+    @Test func `a link to a stalled reader is closed when too much data is queued`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let stranger = try await Stranger.connect(
@@ -143,7 +143,7 @@ struct HostileTests {
             let link = try #require(ada.linksUp.first)
             try await stranger.channel?.setOption(.autoRead, value: false).get()
             let frame = [UInt8](repeating: 1, count: NewsroomLimits.frameBytes)
-            // What the kernel's buffers hold does not count, so it takes some time to get there.
+            // Data in the kernel's buffers does not count, so reaching the limit takes some time.
             try await eventually("the drop") {
                 try await ada.call { $0.send(frame, to: link) }
                 return ada.drops.contains(.slowReader)
@@ -153,7 +153,7 @@ struct HostileTests {
         }
     }
 
-    @Test func `so many handshakes at once, and each within its time`() async throws {
+    @Test func `handshakes are limited in number and duration`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             var silent: [Stranger] = []

@@ -8,7 +8,7 @@ import Testing
 
 /// The member's key in its DER forms.
 struct KeyEnvelopeTests {
-    @Test func `a certificate shows the key that it was made of, and names nobody`() throws {
+    @Test func `a certificate contains its key, and identifies no editor`() throws {
         let key = Curve25519.Signing.PrivateKey()
         let der = try KeyEnvelope.certificate(of: key)
         let certificate = try NIOSSLCertificate(bytes: der, format: .der)
@@ -18,7 +18,7 @@ struct KeyEnvelopeTests {
         #expect("\(certificate)".contains("common_name=byline"))
     }
 
-    @Test func `another library reads the certificate, and finds it signed by the key`() throws {
+    @Test func `another library parses the certificate and verifies its signature`() throws {
         let key = Curve25519.Signing.PrivateKey()
         let script = """
             from cryptography import x509
@@ -31,7 +31,7 @@ struct KeyEnvelopeTests {
         #expect(try Command.run("/usr/bin/python3", "-c", script).hasPrefix("1970 9999"))
     }
 
-    @Test func `key info that is cut, lengthened or of another kind holds no key`() {
+    @Test func `key info that is truncated, extended or of another type yields no key`() {
         let key = Curve25519.Signing.PrivateKey().publicKey.rawRepresentation
         let info: [UInt8] =
             [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00] + key

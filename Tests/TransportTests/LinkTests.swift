@@ -8,7 +8,7 @@ import Testing
 
 /// Links between two transports, on the loopback.
 struct LinkTests {
-    @Test func `a link is up on both sides with the other's proven key, and frames go both ways`()
+    @Test func `both sides of a link get the other's authenticated key, and frames go both ways`()
         async throws
     {
         let (ada, ben) = (try Node(), try Node())
@@ -40,7 +40,7 @@ struct LinkTests {
     }
 
     @Test(arguments: ["127.0.0.1", "::1", "localhost"])
-    func `any way of writing the host reaches it, and comes back as it was written`(
+    func `a host is reachable by address or name, and is reported as it was written`(
         host: String
     ) async throws {
         let (ada, ben) = (try Node(), try Node())
@@ -53,7 +53,9 @@ struct LinkTests {
         }
     }
 
-    @Test func `closing a link delivers what was sent, and tells both sides once`() async throws {
+    @Test func `closing a link delivers the sent frames, and notifies both sides once`()
+        async throws
+    {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ada.link(to: ben.endpoint)
@@ -64,7 +66,7 @@ struct LinkTests {
                 transport.close(link, reason: "again")
                 return ada.linksDown.count
             }
-            #expect(toldAtOnce == 0, "an event must not come inside a call")
+            #expect(toldAtOnce == 0, "events must not be delivered during a call")
             try await eventually("both ends") { ada.linksDown.count + ben.linksDown.count == 2 }
             #expect(ada.events.contains(.linkDown(link, reason: "not of the roster")))
             #expect(ben.frames == [[7]])
@@ -73,7 +75,7 @@ struct LinkTests {
         }
     }
 
-    @Test func `frames of no bytes or above the cap are not sent`() async throws {
+    @Test func `empty and oversized frames are not sent`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ada.link(to: ben.endpoint)
@@ -90,7 +92,7 @@ struct LinkTests {
         }
     }
 
-    @Test func `stop says goodbye, frees the port, and may be called again`() async throws {
+    @Test func `stop closes the links, frees the port, and can be called again`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada) {
             let port = try await Node.running(ben) {

@@ -6,7 +6,8 @@ import Testing
 
 /// Multicast on the loopback.
 struct MulticastTests {
-    @Test func `what one says on the loopback, all there hear, itself included`() async throws {
+    @Test func `a datagram on the loopback reaches every node, including its sender`() async throws
+    {
         let port = Ports.fresh()
         let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
         let deaf = try Node(multicastPort: port, multicastEnabled: false)
@@ -31,7 +32,7 @@ struct MulticastTests {
         }
     }
 
-    @Test func `a datagram above the cap is neither sent nor taken in`() async throws {
+    @Test func `an oversized datagram is neither sent nor accepted`() async throws {
         let port = Ports.fresh()
         let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
         try await Node.running(ada, ben) {
@@ -41,11 +42,11 @@ struct MulticastTests {
             let path = MulticastPath(
                 interface: "lo", index: 1, family: .ipv4(source: "127.0.0.1"))
             #expect(try MulticastSocket(path: path, port: port).send(tooLong))
-            try await eventually("the drop at the hearer") { ben.drops == [.oversizedDatagram] }
+            try await eventually("the drop at the receiver") { ben.drops == [.oversizedDatagram] }
         }
     }
 
-    @Test func `daemons with another port or another group hear nothing of it`() async throws {
+    @Test func `daemons on another port or group receive nothing`() async throws {
         let port = Ports.fresh()
         let (ada, ben) = (try Node(multicastPort: port), try Node(multicastPort: port))
         let other = try Node(multicastPort: Ports.fresh())
@@ -59,7 +60,7 @@ struct MulticastTests {
         }
     }
 
-    @Test func `without names all real interfaces are used, the loopback only if there is none`() {
+    @Test func `by default all real interfaces are used, and the loopback only if there is none`() {
         let lo = NetworkInterface(
             name: "lo", index: 1, isLoopback: true, canMulticast: false, ipv4: "127.0.0.1",
             hasIPv6: true)
@@ -83,7 +84,7 @@ struct MulticastTests {
             ])
     }
 
-    @Test func `where colleagues are likeliest comes first, whatever the kernel's number`() {
+    @Test func `interfaces are ordered by how likely they reach colleagues, not by index`() {
         let reaches: [Reach] = [
             .bridged, .noCarrier, .pointToPoint, .linkLocal, .routable, .uplink, .routable,
         ]

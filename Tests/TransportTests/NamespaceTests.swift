@@ -6,10 +6,11 @@ import Testing
 
 @testable import Transport
 
-/// Two machines on a cable of their own: interfaces that come, go and change address.
+/// Tests two machines on a private virtual cable, with interfaces that appear, disappear and change
+/// address.
 @Suite(.enabled(if: NamespacedThread.obstacle == nil, "needs network namespaces"))
 struct NamespaceTests {
-    @Test func `multicast crosses the cable over IPv4, and where there is none over IPv6`()
+    @Test func `multicast uses IPv4, and IPv6 if there is no IPv4 address`()
         async throws
     {
         try await pair { left, right, ada, ben in
@@ -21,7 +22,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `an address heard over IPv6 can be dialled`() async throws {
+    @Test func `the source address of an IPv6 datagram can be dialled`() async throws {
         try await pair { left, right, ada, ben in
             try left.ip("address delete 10.77.0.1/24 dev lan0")
             try right.ip("address delete 10.77.0.2/24 dev lan0")
@@ -53,7 +54,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `an interface that is taken away and made anew is followed`() async throws {
+    @Test func `an interface that is deleted and recreated is followed`() async throws {
         try await pair { left, right, ada, ben in
             try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
             try left.ip("link delete lan0")
@@ -74,7 +75,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `a machine that is carried away is told so`() async throws {
+    @Test func `a move to another network is reported`() async throws {
         try await pair { left, right, ada, ben in
             let changes: @Sendable () -> Int = { ada.events.count { $0 == .networkChanged } }
             for (count, change) in [
@@ -87,7 +88,9 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `a pulled cable ends a link, and takes no other interface with it`() async throws {
+    @Test func `an unplugged cable closes a link, and does not affect other interfaces`()
+        async throws
+    {
         try await pair { left, right, ada, ben in
             try left.ip("link add spare0 type veth peer name spare1")
             try left.ip("address add 10.88.0.1/24 dev spare0")
@@ -100,7 +103,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `an interface that was named is told as missing until it is up`() async throws {
+    @Test func `a named interface is reported as missing until it is up`() async throws {
         try await NetworkNamespace.pair { left, _ in
             let ada = try node(in: left, on: ["lan0"])
             try await Node.running(ada) {
@@ -113,7 +116,7 @@ struct NamespaceTests {
         }
     }
 
-    @Test func `only on named interfaces anybody is let in, and on those that come later too`()
+    @Test func `links are accepted only on named interfaces, including those that appear later`()
         async throws
     {
         try await NetworkNamespace.pair { left, right in
@@ -143,11 +146,11 @@ struct NamespaceTests {
     }
 
     @Test
-    func `among many interfaces the one with colleagues is used, and who is left out is told`()
+    func `with too many interfaces, the one with colleagues is used and omissions are reported`()
         async throws
     {
         try await NetworkNamespace.pair { left, right in
-            // As those of containers: nobody shares a network with them.
+            // Like container interfaces, these share no network with a colleague.
             for number in stride(from: 10, to: 50, by: 2) {
                 try left.ip("link add pod\(number + 1) type veth peer name pod\(number)")
                 for end in [number, number + 1] { try left.ip("link set pod\(end) up") }
@@ -160,18 +163,18 @@ struct NamespaceTests {
             try await Node.running(ada, ben) {
                 try await hears(ben, ada, [1]) { $0.contains("10.77.0.1") }
                 let leftOut = (41..<50).map { "pod\($0)" }
-                try await eventually("who is left out") {
+                try await eventually("the omitted interfaces") {
                     ada.events.contains(.interfacesLeftOut(leftOut))
                 }
                 try left.ip("link delete pod10")
-                try await eventually("a pair less") {
+                try await eventually("one pair fewer") {
                     ada.events.contains(.interfacesLeftOut(Array(leftOut.dropFirst(2))))
                 }
             }
         }
     }
 
-    @Test func `no route and no answer are told apart from a refusal`() async throws {
+    @Test func `no route and no response are distinguished from a refusal`() async throws {
         try await pair { left, right, ada, ben in
             let nobody = Endpoint(host: "10.77.0.2", port: 1)
             let noRoute = Endpoint(host: "10.99.0.1", port: 1)
@@ -182,14 +185,14 @@ struct NamespaceTests {
             try await eventually("the failures") { ada.dialFailures.count == 3 }
             #expect(ada.events.contains(.dialFailed(nobody, .refused)))
             #expect(ada.events.contains(.dialFailed(noRoute, .unreachable)))
-            // The kernel gives up on ARP after about the time that we give up on the dial.
+            // ARP times out at about the same time as the dial.
             #expect(
                 ada.events.contains(.dialFailed(noHost, .timedOut))
                     || ada.events.contains(.dialFailed(noHost, .unreachable)))
         }
     }
 
-    @Test func `without IPv6 all goes over IPv4, without any interface nothing breaks`()
+    @Test func `IPv4 is used without IPv6, and nothing fails without any interface`()
         async throws
     {
         try await NetworkNamespace.pair { left, right in
@@ -227,8 +230,8 @@ struct NamespaceTests {
         try namespace.ip("link set lan0 up")
     }
 
-    /// Multicasts again and again until the other hears it from the right sources: an IPv6 address
-    /// is of no use before its duplicate detection is over.
+    /// Multicasts repeatedly until the other node receives from the expected sources. An IPv6
+    /// address is unusable until duplicate address detection has finished.
     private func hears(
         _ listener: Node, _ speaker: Node, _ bytes: [UInt8], from sources: ([String]) -> Bool
     ) async throws {

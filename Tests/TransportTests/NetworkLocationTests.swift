@@ -11,7 +11,7 @@ import Testing
             reach: reach, gateway: gateway)
     }
 
-    @Test func `a carrier, an address and a default gateway tell where a machine is`() {
+    @Test func `a carrier, an address and a default gateway identify the network location`() {
         let wifi = interface("wlan0", "192.168.1.7", gateway: "0101A8C0")
         let here = NetworkLocation(of: [wifi])
         #expect(here == NetworkLocation(of: [interface("lo", "127.0.0.1", .routable), wifi]))
@@ -26,12 +26,12 @@ import Testing
         #expect(here != NetworkLocation(of: []))
     }
 
-    @Test func `containers come and go while the machine stays`() {
+    @Test func `container interfaces do not change the network location`() {
         let lan = interface("eth0", "192.168.1.7")
         let bridge = interface("docker0", "172.17.0.1", .routable)
         #expect(NetworkLocation(of: [lan]) == NetworkLocation(of: [lan, bridge]))
         #expect(
             NetworkLocation(of: [bridge]) != NetworkLocation(of: []),
-            "where nothing else is there, it is all that tells")
+            "the only interface still identifies the location")
     }
 }

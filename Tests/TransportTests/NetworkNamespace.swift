@@ -2,13 +2,13 @@ import NIOCore
 import NIOPosix
 import TestSupport
 
-/// A machine's network of its own: what the test does there, the machine's real network never sees.
-/// An event loop lives in it: a socket belongs to the namespace of the thread that makes it.
+/// A network namespace that is isolated from the machine's real network. It has its own event loop,
+/// because a socket belongs to the namespace of the thread that creates it.
 final class NetworkNamespace: Sendable {
     let group: MultiThreadedEventLoopGroup
     private let thread: NamespacedThread
 
-    /// How `ip` knows it.
+    /// The name by which `ip` refers to the namespace.
     var name: String { "\(thread.id)" }
 
     private init() throws {
@@ -16,7 +16,8 @@ final class NetworkNamespace: Sendable {
         group = try thread.run { MultiThreadedEventLoopGroup(numberOfThreads: 1) }
     }
 
-    /// Two namespaces, joined by a cable whose ends are called `lan0`, without addresses and down.
+    /// Creates two namespaces joined by a virtual cable. Both ends are called `lan0`, have no
+    /// addresses and are down.
     static func pair<Result>(
         _ body: (NetworkNamespace, NetworkNamespace) async throws -> Result
     ) async throws -> Result {
@@ -32,7 +33,7 @@ final class NetworkNamespace: Sendable {
         return try result.get()
     }
 
-    /// `ip` with these words, in the namespace.
+    /// Runs `ip` with these arguments in the namespace.
     func ip(_ words: String) throws {
         _ = try thread.run {
             try Command.run(["ip"] + words.split(separator: " ").map(String.init))

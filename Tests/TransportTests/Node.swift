@@ -10,7 +10,7 @@ import Testing
 
 @testable import Transport
 
-/// A running transport, and all that it has told.
+/// A running transport and the events that it has reported.
 final class Node: Sendable {
     let loop: any EventLoop
     let transport: NetworkTransport
@@ -22,7 +22,7 @@ final class Node: Sendable {
         let events = Mutex<[TransportEvent]>([])
     }
 
-    /// Not started yet.
+    /// Creates a node without starting it.
     init(
         interfaces: [String] = ["lo"], multicastPort: UInt16 = Ports.fresh(), port: UInt16 = 0,
         multicastEnabled: Bool = true,
@@ -45,7 +45,7 @@ final class Node: Sendable {
         }
     }
 
-    /// Starts nodes that are members of one newsroom, runs `body`, and stops whatever happens.
+    /// Starts nodes that are members of one newsroom, runs `body`, and always stops them.
     static func running<Result>(
         _ nodes: Node..., body: () async throws -> Result
     ) async throws -> Result {
@@ -60,7 +60,7 @@ final class Node: Sendable {
         return try result.get()
     }
 
-    /// Where it listens, over IPv4 on the loopback.
+    /// The node's IPv4 loopback endpoint.
     var endpoint: Endpoint { Endpoint(host: "127.0.0.1", port: port.withLock { $0 }) }
 
     var events: [TransportEvent] { log.events.withLock { $0 } }
@@ -92,7 +92,7 @@ final class Node: Sendable {
         }
     }
 
-    /// Tells the transport who is a member.
+    /// Sets the transport's members.
     func know(_ members: [MemberID]) async throws {
         try await call { $0.update(members: Set(members)) }
     }
@@ -104,7 +104,7 @@ final class Node: Sendable {
         try await loop.submit { [transport] in body(transport) }.get()
     }
 
-    /// Dials, and gives the link once it is up on this side.
+    /// Dials, and returns the link once it is up on this side.
     func link(to endpoint: Endpoint) async throws -> LinkID {
         let (before, failures) = (linksUp.count, dialFailures.count)
         try await call { $0.dial(endpoint) }
@@ -118,7 +118,8 @@ final class Node: Sendable {
     }
 }
 
-/// UDP ports for multicast, one a test, so that tests that run at once do not hear one another.
+/// Assigns each test its own multicast port, so that parallel tests do not receive each other's
+/// datagrams.
 enum Ports {
     private static let last = Mutex<UInt16>(UInt16.random(in: 20_000...25_000))
 

@@ -7,8 +7,8 @@ import Synchronization
 
 @testable import Transport
 
-/// The other end of a connection that is no transport: it sends what a test wants, and notes what
-/// comes and when the connection ends.
+/// A raw peer without a transport. It sends the bytes that a test chooses, and records what it
+/// receives and when the connection closes.
 final class Stranger: ChannelInboundHandler, Sendable {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -69,7 +69,7 @@ final class Stranger: ChannelInboundHandler, Sendable {
         return stranger
     }
 
-    /// Writes bytes; nobody minds if the connection is gone.
+    /// Writes bytes, and ignores a closed connection.
     func write(_ bytes: [UInt8]) {
         channel?.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil)
     }
@@ -79,12 +79,12 @@ final class Stranger: ChannelInboundHandler, Sendable {
     }
 }
 
-/// Takes any certificate.
+/// Accepts any certificate.
 func trustAnyone(_: [NIOSSLCertificate], verdict: EventLoopPromise<NIOSSLVerificationResult>) {
     verdict.succeed(.certificateVerified)
 }
 
-/// A listener on the loopback that is no transport; it says nothing unless TLS makes it.
+/// A raw listener on the loopback. It sends nothing except the TLS handshake.
 final class StrangerServer: Sendable {
     private let channel: any Channel
     private let accepted: Accepted

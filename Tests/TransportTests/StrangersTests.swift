@@ -6,9 +6,9 @@ import Testing
 
 @testable import Transport
 
-/// What those may take whose key is not in the roster, and what members have beside them.
+/// Tests the resource limits for non-members, and that members have separate ones.
 struct StrangersTests {
-    @Test func `strangers have a few links, and members their own`() async throws {
+    @Test func `links to non-members are limited separately from links to members`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let strangers = try await strangers(NewsroomLimits.strangersLinks, at: ada)
@@ -22,7 +22,9 @@ struct StrangersTests {
         }
     }
 
-    @Test func `one machine's strangers make room for another's`() async throws {
+    @Test func `non-member links from one host are evicted to make room for another host`()
+        async throws
+    {
         let ada = try Node()
         try await Node.running(ada) {
             let strangers = try await strangers(NewsroomLimits.strangersLinks, at: ada)
@@ -37,7 +39,7 @@ struct StrangersTests {
         }
     }
 
-    @Test func `silent connections of one machine do not keep others out`() async throws {
+    @Test func `idle connections from one host do not lock other hosts out`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             for _ in 0..<TransportLimits.inboundHandshakes {
@@ -49,7 +51,9 @@ struct StrangersTests {
         }
     }
 
-    @Test func `a stranger's frames beyond the first few wait until it is a member`() async throws {
+    @Test func `a non-member's frames after the first few are held until it is a member`()
+        async throws
+    {
         let ada = try Node()
         try await Node.running(ada) {
             let credentials = Credentials()
@@ -58,7 +62,7 @@ struct StrangersTests {
             let all = (0...UInt8(TransportLimits.strangersFrames)).map { [$0] }
             newcomer.write(all.flatMap { [0, 0, 0, 1] + $0 })
             try await eventually("the first") { ada.frames == all.dropLast() }
-            // Whatever comes later on another link shows that the last frame is held back.
+            // A later frame on another link proves that the last frame is being held.
             let other = try await Stranger.connect(
                 to: ada.endpoint, tls: try Credentials().client())
             other.write([0, 0, 0, 1, 99])
@@ -69,7 +73,7 @@ struct StrangersTests {
         }
     }
 
-    @Test func `what comes on a held link waits, its end included`() async throws {
+    @Test func `frames and the close of a held link are delayed`() async throws {
         let (ada, ben) = (try Node(), try Node())
         try await Node.running(ada, ben) {
             let link = try await ben.link(to: ada.endpoint)
@@ -83,7 +87,7 @@ struct StrangersTests {
             }
             let other = try await ben.link(to: ada.endpoint)
             try await ben.call { $0.send([3], to: other) }
-            try await eventually("what is not held") { ada.frames == [[3]] }
+            try await eventually("the other link's frame") { ada.frames == [[3]] }
             #expect(ada.linksDown.isEmpty)
             try await ada.call { $0.release(inward, after: 0) }
             try await eventually("the end") { ada.linksDown == [inward] }
@@ -91,7 +95,7 @@ struct StrangersTests {
         }
     }
 
-    @Test func `a member's newest links stay`() async throws {
+    @Test func `a member's newest links are kept`() async throws {
         let ada = try Node()
         try await Node.running(ada) {
             let credentials = Credentials()
@@ -107,7 +111,8 @@ struct StrangersTests {
         }
     }
 
-    @Test func `the host with the most makes room, unless that would only swap places`() {
+    @Test func `the host with the most links is evicted, unless that only reverses the imbalance`()
+    {
         #expect(FairShare.displaced(by: "b", among: ["a", "a", "a"]) == 0)
         #expect(FairShare.displaced(by: "b", among: ["b", "a", "a", "a"]) == 1)
         #expect(FairShare.displaced(by: "a", among: ["a", "a", "a"]) == nil)
@@ -115,7 +120,7 @@ struct StrangersTests {
         #expect(FairShare.displaced(by: "d", among: ["a", "b", "c"]) == nil)
     }
 
-    @Test func `strangers wait once a second's verifications are spent`() {
+    @Test func `non-members wait once the verification budget for a second is spent`() {
         let start = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications, on: "a", at: start)
@@ -123,13 +128,13 @@ struct StrangersTests {
         budget.spend(TransportLimits.strangersVerifications / 2, on: "a", at: start)
         #expect(budget.wait(at: start) == .milliseconds(500))
         #expect(budget.wait(at: start + .milliseconds(500)) == nil)
-        // What was not spent for a minute is no more than a second's.
+        // After an idle minute, the budget is still only one second's worth.
         let later = start + .seconds(60)
         budget.spend(TransportLimits.strangersVerifications * 2, on: "b", at: later)
         #expect(budget.wait(at: later) == .seconds(1))
     }
 
-    @Test func `of strangers that wait the one whose host has cost least comes first`() {
+    @Test func `the waiting non-member whose host has cost least goes first`() {
         let now = NIODeadline.uptimeNanoseconds(60_000_000_000)
         var budget = StrangerRateLimiter()
         budget.spend(TransportLimits.strangersVerifications + 1, on: "a", at: now)
@@ -140,7 +145,7 @@ struct StrangersTests {
         #expect(budget.leastCostly(of: []) == nil)
     }
 
-    /// So many links to as many strangers.
+    /// Opens `count` links, each from a different non-member.
     private func strangers(_ count: Int, at node: Node) async throws -> [Stranger] {
         var strangers: [Stranger] = []
         for _ in 0..<count {

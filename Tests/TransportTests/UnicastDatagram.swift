@@ -4,7 +4,7 @@ import Newsroom
 
 @testable import Transport
 
-/// A datagram to one address, as no transport sends any.
+/// Sends a unicast datagram, which the transport itself never does.
 enum UnicastDatagram {
     static func send(_ bytes: [UInt8], to endpoint: Endpoint) throws {
         guard let address = try endpoint.literalAddress() else { return }

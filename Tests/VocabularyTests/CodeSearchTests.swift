@@ -25,7 +25,7 @@ import Vocabulary
         }
     }
 
-    @Test func `the kind chooses between an invite and a recovery code`() throws {
+    @Test func `the expected kind selects between an invite code and a recovery code`() throws {
         let recovery = "Keep this: \(CodeText.encode(Self.secret.reversed(), as: .recovery))."
         let both = "\(recovery) \(Self.code)"
         #expect(try CodeText.find(in: both, as: .recovery) == Self.secret.reversed())

@@ -11,7 +11,7 @@ struct QRCodeTests {
 
     private let letters = "20071RAHR8SA64W3YHJDAHDP4TBGEXZ8B34KKAGTHBXPQQ2CQMPSVV8Z"
 
-    /// The modules row by row, each so many times larger, and light around them.
+    /// Returns the modules row by row, enlarged by `scale` and with a light margin.
     private func picture(of text: String, scale: Int, margin: Int) throws -> [[Bool]] {
         let code = try #require(QRCode(text))
         return (0..<scale * (QRCode.size + 2 * margin)).map { row in
@@ -21,7 +21,7 @@ struct QRCodeTests {
         }
     }
 
-    @Test("A picture is drawn as it was when zbar read it")
+    @Test("A QR code matches the reference image that zbar decoded")
     func drawing() throws {
         let marks = try picture(of: letters, scale: 1, margin: 0).joined().map { $0 ? "1" : "0" }
         let digest = SHA256.hash(data: Data(marks.joined().utf8))
@@ -31,7 +31,7 @@ struct QRCodeTests {
     }
 
     @Test(
-        "Zbar reads a code's picture",
+        "Zbar decodes a code's QR image",
         .enabled(
             if: FileManager.default.isExecutableFile(atPath: Self.reader),
             "zbar-tools is not installed"))
@@ -50,7 +50,7 @@ struct QRCodeTests {
         }
     }
 
-    @Test("Check symbols are those of the standard's own example")
+    @Test("The error correction symbols match the standard's example")
     func corrections() {
         // ISO/IEC 18004, annex I: "01234567" in version 1-M.
         let data = [16, 32, 12, 86, 97, 128, 236, 17, 236, 17, 236, 17, 236, 17, 236, 17]
@@ -59,7 +59,7 @@ struct QRCodeTests {
                 == [165, 36, 212, 193, 237, 54, 199, 135, 44, 85])
     }
 
-    @Test("Only capital letters and digits are drawn, and no more than fit")
+    @Test("Only capital letters and digits are encoded, up to the capacity")
     func limits() {
         #expect(QRCode(String(repeating: "Z", count: 61)) != nil)
         for text in [String(repeating: "Z", count: 62), "a", "A-B", "É"] {

@@ -13,7 +13,7 @@ struct ActionTests {
         house = try House()
     }
 
-    @Test("An action is read as it was signed, in its slot; so is one that expired")
+    @Test("An action survives a round trip in its slot, and so does an expired one")
     func roundTrip() throws {
         let bodies: [EntryBody] = [.action(try house.action(payload: 0)), .expiredAction]
         for slot: UInt16 in [0, 1, 255, 256, 999] {
@@ -45,7 +45,7 @@ struct ActionTests {
         #expect(try frames.map { try house.decode($0) } == [message])
     }
 
-    @Test("A slot beyond the window, or another key's form, is refused")
+    @Test("A slot outside the window, or a malformed key, is rejected")
     func slots() throws {
         let letter = UInt8(ascii: "a")
         let keys: [[UInt8]] = [
@@ -71,7 +71,7 @@ struct ActionTests {
         #expect(throws: WireError.malformed) { try house.decode(entries: [bodiless]) }
     }
 
-    @Test("An action may be older than the entry that says it, and not newer")
+    @Test("An action may be older than its entry, but not newer")
     func stamps() throws {
         let field = ActionCodec.field(try house.action(at: 5_000))
         for stamp: UInt64 in [5_000, 5_001] {
@@ -82,7 +82,7 @@ struct ActionTests {
         }
     }
 
-    @Test("An action with too much in it, or nothing where something must be, is refused")
+    @Test("An action with an oversized or missing field is rejected")
     func caps() throws {
         let bad: [(WireError, (inout Byline_V1_Action) -> Void)] = [
             (.tooLarge, { $0.payload = Data(repeating: 1, count: 16_385) }),

@@ -7,8 +7,8 @@ import Testing
 
 @Suite("Canonical keys")
 struct CanonicalKeyTests {
-    /// R the identity, S zero: what verifies under a point of small order whenever the hash of
-    /// message and key is a multiple of its order.
+    /// R is the identity and S is zero. This verifies under a small-order point whenever the hash
+    /// of the message and key is a multiple of the point's order.
     private let emptySignature: [UInt8] = [1] + Array(repeating: 0, count: 63)
 
     private let smallOrder = [
@@ -22,7 +22,7 @@ struct CanonicalKeyTests {
         "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac03fa",
     ]
 
-    @Test("Points of small order, for which BoringSSL takes signatures of nobody, are refused")
+    @Test("Small-order points, for which BoringSSL accepts forged signatures, are rejected")
     func smallOrderKeys() throws {
         for hex in smallOrder {
             let key = try #require(Bytes32(hex: hex))
@@ -33,9 +33,9 @@ struct CanonicalKeyTests {
         }
     }
 
-    @Test("A second spelling of a key, which BoringSSL takes, is refused")
+    @Test("A non-canonical key encoding, which BoringSSL accepts, is rejected")
     func nonCanonicalKeys() throws {
-        // p, p + 1 and 2^255 - 1: the spellings from p on; BoringSSL reduces p + 1 to the identity.
+        // The non-canonical encodings from p to 2^255 - 1. BoringSSL reduces p + 1 to the identity.
         for low in 0xed...0xff {
             let bytes = [UInt8(low)] + [UInt8](repeating: 0xff, count: 30) + [0x7f]
             for sign: UInt8 in [0, 0x80] {
@@ -51,7 +51,7 @@ struct CanonicalKeyTests {
         }
     }
 
-    @Test("Keys that were made are accepted")
+    @Test("Generated keys are accepted")
     func honestKeys() {
         var random = SplitMix64(seed: 11)
         for _ in 0..<500 {
@@ -59,9 +59,9 @@ struct CanonicalKeyTests {
         }
     }
 
-    @Test("Bytes that are no point of the curve verify nothing")
+    @Test("Bytes that are not a point on the curve verify no signature")
     func offCurve() throws {
-        // y = 2 belongs to no x.
+        // No point on the curve has y = 2.
         let key = try #require(Bytes32([2] + [UInt8](repeating: 0, count: 31)))
         #expect(throws: WireError.badSignature) {
             try Ed25519Verifier().verify(emptySignature, over: [1], by: MemberID(key))

@@ -16,14 +16,14 @@ struct CertificateTests {
         claim = try house.claim()
     }
 
-    @Test("A forged ack is left out of a certificate, and nothing else")
+    @Test("Only the forged ack is dropped from a certificate")
     func forgedAck() throws {
         let good = [house.ack(claim, by: 0), house.ack(claim, by: 2)]
         let forged = resigned(house.ack(claim, by: 1), { $0.withBadSignature })
         #expect(try certificate(of: [good[0], forged, good[1]]) == Certificate(good))
     }
 
-    @Test("An ack of another claim, of another newsroom, or a member's second one is left out")
+    @Test("An ack of another claim or newsroom, or a duplicate ack, is dropped")
     func misplacedAcks() throws {
         let good = house.ack(claim, by: 0)
         let otherClaim = house.ack(try house.claim(at: 5_001), by: 1)
@@ -37,7 +37,7 @@ struct CertificateTests {
                 == Certificate([good]))
     }
 
-    @Test("An ack whose bytes no reader of a certificate would rebuild is refused")
+    @Test("An ack whose bytes cannot be reconstructed from a certificate is rejected")
     func uncanonicalAck() throws {
         let kind = try ParsedStatement(house.ack(claim, by: 0).statement).kind
         func decode(appending bytes: [UInt8]) throws {
@@ -45,11 +45,11 @@ struct CertificateTests {
             _ = try house.decode(Byline_V1_Envelope.filled { $0.acks.acks = [ack.field] }.wireBytes)
         }
         try decode(appending: [])
-        // The ack's own field once more, empty.
+        // Repeats the ack's own field, with an empty value.
         #expect(throws: WireError.malformed) { try decode(appending: [0x2a, 0x00]) }
     }
 
-    @Test("Votes count for their own claim and roster only, and only whole")
+    @Test("Votes count only for their own claim and roster, and only if complete")
     func movedVotes() throws {
         var reader = CertificateReader(newsroom: house.newsroom)
         let good = try field(of: [house.ack(claim, by: 0), house.ack(claim, by: 1)])
@@ -66,13 +66,13 @@ struct CertificateTests {
         }
     }
 
-    @Test("A certificate without a valid ack is none")
+    @Test("A certificate without a valid ack is discarded")
     func emptyCertificate() throws {
         let forged = resigned(house.ack(claim, by: 1), { $0.withBadSignature })
         #expect(try certificate(of: [forged]) == nil)
     }
 
-    @Test("What was verified before does not change what is read")
+    @Test("The verification cache does not change the decoded result")
     func independentOfMemory() throws {
         let good = house.ack(claim, by: 0)
         let forged = resigned(good, { $0.withBadSignature })
@@ -87,7 +87,7 @@ struct CertificateTests {
                 == warm.decode(bytes))
     }
 
-    @Test("An ack is verified once, whether it comes alone first or in a certificate")
+    @Test("An ack is verified once, whether it first arrives alone or in a certificate")
     func remembered() throws {
         let verifier = CountingVerifier()
         var reader = CertificateReader(newsroom: house.newsroom, verifier: verifier)
@@ -101,7 +101,7 @@ struct CertificateTests {
         #expect(verifier.count.withLock { $0 } == 2)
     }
 
-    @Test("A stranger's claim is refused without a look at its certificate")
+    @Test("A non-member's claim is rejected before its certificate is checked")
     func strangersCertificate() throws {
         let entry = entry(with: [house.ack(claim, by: 0)])
         let altered = NewsroomEntry(
@@ -143,13 +143,13 @@ struct CertificateTests {
             entries: [entry])
         #expect(MessageCodec.encode(.deltas([delta])).count <= NewsroomLimits.frameBytes)
         #expect(MessageCodec.frames(for: .deltas([delta])).count == 1)
-        // Its size is no reason to refuse it; only the signature of zeros is.
+        // The size is accepted; only the all-zero signature is rejected.
         #expect(throws: WireError.badSignature) {
             try house.decode(MessageCodec.encode(.deltas([delta])))
         }
     }
 
-    @Test("A cache stays within its capacity and keeps what was asked for lately")
+    @Test("A cache stays within its capacity and keeps recently used entries")
     func boundedCache() {
         var cache = BoundedCache<Int, Int>(capacity: 10)
         for number in 0..<1_000 {
@@ -187,7 +187,7 @@ struct CertificateTests {
     }
 }
 
-/// Values as large as the caps allow.
+/// Values at their size limits.
 enum Largest {
     static let instance = Instance(start: .max, nonce: .max)
     static let census = Census(count: .max, sum: .max)

@@ -10,7 +10,9 @@ import Testing
     }
 
     /// A larger statement would be invisible to every daemon, old or new.
-    @Test func `a claim with every field at its limit survives, and fits a statement`() throws {
+    @Test func `a claim with every field at its limit survives a round trip and fits a statement`()
+        throws
+    {
         let member = MemberID(try #require(Bytes32([UInt8](repeating: 7, count: 32))))
         let id = StampID(lamport: .max, member: member)
         let (name, note) = (

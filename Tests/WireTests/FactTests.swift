@@ -13,7 +13,7 @@ struct FactTests {
         house = try House()
     }
 
-    @Test("The facts of a founding and a joining come back from their statements")
+    @Test("The facts of a founding and a join survive a round trip")
     func roundTrip() throws {
         for fact in try house.facts() {
             #expect(try FactCodec.decode(fact.statement, newsroom: house.newsroom) == fact)
@@ -25,7 +25,7 @@ struct FactTests {
         #expect(house.newsroom.bytes == Array(house.founded.genesis.id.digest.bytes.prefix(16)))
     }
 
-    @Test("An admin's admission and withdrawal come back from their statements")
+    @Test("An admin's admission and withdrawal survive a round trip")
     func admission() throws {
         let id = try #require(try house.facts().last).id
         for body in [FactBody.admission(Admission(of: id)), .withdrawal(id)] {
@@ -35,7 +35,7 @@ struct FactTests {
         }
     }
 
-    @Test("What is said of who votes comes back from its statement, and has one spelling")
+    @Test("Voter facts survive a round trip, and have one encoding")
     func voters() throws {
         let id = try #require(try house.facts().last).id
         let voters = house.members.prefix(2).map(\.member).sorted()
@@ -70,7 +70,7 @@ struct FactTests {
         }
     }
 
-    @Test("Two newsrooms of one founder and one name are two")
+    @Test("Two newsrooms with the same founder and name are distinct")
     func distinctNewsrooms() throws {
         let names = try House.names("Ada")
         let name = try Text("The Daily", limit: 128)
@@ -85,13 +85,13 @@ struct FactTests {
     func recovery() throws {
         let seed = try CodeText.decode(house.founded.recovery, as: .recovery)
         guard case .genesis(let genesis) = house.founded.genesis.body else {
-            Issue.record("a founding gives a genesis")
+            Issue.record("expected a genesis")
             return
         }
         #expect(try Identity(seed: seed).member.key == genesis.recoveryKey)
     }
 
-    @Test("Only the newsroom's own genesis belongs to it, and nothing else founds one")
+    @Test("Only a newsroom's own genesis belongs to it, and no other fact creates a newsroom")
     func otherGenesis() throws {
         let other = try House(seed: 2)
         #expect(throws: WireError.otherNewsroom) {
@@ -106,7 +106,7 @@ struct FactTests {
     func countersignature() throws {
         let fact = try #require(try house.facts().last)
         guard case .fact(var field) = try ParsedStatement(fact.statement).kind else {
-            Issue.record("a fact's statement holds a fact")
+            Issue.record("expected a fact")
             return
         }
         // Another member with the same countersignature.
@@ -123,7 +123,7 @@ struct FactTests {
         }
     }
 
-    @Test("Facts and roles of later versions are kept, not judged")
+    @Test("Facts and roles of later versions are kept without interpretation")
     func laterKinds() throws {
         let later = house.forged(.fact(.filled { $0.lamport = 6 }))
         #expect(try FactCodec.decode(later, newsroom: house.newsroom).body == .unknown)
@@ -135,7 +135,7 @@ struct FactTests {
                 == .unknown)
     }
 
-    @Test("Invites for nobody, for too many, without a role or under a bad key are refused")
+    @Test("Invites with no uses, too many uses, no role or an invalid key are rejected")
     func badInvites() throws {
         let good = Byline_V1_Fact.filled {
             $0.invite.role = .editor

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Wire
 
-/// A newsroom with three members, and one of everything that they say; the same for one seed.
+/// A newsroom with three members and a sample of every statement, derived from a seed.
 struct House {
     let founded: FoundedNewsroom
     let newsroom: NewsroomID
@@ -60,7 +60,7 @@ struct House {
             version: Version(version), lamport: LamportStamp(clamping: 9_000), census: census)
     }
 
-    /// - Parameter payload: how many bytes it has.
+    /// - Parameter payload: the size of the payload in bytes.
     func action(
         type: String = "chat/said", payload: Int = 3, by index: Int = 0, at stamp: UInt64 = 7_000
     ) throws -> ApplicationAction {
@@ -141,7 +141,7 @@ struct House {
         return signer(0).sign(.invite(invite), lamport: LamportStamp(clamping: 40))
     }
 
-    /// The second member redeems it.
+    /// The second member's redemption of the invite.
     func redemption(as names: Names) -> Fact {
         let code = joinCode()
         let redemption = Redemption(
@@ -225,7 +225,7 @@ struct House {
             term: .zero, lamport: .max, entries: entries)
     }
 
-    /// Any statement kind, signed by a member: what an honest signer would never sign.
+    /// Signs any statement as a member, including ones that an honest signer would reject.
     func forged(
         _ kind: Byline_V1_Statement.OneOf_Kind, by index: Int = 0, appending extra: [UInt8] = []
     ) -> SignedStatement {
@@ -251,7 +251,7 @@ struct House {
 }
 
 extension MessageCodec {
-    /// Reads a member's envelope of which nothing is known.
+    /// Decodes a member's envelope, with no statements known in advance.
     mutating func decode(_ bytes: [UInt8]) throws(WireError) -> Newsroom.Message {
         try decode(bytes, from: .member) { _ in false }
     }
@@ -268,7 +268,7 @@ extension Newsroom.Message {
         case .deltas(let deltas): deltas.flatMap(\.entries).map(\.payload.statement)
         case .ackRefusal(let refusal): refusal.entries.map(\.payload.statement)
         case .plainAcks, .hello, .digest, .beaconRequest, .newsroomKey, .refused: []
-        // Not verified where it is read, but before it enters a journal.
+        // History is verified before it enters a journal, not when it is decoded.
         case .history: []
         }
     }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Wire
 
-/// What daemons say of their journals.
+/// Tests the messages with which daemons compare their journals.
 @Suite("History") struct HistoryTests {
     private let house: House
 
@@ -35,7 +35,7 @@ import Testing
         ]
     }
 
-    @Test("It is read as it was said, by members only")
+    @Test("History messages survive a round trip, and only members may send them")
     func same() throws {
         for message in try messages() {
             let bytes = MessageCodec.encode(message)
@@ -47,7 +47,7 @@ import Testing
         }
     }
 
-    @Test("No part of it and no altered byte of it traps")
+    @Test("No truncation or altered byte causes a trap")
     func altered() throws {
         for message in try messages() {
             let bytes = MessageCodec.encode(message)
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    @Test("More than a page, and places that do not rise, are refused")
+    @Test("An oversized page, and positions that do not increase, are rejected")
     func caps() throws {
         func decode(_ fill: (inout Byline_V1_Envelope) -> Void) throws -> Message {
             try house.decode(Byline_V1_Envelope.filled(by: fill).wireBytes)

@@ -21,7 +21,7 @@ struct JoinCodeTests {
         #expect(Set(text).isSubset(of: "0123456789ABCDEFGHJKMNPQRSTVWXYZ-"))
     }
 
-    @Test("A code is read as it was made, in either case, however it is broken up and written")
+    @Test("A code is parsed regardless of case, separators and look-alike characters")
     func roundTrip() throws {
         let plain = text.filter { $0 != "-" }
         let spellings = [
@@ -36,7 +36,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("One wrong letter, or two neighbours swapped, are found and named by their groups")
+    @Test("One wrong character or two swapped neighbours are detected and located by group")
     func slips() {
         let letters = Array(text)
         for index in letters.indices where letters[index] != "-" {
@@ -62,7 +62,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("A letter too few or too many is told, with its group if one can tell")
+    @Test("A missing or extra character is reported, with its group if that is known")
     func lengths() {
         let short = String(text.dropFirst())
         #expect(throws: CodeError.length(55, of: 56, oddGroup: String(short.prefix(6)))) {
@@ -75,7 +75,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("Of random letters hardly any are a code")
+    @Test("Random letters are almost never a valid code")
     func chance() {
         var random = SplitMix64(seed: 3)
         for _ in 0..<2_000 {
@@ -86,7 +86,7 @@ struct JoinCodeTests {
         }
     }
 
-    @Test("Other codes are told apart")
+    @Test("Other kinds of code are recognized")
     func otherKinds() {
         #expect(throws: CodeError.recovery) { try JoinCode(parsing: house.founded.recovery) }
         #expect(throws: CodeError.invite) { try CodeText.decode(text, as: .recovery) }
@@ -98,7 +98,7 @@ struct JoinCodeTests {
         #expect(Set(keys).count == 20)
     }
 
-    @Test("A greeting's proof of an invite is good with its tag alone")
+    @Test("A greeting's invite proof is valid only with its own tag")
     func proof() throws {
         let hello = house.hello()
         let proof = try #require(hello.proof)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Wire
 
-/// What a later version sends costs only the statement that this one cannot read.
+/// In a message from a later version, only the statements that this version cannot read are lost.
 @Suite struct LaterVersionTests {
     private let house: House
     /// Field 99, a number.

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Wire
 
-/// The short way for one statement, held against SwiftProtobuf.
+/// Compares the fast path for a single statement with SwiftProtobuf.
 @Suite struct LoneStatementTests {
     private func envelope(_ kind: SingleStatementEnvelope.Kind, _ statement: SignedStatement)
         -> [UInt8]
@@ -24,7 +24,9 @@ import Testing
     }
 
     @Test(arguments: [SingleStatementEnvelope.Kind.entry, .beacon, .ack])
-    func `it reads and writes the library's bytes`(kind: SingleStatementEnvelope.Kind) throws {
+    func `it reads and writes the same bytes as SwiftProtobuf`(kind: SingleStatementEnvelope.Kind)
+        throws
+    {
         for statement in (Array(1...300) + [16_000]).map(statement) {
             let bytes = envelope(kind, statement)
             let lone = try #require(SingleStatementEnvelope(envelope: bytes))
@@ -36,7 +38,7 @@ import Testing
     }
 
     @Test(arguments: [1, 58, 60, 128, 16_400])
-    func `it takes no bytes that the library would not write`(size: Int) {
+    func `it accepts only bytes that SwiftProtobuf would write`(size: Int) {
         let good = envelope(.beacon, statement(size))
         var spoiled = (0..<80).map { Array(good.dropLast($0)) } + [good + [0x10, 1]]
         for place in Array(0..<10) + [good.count - 66, good.count - 65] {

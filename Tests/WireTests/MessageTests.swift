@@ -13,7 +13,7 @@ struct MessageTests {
         house = try House()
     }
 
-    @Test("Every message comes back as it was sent")
+    @Test("Every message survives a round trip")
     func roundTrips() throws {
         for message in try house.messages() {
             #expect(try house.decode(MessageCodec.encode(message)) == message)
@@ -34,7 +34,7 @@ struct MessageTests {
                 == MessageCodec.encode(.digest(backwards, factsDigest: .zero)))
     }
 
-    @Test("Known statements are left out before their signature is verified")
+    @Test("Known statements are skipped before their signature is verified")
     func knownStatements() throws {
         for message in try house.messages() where !message.statements.isEmpty {
             let corrupt = try corrupted(message)
@@ -67,7 +67,7 @@ struct MessageTests {
         }
     }
 
-    @Test("A stranger may greet, show its credential, the key and a refusal, and nothing else")
+    @Test("A non-member may send only a greeting, a credential, the key and a refusal")
     func strangers() throws {
         for message in try house.messages() {
             let bytes = MessageCodec.encode(message)
@@ -84,7 +84,7 @@ struct MessageTests {
         }
     }
 
-    @Test("A stranger's facts beyond a credential are refused before any is verified")
+    @Test("A non-member's facts beyond a credential are rejected before any is verified")
     func strangersFacts() throws {
         let forged = try #require(house.facts().last).statement.withBadSignature.field
         func facts(_ count: Int) -> [UInt8] {
@@ -101,7 +101,7 @@ struct MessageTests {
         #expect(throws: WireError.unknownVersion) { try house.decode([], from: .stranger) }
     }
 
-    @Test("A delta of another member's, another run's, disordered or early entries is refused")
+    @Test("A delta with entries of another member or run, unordered or too early, is rejected")
     func dishonestDeltas() throws {
         let member = house.members[0].member
         let entries = [house.entry(try house.claim(), version: 3), house.presence(version: 4)]
@@ -134,7 +134,7 @@ struct MessageTests {
         }
     }
 
-    @Test("Messages and refusals of later versions are told apart from nonsense")
+    @Test("Messages and refusals of later versions are distinguished from malformed ones")
     func laterVersions() throws {
         #expect(throws: WireError.unknownVersion) { try house.decode([]) }
         // Field 99 of an envelope, empty.
@@ -144,7 +144,7 @@ struct MessageTests {
         #expect(throws: WireError.malformed) { try house.decode([0xff, 0xff, 0xff]) }
     }
 
-    @Test("More parts than the caps allow are refused")
+    @Test("More parts than the limits allow are rejected")
     func caps() throws {
         let tooLong = [UInt8](repeating: 0, count: NewsroomLimits.frameBytes + 1)
         #expect(throws: WireError.tooLarge) { try house.decode(tooLong) }
@@ -167,7 +167,7 @@ struct MessageTests {
         }
     }
 
-    @Test("Unsigned parts with wrong sizes or doubled members are refused")
+    @Test("Unsigned parts with wrong sizes or duplicate members are rejected")
     func unsignedParts() throws {
         let doubled = Byline_V1_Envelope.filled { envelope in
             envelope.digest.factsDigest = Bytes32.zero.field

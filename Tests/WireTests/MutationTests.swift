@@ -12,7 +12,7 @@ struct MutationTests {
         house = try House()
     }
 
-    @Test("Every truncation of a frame is refused or says nothing that was not signed")
+    @Test("Every truncation of a frame is rejected or yields only signed statements")
     func truncations() throws {
         for message in try house.messages() {
             let frame = MessageCodec.encode(message)
@@ -23,7 +23,7 @@ struct MutationTests {
     }
 
     @Test(
-        "Random mutations of frames are refused or say nothing that was not signed",
+        "Random mutations of frames are rejected or yield only signed statements",
         arguments: 1...4)
     func mutations(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
@@ -47,7 +47,7 @@ struct MutationTests {
         }
     }
 
-    @Test("Mutated contents under good signatures crash no decoder", arguments: 1...2)
+    @Test("Mutated contents with valid signatures crash no decoder", arguments: 1...2)
     func signedMutations(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
         let removal = Removal(
@@ -77,7 +77,7 @@ struct MutationTests {
         }
     }
 
-    /// Whatever a mutated frame still says must have been signed.
+    /// Expects that every statement decoded from a mutated frame was signed.
     private func check(_ frame: [UInt8], against message: Newsroom.Message) throws {
         guard let read = try? house.decode(frame) else { return }
         let signed = Set(message.statements.map(\.content))

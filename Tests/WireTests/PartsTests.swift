@@ -12,7 +12,7 @@ struct PartsTests {
         house = try House()
     }
 
-    @Test("A message gets a datagram exactly when its sealed packet keeps the cap")
+    @Test("A message is sent as a datagram exactly when its sealed packet fits the limit")
     func fits() throws {
         let sealer = Sealer(
             newsroom: house.newsroom, member: house.members[0].member, instance: house.instance,
@@ -46,7 +46,7 @@ struct PartsTests {
         #expect(MessageCodec.datagrams(for: .entries([house.entry(claim)])).count == 1)
     }
 
-    @Test("Entries, beacons, acks and facts are cut into datagrams that join to the whole")
+    @Test("Entries, beacons, acks and facts are split into datagrams without loss")
     func datagrams() throws {
         let claims = try (1...40).map { try house.claim(ArticleID("article \($0)")) }
         let facts = (1...20).map { seed in
@@ -66,7 +66,7 @@ struct PartsTests {
         }
     }
 
-    @Test("A member's many acks are cut into datagrams that each name it")
+    @Test("A member's many acks are split into datagrams that each name the member")
     func plainAcks() throws {
         let acks = try (1...99).map {
             let article = try ArticleID(String(repeating: "ä", count: $0))
@@ -84,7 +84,7 @@ struct PartsTests {
         #expect(told == acks)
     }
 
-    @Test("An entry that fits into no datagram is left to the links, and the others are not")
+    @Test("Only an entry that fits no datagram is left to the links")
     func oversized() throws {
         let large = Largest.entry(
             try Largest.claim(article: house.article, by: house.members[0].member),
@@ -95,14 +95,14 @@ struct PartsTests {
             try parts.flatMap { try house.decode($0).statements } == small.map(\.payload.statement))
     }
 
-    @Test("What fits is one frame, the very envelope")
+    @Test("A message that fits one frame is sent as its unchanged envelope")
     func oneFrame() throws {
         for message in try house.messages() {
             #expect(MessageCodec.frames(for: message) == [MessageCodec.encode(message)])
         }
     }
 
-    @Test("A large delta is cut into frames whose ranges join to the same replica")
+    @Test("A large delta is split into frames that merge to the same replica")
     func frames() throws {
         let delta = try largeDelta()
         let frames = MessageCodec.frames(for: .deltas([delta]))
@@ -115,7 +115,7 @@ struct PartsTests {
         var codec = MessageCodec(newsroom: house.newsroom)
         for frame in frames {
             guard case .deltas(let slices) = try codec.decode(frame) else {
-                Issue.record("a frame of deltas is something else")
+                Issue.record("expected a frame of deltas")
                 continue
             }
             for slice in slices { _ = joined.merge(slice) }
@@ -141,7 +141,7 @@ struct PartsTests {
         #expect(entries == delta.entries)
     }
 
-    /// Versions 1 to 1,500 but every third (replaced since), and two held ahead of a gap.
+    /// Versions 1 to 1,500 except every third, which was replaced, and two more after a gap.
     private func largeDelta() throws -> NewsroomDelta {
         var entries: [NewsroomEntry] = []
         for version: UInt64 in 1...1_500 where version % 3 != 0 {

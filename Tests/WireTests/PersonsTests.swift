@@ -5,7 +5,7 @@ import Testing
 
 @testable import Wire
 
-@Suite("What people and programs do, on the wire")
+@Suite("Activity and agents on the wire")
 struct PersonsTests {
     let house: House
 
@@ -25,7 +25,7 @@ struct PersonsTests {
                 at: WallTime(millisecondsSinceEpoch: 1_900_000_000_789)))
     }
 
-    @Test("A claim keeps its reason, its program and what was saved last")
+    @Test("A claim keeps its reason, its agent and the last saved revision")
     func claims() throws {
         let claim = try claim(reason: "deadline", agent: "linter", revision: "42")
         let read = try ClaimCodec.decode(
@@ -50,7 +50,7 @@ struct PersonsTests {
         }
     }
 
-    @Test("A claim of a former version says nothing of all that")
+    @Test("A claim from an older version has no reason, agent or revision")
     func formerClaims() throws {
         var field = ClaimCodec.field(try claim(reason: "r", agent: "a", revision: "1"))
         field.reason = ""
@@ -75,7 +75,7 @@ struct PersonsTests {
                 isIdle: true, ago: .days(365), viewing: try viewing.map { try ArticleID($0) }))
     }
 
-    @Test("The longest beacon fits into a datagram, and more than that is refused")
+    @Test("The longest beacon fits into a datagram, and a longer one is rejected")
     func beacons() throws {
         let eighth = String(repeating: "x", count: NewsroomLimits.viewedBytes / 8)
         let most = try beacon(Array(repeating: eighth, count: NewsroomLimits.viewed))
@@ -92,7 +92,7 @@ struct PersonsTests {
         }
     }
 
-    @Test("A beacon of a former version says nothing of its people")
+    @Test("A beacon from an older version has no activity")
     func formerBeacons() throws {
         let open = try ParsedStatement(
             try beacon([]).statement, in: house.newsroom)
@@ -106,7 +106,7 @@ struct PersonsTests {
         #expect(read.activity == nil)
     }
 
-    @Test("A word about other devices is bounded, and has a key of its own")
+    @Test("A list of linked devices is bounded, and has its own entry key")
     func devices() throws {
         func entry(_ count: Int, key: EntryKey = .devices) -> NewsroomEntry {
             let members = (0..<count).map { house.members[$0 % 3].member }
@@ -126,7 +126,7 @@ struct PersonsTests {
         }
     }
 
-    @Test("A program that joined is known as one")
+    @Test("A member that joined as an agent is identified as one")
     func names() throws {
         let linter = Names(
             editor: try Text("linter", limit: 128), device: try Text("ci", limit: 128),

@@ -26,7 +26,7 @@ struct RefusalTests {
         return try house.decode(field.wireBytes)
     }
 
-    @Test("A refusal keeps its caps")
+    @Test("A refusal's limits are enforced")
     func caps() throws {
         _ = try refusal { _ in }
         let named = StampID(lamport: .zero, member: house.members[2].member).field
@@ -51,7 +51,7 @@ struct RefusalTests {
         #expect(throws: WireError.badText) { try refusal { $0.article = "" } }
     }
 
-    @Test("A refusal that is too large for a datagram goes without some of its entries")
+    @Test("A refusal that is too large for a datagram drops some of its entries")
     func datagram() throws {
         let claim = try house.claim()
         let entries = try (1...8).map {

@@ -14,7 +14,7 @@ struct SealingTests {
         payload = MessageCodec.encode(.beacons([house.beacon()]))
     }
 
-    @Test("A sealed packet opens to what was sealed, with its sender and run")
+    @Test("A sealed packet decrypts to its content, sender and run")
     func roundTrip() throws {
         let sealer = sealer()
         let packet = try sealer.seal(payload)
@@ -26,7 +26,7 @@ struct SealingTests {
                     member: house.members[0].member, instance: house.instance, payload: payload))
     }
 
-    @Test("Nothing of what is sealed is in clear, and only tags name newsroom and member")
+    @Test("A sealed packet has no plaintext, and only tags identify the newsroom and member")
     func clearText() throws {
         let sealer = sealer()
         let packet = try sealer.seal(
@@ -75,7 +75,7 @@ struct SealingTests {
         }
     }
 
-    @Test("Another newsroom's packet, a stranger's, and one of another key are refused")
+    @Test("Packets of another newsroom, a non-member or another key are rejected")
     func strangers() throws {
         let sealer = sealer()
         let packet = try sealer.seal(payload)
@@ -98,7 +98,7 @@ struct SealingTests {
     }
 
     @Test(
-        "After a change of the newsroom's key packets under the old one open until it is forgotten")
+        "After a key rotation, packets under the old key decrypt until that key is discarded")
     func rotation() throws {
         var random = SplitMix64(seed: 4)
         let next = NewsroomKey(generation: 2, secret: .random(using: &random))
@@ -122,7 +122,7 @@ struct SealingTests {
     }
 
     @Test(
-        "Two copies of one run, as of a restored virtual machine, share no nonce but for one text")
+        "Two copies of one run (a restored VM) share a nonce only for identical plaintext")
     func nonces() throws {
         let (one, other) = (sealer(), sealer())
         var nonces: Set<[UInt8]> = []
@@ -131,7 +131,7 @@ struct SealingTests {
             for packet in [try one.seal(text), try other.seal(others)] {
                 #expect(nonces.insert(try PacketHeader(packet).nonce).inserted)
             }
-            #expect(try other.seal(text) == one.seal(text), "which tells nothing new")
+            #expect(try other.seal(text) == one.seal(text), "equal plaintext gives an equal packet")
         }
     }
 
@@ -145,7 +145,7 @@ struct SealingTests {
         #expect(try first.seal(payload).suffix(100) != second.seal(payload).suffix(100))
     }
 
-    @Test("What does not fit into a datagram is not sealed")
+    @Test("Content that does not fit into a datagram is not sealed")
     func tooLarge() throws {
         let sealer = sealer()
         let largest = [UInt8](repeating: 7, count: WireLimits.datagramPayloadBytes)
@@ -158,7 +158,7 @@ struct SealingTests {
         }
     }
 
-    @Test("Tags are read from the digits that they are written in, and nothing else")
+    @Test("Tags are parsed only from their own digit format")
     func tags() {
         let tag = MemberTag(house.members[0].member, in: house.newsroom)
         #expect(MemberTag(hex: tag.description) == tag)

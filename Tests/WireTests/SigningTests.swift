@@ -22,7 +22,7 @@ struct SigningTests {
         #expect(house.founded.recovery == again.founded.recovery)
     }
 
-    @Test("A signer without the key makes the same contents without a signature")
+    @Test("A signer without the key produces the same contents without a signature")
     func unsigned() throws {
         let claim = try house.claim()
         let signed = house.entry(claim)
@@ -39,7 +39,7 @@ struct SigningTests {
         }
     }
 
-    @Test("A recorded key signs and opens as the private one did, and nothing else")
+    @Test("A recorded key reproduces the recorded signatures and decryptions, and no others")
     func recorded() throws {
         let member = house.members[0]
         let secret = Bytes32(sha256: [1])
@@ -74,7 +74,7 @@ struct SigningTests {
         #expect(throws: RecordedKey.Divergence.self) { try key.replay(read) {} }
     }
 
-    @Test("A signed invite is one that readers accept")
+    @Test("Readers accept a signed invite")
     func facts() throws {
         let invite = house.joinCode().invite(
             by: house.members[0].member, as: .admin, until: WallTime(millisecondsSinceEpoch: 9),
@@ -87,7 +87,7 @@ struct SigningTests {
         }
     }
 
-    @Test("A key comes back from its seed, and other sizes are no seeds")
+    @Test("A key is restored from its seed, and seeds of other sizes are rejected")
     func seeds() throws {
         let identity = Identity()
         #expect(try Identity(seed: identity.seed).member == identity.member)
@@ -99,7 +99,7 @@ struct SigningTests {
         }
     }
 
-    @Test("The first test vector of RFC 8032 is signed as it says")
+    @Test("The signature matches the first test vector of RFC 8032")
     func rfc8032() throws {
         let seed = try #require(
             Bytes32(hex: "9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60"))
@@ -114,7 +114,7 @@ struct SigningTests {
         }
     }
 
-    @Test("Claims come back from the disk with their certificates")
+    @Test("Claims survive the storage round trip with their certificates")
     func claims() throws {
         var claim = try house.claim()
         claim.certificate = Certificate([house.ack(claim, by: 0), house.ack(claim, by: 1)])

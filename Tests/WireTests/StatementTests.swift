@@ -34,7 +34,7 @@ struct StatementTests {
         #expect(relayed.statements == [statement])
     }
 
-    @Test("An entry of an unknown kind is kept and relayed, not judged")
+    @Test("An entry of an unknown kind is kept and relayed without interpretation")
     func unknownKinds() throws {
         let statement = entry { $0.key = .init([UInt8(ascii: "x"), 0, 255]) }
         let read = try house.decode(entries: [statement])
@@ -43,7 +43,7 @@ struct StatementTests {
         #expect(try house.decode(MessageCodec.encode(.entries(read))) == .entries(read))
     }
 
-    @Test("A statement that is not of the list's kind is refused")
+    @Test("A statement of the wrong kind for its list is rejected")
     func wrongKind() throws {
         let beacon = house.beacon().statement
         #expect(throws: WireError.malformed) { try house.decode(entries: [beacon]) }
@@ -112,7 +112,7 @@ struct StatementTests {
         }
     }
 
-    @Test("A claim may be older than the entry that says it, and not newer")
+    @Test("A claim may be older than its entry, but not newer")
     func claimStamps() throws {
         let claim = ClaimCodec.field(try house.claim(at: 5_000))
         func statement(at stamp: UInt64) -> SignedStatement {
@@ -130,7 +130,7 @@ struct StatementTests {
         }
     }
 
-    @Test("A claim with a bad text, or with too much, is refused for it")
+    @Test("A claim with invalid or oversized text is rejected with that cause")
     func claimCaps() throws {
         let bad: [(WireError, SignedStatement)] = [
             (.badText, try claimEntry { $0.desk = String(repeating: "d", count: 65) }),

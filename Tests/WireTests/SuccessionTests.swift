@@ -28,7 +28,7 @@ struct SuccessionTests {
         return rotation
     }
 
-    @Test("They come back from their statements")
+    @Test("They survive a round trip")
     func roundTrip() throws {
         let ids = (0..<40).map { FactID(Bytes32(sha256: [$0])) }
         let bodies: [FactBody] = [
@@ -53,7 +53,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("Each recipient opens its own box, and nobody opens another's")
+    @Test("Each recipient can decrypt its own box and no other")
     func boxes() throws {
         let fact = KeyMaker(identity: house.members[0], newsroom: house.newsroom)
             .rotation(order([house.members[0], house.members[1]]))
@@ -72,7 +72,7 @@ struct SuccessionTests {
             var altered = box.sealed
             altered[bit / 8] ^= 1 << (bit % 8)
             let bad = KeyBox(member: box.member, sealed: altered)
-            // The last bit of an X25519 key is not looked at (RFC 7748), but HPKE binds it.
+            // X25519 ignores the last bit of a key (RFC 7748), but HPKE binds it.
             #expect(house.signer(1).openKey(bad, generation: 2, by: author) == nil)
         }
         for count in 0..<box.sealed.count {
@@ -81,7 +81,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("A joiner with a sealing key of small order, which anybody could open, is refused")
+    @Test("A joiner with a small-order sealing key, which protects nothing, is rejected")
     func badSealingKey() throws {
         let fact = try #require(try house.facts().last)
         guard case .fact(var field) = try ParsedStatement(fact.statement).kind else { return }
@@ -98,7 +98,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("The sealing key follows from the seed, and is not the signing key")
+    @Test("The sealing key is derived from the seed, and differs from the signing key")
     func sealingKey() throws {
         let identity = try Identity(seed: house.members[0].seed)
         #expect(identity.sealingKey == house.members[0].sealingKey)
@@ -138,7 +138,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("Lists out of order, double, or of wrong sizes are refused")
+    @Test("Lists that are unordered, have duplicates or have wrong sizes are rejected")
     func malformed() throws {
         let low = house.members.map(\.member).min() ?? MemberID(.zero)
         let high = house.members.map(\.member).max() ?? MemberID(.zero)
@@ -175,7 +175,7 @@ struct SuccessionTests {
         }
     }
 
-    @Test("The recovery code grants, and nothing that was copied wrong does")
+    @Test("The recovery code signs a grant, and a mistyped code does not")
     func recovery() throws {
         let member = house.members[1].member
         let lamport = LamportStamp(clamping: 8)

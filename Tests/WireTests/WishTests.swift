@@ -5,7 +5,7 @@ import Testing
 
 @testable import Wire
 
-@Suite("Wishes and offers")
+@Suite("Wait requests and offers")
 struct WishTests {
     let house: House
 
@@ -13,7 +13,7 @@ struct WishTests {
         house = try House()
     }
 
-    @Test("A wish is read as it was signed; so is one that was withdrawn")
+    @Test("A wait request survives a round trip, and so does a withdrawn one")
     func roundTrip() throws {
         let plain = WaitEntry(
             article: house.article, lamport: LamportStamp(clamping: 1),
@@ -26,7 +26,7 @@ struct WishTests {
         #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
     }
 
-    @Test("A wish for another article than its key's, or from the future, is refused")
+    @Test("A wait request that does not match its key, or is from the future, is rejected")
     func keys() throws {
         let wish = WaitEntryCodec.field(try house.wish())
         let letter = UInt8(ascii: "w")
@@ -84,7 +84,7 @@ struct WishTests {
         }
     }
 
-    @Test("An answer is read as it was signed, under its asker's and its article's key")
+    @Test("An answer survives a round trip under the key of its asker and article")
     func answers() throws {
         for word in [
             Answer.AnswerKind.declined, .busy, .later(.seconds(0)), .later(.seconds(86_400)),
@@ -122,7 +122,7 @@ struct WishTests {
         }
     }
 
-    @Test("A question that is older than its wish, or of no or too long a time, is refused")
+    @Test("An ask older than its wait request, or with a zero or excessive timeout, is rejected")
     func questions() throws {
         let good = WaitEntryCodec.field(try house.wish())
         let key = [UInt8(ascii: "w")] + house.article.text.utf8

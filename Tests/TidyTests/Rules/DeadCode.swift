@@ -1,11 +1,11 @@
-/// What the product declares and does not use.
+/// Finds declarations that the product does not use.
 ///
-/// What only the simulator and tests use counts as used if it is `package`, which says so: all else
-/// must be reached from the daemon or the command. An enum's case is used where a value is made of
-/// it, not where one is told apart. Names are compared as text, so that one name with two meanings
-/// hides a dead one.
+/// A use in the simulator or the tests counts only for a `package` declaration. Everything else
+/// must be used by the daemon or the command line. An enum case is used where it is constructed,
+/// not where it is matched. Names are compared as text, so a used declaration hides an unused one
+/// of the same name.
 enum DeadCode {
-    /// Others call or name these: NIO's handlers, Codable, ArgumentParser, the runtime.
+    /// Names that only libraries use: NIO's handlers, ArgumentParser and the runtime.
     static let expectedByLibraries: Set<String> = [
         "InboundIn", "InboundOut", "OutboundIn", "OutboundOut", "channelActive", "channelInactive",
         "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
@@ -13,13 +13,13 @@ enum DeadCode {
         "unownedExecutor", "userInboundEventTriggered", "validate",
     ]
 
-    /// What other packages import; its public declarations are used there.
+    /// The modules that other packages import. Their public declarations count as used.
     static let exported: Set<String> = ["BylineClient", "Redux"]
 
     /// A name, and where it is declared.
     typealias Found = (name: String, file: SourceFile, line: Int)
 
-    /// Everything in the sources that seems dead, those that are allowed to among them.
+    /// Returns every declaration in the sources that appears unused, including the exceptions.
     static func names(in files: [SourceFile]) -> [Found] {
         let files = files.filter(\.isSwift)
         let product = Uses(in: files.filter { !isTool($0) })
@@ -40,7 +40,7 @@ enum DeadCode {
         }
     }
 
-    /// What the names in some files are used for.
+    /// The uses of names in a set of files.
     private struct Uses {
         private var made: Set<String> = []
         private var named: Set<String> = []
@@ -57,13 +57,13 @@ enum DeadCode {
         }
     }
 
-    /// Tools for tests, and the tests.
+    /// Whether the file belongs to the tests or the simulator.
     private static func isTool(_ file: SourceFile) -> Bool {
         file.isTest || file.target == "Simulator" || file.target == "simulate"
     }
 
-    /// Whether something else than a name in our code leads there: another package, the linker, a
-    /// superclass, or a raw value.
+    /// Whether the declaration is reached without its name appearing in our code: from another
+    /// package, the linker, a superclass or a raw value.
     private static func isReached(
         _ file: SourceFile, _ line: Int, _ role: Mentions.Role, owner: Int
     ) -> Bool {
@@ -77,11 +77,11 @@ enum DeadCode {
 }
 
 extension Rule {
-    static let deadCode = Rule("what is declared is used") { files in
+    static let deadCode = Rule("every declaration is used") { files in
         DeadCode.names(in: files).filter { !DeadCode.expectedByLibraries.contains($0.name) }.map {
             $0.file.finding(
                 $0.line, "nothing uses `\($0.name)`",
-                instead: "delete it with its tests, or make it `package` if it is a tool for tests")
+                instead: "delete it with its tests, or make it `package` if only tests need it")
         }
     }
 }

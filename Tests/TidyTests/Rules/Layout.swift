@@ -1,12 +1,12 @@
 import Foundation
 
-/// What may stand at the top level, dotfiles aside. SwiftPM writes Package.resolved itself.
+/// The entries allowed at the top level, apart from dotfiles. SwiftPM writes Package.resolved.
 enum Layout {
     static let topLevel: Set<String> = [
         "Package.swift", "Package.resolved", "Sources", "Tests", "README.md", "scripts", "LICENSE",
     ]
 
-    /// Names that have no place at the top level.
+    /// Returns the names that are not allowed at the top level.
     static func strangers(among names: [String]) -> [String] {
         names.filter { !topLevel.contains($0) }
     }
@@ -15,24 +15,24 @@ enum Layout {
 extension Rule {
     static let machinePaths = machinePaths(of: [Repository.root.path, NSHomeDirectory()])
 
-    /// A check that no file names a directory of the machine at hand, or anybody's home.
+    /// Returns a rule that no file mentions one of `directories` or a home directory.
     static func machinePaths(of directories: [String]) -> Rule {
         let homes = ["/ho" + "me/", "/Us" + "ers/", "/ro" + "ot/"]
-        // A checkout in `/x` would forbid every word that starts so.
+        // A checkout in `/x` would otherwise forbid every path with that prefix.
         let here = directories.filter { $0.split(separator: "/").count > 1 }
-        return Rule("no file names a path of one machine", in: { $0.path != "LICENSE" }) {
+        return Rule("no file contains a machine-specific path", in: { $0.path != "LICENSE" }) {
             file, index in
             let line = file.lines[index]
             let named = homes.first { line.contains($0) } ?? here.first { names($0, in: line) }
             return named.map { path in
                 file.finding(
-                    index, "`\(path)` is on one machine only",
-                    instead: "find it from the script's or source file's own place")
+                    index, "`\(path)` is specific to one machine",
+                    instead: "derive it from the location of the script or source file")
             }
         }
     }
 
-    /// Whether the line has the whole path: a checkout in `a/b` is not named by `a/b-lab`.
+    /// Whether the line contains the whole path: `a/b-lab` does not match `a/b`.
     private static func names(_ path: String, in line: Substring) -> Bool {
         line.contains(path)
             && line.ranges(of: path).contains { range in

@@ -10,7 +10,7 @@ extension Rule {
         ])
 
     static let randomness = Rule(
-        "the pure core and the simulator draw no randomness of their own",
+        "the pure core and the simulator use only seeded randomness",
         in: { $0.isSwift && $0.isDeterministic }
     ) { file, index in
         let line = file.code[index]
@@ -20,8 +20,8 @@ extension Rule {
         ]
         guard let word = words.first(where: line.has), !line.has("using:") else { return nil }
         return file.finding(
-            index, "`\(word)` draws from the system",
-            instead: "draw `using:` a generator that is seeded by an action")
+            index, "`\(word)` uses the system's randomness",
+            instead: "pass `using:` with a generator that an action seeds")
     }
 
     static let tasks = Rule(

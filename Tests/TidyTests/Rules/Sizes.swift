@@ -1,4 +1,4 @@
-/// The sizes up to which a reader keeps the overview.
+/// The size limits that keep code readable.
 enum Sizes {
     static let functionLines = 70
     static let fileLines = 400
@@ -12,7 +12,7 @@ extension Rule {
             guard count > Sizes.fileLines else { return nil }
             return file.finding(
                 Sizes.fileLines, "the file has \(count) lines, more than \(Sizes.fileLines)",
-                instead: "give each concept a file of its own")
+                instead: "split it into one file per concept")
         }
     }
 
@@ -21,10 +21,10 @@ extension Rule {
         guard count > Sizes.lineColumns else { return nil }
         return file.finding(
             index, "the line has \(count) columns, more than \(Sizes.lineColumns)",
-            instead: "break it (scripts/format)")
+            instead: "wrap it, or run scripts/format")
     }
 
-    static let functionLength = Rule("functions fit a screen") { files in
+    static let functionLength = Rule("functions fit on a screen") { files in
         files.filter { $0.isSwift && $0.isSource && $0.lines.count > Sizes.functionLines }
             .flatMap { file in
                 file.code.indices.compactMap { index in
@@ -35,7 +35,7 @@ extension Rule {
                     guard count > Sizes.functionLines else { return nil }
                     return file.finding(
                         index, "the function has \(count) lines, more than \(Sizes.functionLines)",
-                        instead: "split it into steps with names")
+                        instead: "split it into named steps")
                 }
             }
     }
@@ -43,8 +43,8 @@ extension Rule {
 
 /// Finds functions by counting braces: good enough for code that the formatter laid out.
 enum Functions {
-    /// The last line of the function, initialiser or computed property that starts on line `start`;
-    /// nil where none starts, or it has no body.
+    /// Returns the last line of the function, initializer or computed property that starts on line
+    /// `start`; nil if none starts there or it has no body.
     static func end(in code: [Substring], startingAt start: Int) -> Int? {
         let line = code[start]
         let isFunction = line.has("func") || line.has("deinit") || line.has("subscript")

@@ -1,16 +1,16 @@
 extension Rule {
-    /// Names that once were this project's own words, with what to say in the field's.
+    /// Nonstandard names, each with the term to use instead.
     static let terms = Rule(
-        "names are the field's terms", in: \.isSwift,
+        "names use standard terms", in: \.isSwift,
         words: [
-            "Exam": "call what looks at a run a checker",
-            "NoReply": "say what did not come, and why",
-            "Outlets": "call them sinks of events",
+            "Exam": "call a type that verifies a run a checker",
+            "NoReply": "name the missing response and its cause",
+            "Outlets": "call them event sinks",
             "OwnWords": "call them signed statements",
-            "PacketRoom": "say that bytes are left in a packet",
-            "Plain": "let the event bring its sentence",
-            "SuccessionCodec": "name what is encoded",
-            "Weather": "call it the network's faults",
+            "PacketRoom": "call it the remaining packet capacity",
+            "Plain": "put the message in the event's text",
+            "SuccessionCodec": "name the codec after the type that it encodes",
+            "Weather": "call it network faults",
             "town": "call it a newsroom or a network",
         ])
 }

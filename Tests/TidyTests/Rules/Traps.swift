@@ -1,6 +1,6 @@
 extension Rule {
     static let traps = Rule(
-        "nothing in the sources traps, or runs outside of the structure",
+        "the sources do not trap or bypass structured concurrency",
         in: { $0.isSwift && $0.isSource },
         words: [
             "try!": "throw, or handle the error",
@@ -13,7 +13,7 @@ extension Rule {
         ])
 
     static let leftovers = Rule(
-        "no left-over markers",
+        "no leftover markers",
         in: { $0.isSwift || $0.path.hasPrefix("scripts/") || $0.path.hasSuffix(".proto") }
     ) { file, index in
         let markers = ["TO" + "DO", "FIX" + "ME", "XX" + "X", "HA" + "CK"]
@@ -26,9 +26,9 @@ extension Rule {
         "tests don't sleep",
         in: { $0.isSwift && $0.isTest && !$0.path.hasSuffix("/Eventually.swift") },
         words: [
-            "Task.sleep": "inject the time, or wait with `eventually` for what must come to hold",
-            "Thread.sleep": "inject the time, or wait with `eventually` for what must come to hold",
-            "usleep": "inject the time, or wait with `eventually` for what must come to hold",
-            "sleep(": "inject the time, or wait with `eventually` for what must come to hold",
+            "Task.sleep": "inject the time, or wait for a condition with `eventually`",
+            "Thread.sleep": "inject the time, or wait for a condition with `eventually`",
+            "usleep": "inject the time, or wait for a condition with `eventually`",
+            "sleep(": "inject the time, or wait for a condition with `eventually`",
         ])
 }

@@ -1,10 +1,10 @@
 import Foundation
 
 extension Rule {
-    /// A textual heuristic: it knows a dictionary or set by its `.keys` and `.values`, by a
-    /// destructured pair, or by a name that is declared as one and as nothing else.
+    /// A textual heuristic. It recognizes a dictionary or set by `.keys` or `.values`, by a
+    /// destructured pair, or by a name that is only ever declared as one.
     static let unorderedIteration = Rule(
-        "no walk over an unordered collection in the pure core or the simulator reaches an output"
+        "the pure core and the simulator do not depend on the order of a dictionary or set"
     ) { files in
         let concerned = files.filter { $0.isSwift && $0.isDeterministic }
         let everywhere = Declarations(in: concerned)
@@ -14,14 +14,14 @@ extension Rule {
                 guard !file.isOrderFree(index), let walked = walks.walk(in: file.code, at: index)
                 else { return nil }
                 return file.finding(
-                    index, "\(walked) is walked in an order that differs from run to run",
+                    index, "\(walked) is iterated in an order that differs between runs",
                     instead: "sort it first, or end the line with `// order-free: reason`")
             }
         }
     }
 }
 
-/// The names that some files declare, as dictionaries or sets and as anything else.
+/// The names declared in a set of files, divided into dictionaries or sets and all others.
 private struct Declarations {
     private(set) var unordered: Set<String> = []
     private(set) var others: Set<String> = []
@@ -33,7 +33,7 @@ private struct Declarations {
         }
     }
 
-    /// Whether `name` is a dictionary or set; nil where that is not known, or differs.
+    /// Whether `name` is a dictionary or set; nil if it is unknown or ambiguous.
     func isUnordered(_ name: String) -> Bool? {
         let answers = [unordered.contains(name), others.contains(name)]
         return answers[0] == answers[1] ? nil : answers[0]
@@ -54,7 +54,7 @@ private struct Declarations {
         if type.hasPrefix("Set<") || type.hasPrefix("Dictionary<") || type.hasPrefix("Set(") {
             return true
         }
-        // Of tuples there are only lists.
+        // A collection of tuples is always an array.
         guard type.hasPrefix("["), !type.hasPrefix("[("),
             let end = type.firstIndex(where: { $0 == "]" || $0 == "=" })
         else {
@@ -64,12 +64,12 @@ private struct Declarations {
     }
 }
 
-/// What a line of a file walks.
+/// Finds iteration over unordered collections.
 private struct Walks {
     let here: Declarations
     let everywhere: Declarations
 
-    /// The unordered collection that the statement at `index` walks, if it does.
+    /// Returns the unordered collection that the statement at `index` iterates over, if any.
     func walk(in code: [Substring], at index: Int) -> String? {
         let line = code[index]
         let calls = [
@@ -97,19 +97,19 @@ private struct Walks {
         let last = source.split(separator: ".").last.map(String.init) ?? ""
         let isKnown = here.isUnordered(last) ?? everywhere.isUnordered(last)
         if isKnown == true { return "`\(source)`" }
-        // A call may give pairs in an order of its own; a bare name gives a dictionary's.
+        // A call may return ordered pairs, but a bare name that yields pairs is a dictionary.
         let isBare = source.allSatisfy { $0.isNamePart || $0 == "." }
         return isKnown == nil && pattern.contains("(") && !pattern.has("case") && isBare
             ? "`\(source)`" : nil
     }
 
-    /// Whether the order is gone again before the statement ends.
+    /// Whether the statement's result is independent of the order.
     private func settles(_ statement: String) -> Bool {
         [".sorted", ".min(", ".max(", ".count", ".contains", ".isEmpty", ".allSatisfy", "Set("]
             .contains { statement.contains($0) }
     }
 
-    /// The line with those that go on with it: a chain's links, and a closure's few lines.
+    /// Returns the line and its continuation: chained calls and the first lines of a closure.
     private func statement(in code: [Substring], from index: Int) -> String {
         var text = String(code[index])
         for line in code[(index + 1)...].prefix(6) {

@@ -36,7 +36,9 @@ public struct DevToolsExport: Encodable {
 
     /// Creates an export that starts with the initial state.
     ///
-    /// - Parameter milliseconds: the time that DevTools shows, since 1970.
+    /// - Parameters:
+    ///   - state: the initial state.
+    ///   - milliseconds: the time that DevTools shows, since 1970.
     public init(_ state: Any, at milliseconds: Int64) {
         self.init(encoding: Inspected(value: state), at: milliseconds)
     }

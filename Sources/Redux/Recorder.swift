@@ -70,7 +70,10 @@ public struct RecordedRun<Action: Codable & Sendable, Given: Codable & Sendable>
 
     /// Reads the lines of a recording.
     ///
-    /// - Parameter decode: decodes one stored line.
+    /// - Parameters:
+    ///   - lines: the stored lines, in order.
+    ///   - format: the format and version that the recording must have.
+    ///   - decode: decodes one stored line.
     /// - Throws: `RecordError` if the recording is damaged or has another format or version.
     public init<Line>(
         _ lines: some Sequence<Line>, in format: RecordFormat,

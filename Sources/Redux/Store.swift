@@ -25,7 +25,10 @@ public final class Store<R: Reducer> {
 
     /// Creates a store with an initial state.
     ///
-    /// - Parameter middleware: the middleware, in the order in which it receives each action.
+    /// - Parameters:
+    ///   - state: the initial state.
+    ///   - reducer: applies each action to the state.
+    ///   - middleware: the middleware, in the order in which it receives each action.
     public init(
         _ state: R.State, reducer: R,
         middleware: [Middleware<R.State, R.Action, R.Effect>] = []
@@ -49,8 +52,10 @@ public final class Store<R: Reducer> {
 
     /// Dispatches `action`, and then all actions that were queued in the meantime.
     ///
-    /// - Parameter carryOut: called once per action, with the action and its effects in order. It
-    ///   must perform the effects before it returns.
+    /// - Parameters:
+    ///   - action: the action to reduce.
+    ///   - carryOut: called once per action, with the action and its effects in order. It
+    ///     must perform the effects before it returns.
     /// - Precondition: not called from a reducer, a middleware, `carryOut` or a subscriber.
     public func dispatch(
         _ action: R.Action, carryOut: (_ action: R.Action, _ effects: [R.Effect]) -> Void

@@ -1,4 +1,4 @@
-/// The result of checking a fencing token. Only ``current`` permits a save.
+/// The result of checking a fencing token. Only `current` permits a save.
 public typealias CheckOutcome = OpenEnum<CheckAnswer>
 
 extension CheckOutcome {

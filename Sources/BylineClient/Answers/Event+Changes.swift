@@ -4,6 +4,8 @@ extension Event {
     /// Returns the event for a change of an article's lock.
     ///
     /// - Parameters:
+    ///   - name: the kind of change.
+    ///   - article: the article whose lock changed.
     ///   - desk: the desk of the claim that changed.
     ///   - lock: the current lock, or the pending claim.
     ///   - by: the member who withdrew a claim.

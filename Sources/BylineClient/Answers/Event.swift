@@ -81,7 +81,7 @@ public struct Event: Codable, Hashable, Sendable {
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.
     ///
-    /// - Parameter fill: sets the other fields. The desk defaults to the lock's desk.
+    /// `fill` sets the other fields. The desk defaults to the lock's desk.
     public init(
         _ name: EventName, _ text: String, of article: String? = nil,
         fill: (inout Event) -> Void = { _ in }

@@ -48,7 +48,7 @@ public struct MissingAcks: Codable, Hashable, Sendable {
 }
 
 /// The lock on an article, or a pending claim of it. A free article has no lock. One article can
-/// have both a lock and claims in the state ``LockState/pending``.
+/// have both a lock and claims in the state `pending`.
 public struct Lock: Codable, Hashable, Sendable {
     /// The article's id: 1 to 256 bytes of UTF-8.
     public let article: String

@@ -131,7 +131,7 @@ extension DaemonClient {
     /// Checks whether the article may be saved under the request's token or claim or, if it has
     /// neither, under the local member's current token (`POST /v1/locks/{article}/check`).
     ///
-    /// Only the outcome ``CheckOutcome/current`` permits a save. Other outcomes are returned, not
+    /// Only the outcome `current` permits a save. Other outcomes are returned, not
     /// thrown.
     public func check(
         _ article: String, _ request: LockRequest = LockRequest()

@@ -40,10 +40,12 @@ extension DaemonClient {
     /// connection stays open while its events are read. The session's claims are released 10
     /// seconds after its last connection closes.
     ///
-    /// The first event is ``EventName/session``. Later events report articles that the session lost
+    /// The first event is `session`. Later events report articles that the session lost
     /// or that moved.
     ///
-    /// - Parameter agent: the name of the agent that uses the session; nil for a person.
+    /// - Parameters:
+    ///   - id: the session to join or return to; nil for a new session.
+    ///   - agent: the name of the agent that uses the session; nil for a person.
     public func session(
         _ id: String? = nil, agent: String? = nil
     ) async throws(ClientError) -> EventStream<Event> {

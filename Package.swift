@@ -130,13 +130,28 @@ let package = Package(
             name: "Folders", dependencies: ["BylineClient", "PrivateFiles", crypto],
             swiftSettings: strict),
         .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
+        .target(
+            name: "Node",
+            dependencies: nio + [
+                "BylineClient", "Discovery", "Newsroom", "Redux", "Replication", "Storage",
+                "Transport", "Wire", logging, crypto,
+            ],
+            swiftSettings: strict),
+        .target(
+            name: "NewsroomAPI",
+            dependencies: [
+                "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
+                "Replication", "Storage", "Transport", "Wire", logging,
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+            ],
+            swiftSettings: strict),
         .executableTarget(
             name: "bylined",
             dependencies: nio + [
                 "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
-                "Notifications",
-                "Redux", "Replication", "StandardStreams", "Storage", "Transport", "Wire",
-                argumentParser, logging,
+                "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
+                "Storage", "Transport", "Wire", argumentParser, logging,
                 .product(name: "TOMLKit", package: "TOMLKit"),
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -227,7 +242,8 @@ let package = Package(
         .testTarget(
             name: "BylinedTests",
             dependencies: [
-                "BylineClient", "LocalAPI", "Newsroom", "Replication", "Simulator", "bylined",
+                "BylineClient", "LocalAPI", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
+                "bylined",
             ],
             swiftSettings: tests),
         .testTarget(

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Discovery
 internal import Foundation
 internal import Hooks
 internal import LocalAPI
@@ -6,6 +7,8 @@ internal import Logging
 internal import NIOCore
 internal import NIOPosix
 internal import Newsroom
+internal import NewsroomAPI
+internal import Node
 internal import Notifications
 internal import ServiceLifecycle
 internal import Storage
@@ -43,11 +46,14 @@ struct Daemon {
         if case .failure(let error) = history { logger.error("\(error)") }
         let journal = try? history.get()
         let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
+        let surveyor = NetworkSurveyor(
+            interfaces: options.network.interfaces, usesMDNS: options.network.discovery != .off,
+            logger: logger)
         let node = NodeActor(
             boot: boot, signer: Signer(identity: home.identity, newsroom: home.newsroom),
             keyMaker: KeyMaker(identity: home.identity, newsroom: home.newsroom),
             records: repository, journal: journal, eventLoop: eventLoop, logger: logger,
-            recorder: recorder, surveyor: NetworkSurveyor(options: options.network, logger: logger))
+            recorder: recorder, surveyor: surveyor)
         try await serve(node, home: home, boot: boot, history: history)
         try await linkLoops.shutdownGracefully()
         try repository.close()
@@ -71,17 +77,8 @@ struct Daemon {
         let sinks = EventSinks(
             hooks: HookRunner(of: location, logger: logger),
             notifier: notifier, logger: logger)
-        let budget = EventRateLimiter()
-        let recent = RecentEvents()
-        await node.start(boot, over: transport) { announcement, state in
-            guard budget.admits(announcement, in: state),
-                let event = Views(state: state).event(announcement)
-            else { return }
-            hub.publish(event)
-            guard event.name != .refreshed else { return }
-            recent.note(event, in: state)
-            sinks.enqueue(event, on: node.eventLoop)
-        }
+        let events = EventPublisher(hub: hub, sinks: sinks, eventLoop: node.eventLoop)
+        await node.start(boot, over: transport) { events.publish($0, in: $1) }
         await node.releaseInvalidIDs(in: boot)
         let finder = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
@@ -91,9 +88,8 @@ struct Daemon {
             allowing: options.allowedOrigins, home: location.state)
         let (listening, settle) = AsyncStream<Void>.makeStream()
         let newsroom = LocalNewsroom(
-            node: node, identity: home.identity, hub: hub, recent: recent, board: board,
-            history: history, sinks: sinks, folders: FolderRegistry(home: location),
-            discovery: { finder.backend })
+            node: node, identity: home.identity, events: events, board: board, history: history,
+            home: location, discovery: { finder.backend })
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
@@ -112,7 +108,7 @@ struct Daemon {
             ])
         // Services stop in reverse order: first the API, then the node, which sends its goodbye,
         // and last discovery, which may block on avahi-daemon.
-        let refresher = Refresher(newsroom: newsroom, budget: budget)
+        let refresher = Refresher(newsroom: newsroom)
         let buttons = notifier.map { ButtonService(notifier: $0, socket: location.socket) }
         var services = ServiceGroupConfiguration(
             services: [

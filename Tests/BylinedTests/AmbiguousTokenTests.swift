@@ -3,8 +3,8 @@ import Newsroom
 import Replication
 import Testing
 
+@testable import NewsroomAPI
 @testable import Simulator
-@testable import bylined
 
 @Suite struct AmbiguousTokenTests {
     @Test func `a token of two claims is a bad request that names both holders`() throws {

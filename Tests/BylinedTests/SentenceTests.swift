@@ -5,8 +5,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomAPI
 @testable import Simulator
-@testable import bylined
 
 /// What the daemon says of all that can happen, and of all that can become of a command.
 @Suite struct SentenceTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import bylined
+@testable import NewsroomAPI
 
 @Suite struct SimilarIDsTests {
     @Test(arguments: [

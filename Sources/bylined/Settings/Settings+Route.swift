@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import LocalAPI
+internal import NewsroomAPI
 
 extension Settings {
     /// `GET /v1/settings`: the current settings, and which of them a restart would change.

@@ -26,10 +26,18 @@ enum Arrows {
         "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
         "simulate": ["Newsroom", "Simulator", "StandardStreams"],
+        "Node": [
+            "BylineClient", "Discovery", "Newsroom", "Redux", "Replication", "Storage", "Transport",
+            "Wire",
+        ],
+        "NewsroomAPI": [
+            "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
+            "Replication", "Storage", "Transport", "Wire",
+        ],
         "bylined": [
             "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
-            "Notifications", "Redux", "Replication", "StandardStreams", "Storage", "Transport",
-            "Wire",
+            "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
+            "Storage", "Transport", "Wire",
         ],
         "byline": ["BylineClient", "Folders", "StandardStreams", "Vocabulary"],
     ]

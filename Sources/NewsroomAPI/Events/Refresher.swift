@@ -1,0 +1,157 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+public import ServiceLifecycle
+
+/// Publishes changes that have no event of their own: who has seen a claim, who is active, and the
+/// daemon's warnings. A page that follows the events therefore never needs to poll.
+public struct Refresher: Service {
+    private let newsroom: LocalNewsroom
+
+    /// Creates a refresher for the subscribers of `newsroom`.
+    public init(newsroom: LocalNewsroom) { self.newsroom = newsroom }
+
+    private var node: NodeActor { newsroom.node }
+    private var hub: EventHub { newsroom.hub }
+    private var rateLimiter: EventRateLimiter { newsroom.events.rateLimiter }
+
+    /// The state that is visible to people.
+    private struct VisibleState {
+        var locks: [ArticleID: VisibleLock] = [:]
+        var members: [String: BylineClient.Presence] = [:]
+        var daemon: DaemonSummary?
+        /// The number of subscriptions so far. A new subscriber may have received a slightly
+        /// outdated daemon summary.
+        var subscriptionCount: UInt64 = 0
+
+        func changes(since last: VisibleState) -> VisibleChanges {
+            let others = members.values.filter { !$0.looks(like: last.members[$0.member]) }
+            // A lock shows its holder's names and activity.
+            let ids = Set(others.compactMap { Bytes32(hex: $0.member).map { MemberID($0) } })
+            let changed = locks.filter { $1 != last.locks[$0] || $1.shows(anyOf: ids) }
+            let isSame = daemon == last.daemon && subscriptionCount == last.subscriptionCount
+            return VisibleChanges(
+                articles: Set(changed.keys), members: Set(others.map(\.member)),
+                daemon: isSame ? nil : daemon)
+        }
+    }
+
+    /// The parts of an article's claims that can change without an event. An idle daemon repeatedly
+    /// builds one for every article, so it contains no strings.
+    private struct VisibleLock: Equatable {
+        private let claim: StampID?
+        private let isEstablished: Bool?
+        private let isUnverified: Bool
+        /// An earlier holder's save may be recorded late.
+        private let saved: WallTime?
+        private let handover: Handover?
+        private let seenBy: SeenBy?
+        private let pending: [PendingView]
+
+        init?(_ article: ArticleID, _ contest: Contest, in state: NewsroomState) {
+            let lock = contest.lock
+            guard lock != nil || !contest.pending.isEmpty else { return nil }
+            (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
+            isUnverified = lock.flatMap { state.unverifiedReason(about: $0.claim) } != nil
+            saved = state.lastRevision(of: article)?.at
+            handover = lock.flatMap { state.handover(before: $0.claim) }
+            let own = claim?.member == state.member ? state.lock(of: article) : nil
+            seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
+            }
+            pending = contest.pending.isEmpty ? [] : state.pending(of: article)
+        }
+
+        func shows(anyOf members: Set<MemberID>) -> Bool {
+            claim.map { members.contains($0.member) } == true
+                || !pending.isEmpty && !members.isEmpty
+        }
+    }
+
+    /// The differences between two visible states.
+    private struct VisibleChanges {
+        let articles: Set<ArticleID>
+        let members: Set<String>
+        let daemon: DaemonSummary?
+    }
+
+    /// Run it on the node's event loop, so that an idle daemon wakes no other thread.
+    public func run() async throws {
+        try? await cancelWhenGracefulShutdown { try await refresh() }
+    }
+
+    private func refresh() async throws {
+        // The first subscriber gets a full refresh, because its snapshot may be one interval old.
+        var last = VisibleState()
+        while true {
+            try await Task.sleep(for: NewsroomAPILimits.refresh)
+            if rateLimiter.endsGap(at: await node.read { $0.now.monotonic }) { hub.resetStreams() }
+            guard hub.count > 0 else {
+                last = VisibleState()
+                continue
+            }
+            // Work on a copy: scanning a thousand locks would block the node's loop.
+            let state = await node.read { $0 }
+            let (look, news) = await runOffLoop {
+                [last] () async -> (VisibleState, VisibleChanges) in
+                let look = await self.visibleState(at: state)
+                return (look, look.changes(since: last))
+            }
+            last = look
+            await publish(news)
+        }
+    }
+
+    private func visibleState(at state: NewsroomState) async -> VisibleState {
+        let views = Views(state: state)
+        var look = VisibleState()
+        look.subscriptionCount = hub.subscriptionCount
+        look.daemon = await newsroom.summary(of: state)
+        look.locks.reserveCapacity(state.lockTable.contests.count)
+        for (article, contest) in state.lockTable.contests {
+            look.locks[article] = VisibleLock(article, contest, in: state)
+        }
+        for id in state.roster.orderedIDs {
+            look.members["\(id)"] = state.presence(of: id, editing: []).map { views.presence($0) }
+        }
+        return look
+    }
+
+    /// Publishes the changes. It reads the state again on the node's loop, so the published values
+    /// are never older than earlier events.
+    private func publish(_ news: VisibleChanges) async {
+        let (articles, members, daemon) = (news.articles, news.members, news.daemon)
+        guard !articles.isEmpty || !members.isEmpty || daemon != nil else { return }
+        await node.read { [hub] state in
+            let views = Views(state: state)
+            let text = "\(articles.count) locks and \(members.count) members have changed"
+            hub.publish(
+                Event(.refreshed, text) {
+                    $0.locks = articles.sorted().flatMap { views.locks(of: $0) }
+                    $0.presence = state.roster.orderedIDs.filter { members.contains("\($0)") }
+                        .compactMap { state.presence(of: $0) }.map { views.presence($0) }
+                    $0.daemon = daemon
+                })
+        }
+    }
+}
+
+extension BylineClient.Presence {
+    /// Returns whether the two look the same to people.
+    fileprivate func looks(like last: BylineClient.Presence?) -> Bool {
+        guard let last else { return false }
+        return state == last.state && activity == last.activity && viewing == last.viewing
+            && editor == last.editor && device == last.device && role == last.role
+            && isOwn == last.isOwn && away?.note == last.away?.note && folders == last.folders
+            && lastActive.isNear(last.lastActive)
+    }
+}
+
+extension Timestamp? {
+    /// Returns whether two times look the same to people. They are accurate only to the minute.
+    fileprivate func isNear(_ other: Timestamp?) -> Bool {
+        guard let self, let other else { return (self == nil) == (other == nil) }
+        return abs(self.milliseconds - other.milliseconds) < 120_000
+    }
+}

@@ -1,0 +1,38 @@
+internal import Newsroom
+
+/// The defaults of the API's requests, and the size and rate limits of its responses and events.
+enum NewsroomAPILimits {
+    /// The maximum number of tenures in one response: several screens, or about 0.5 MB of JSON.
+    static let tenures = 1_000
+    /// The polling interval for state that changes without an event, short enough for people.
+    static let refresh = Duration.seconds(3)
+    /// The number of file alerts that `byline folder list` and the board show.
+    static let fileAlerts = 20
+    /// The maximum size of an alert's text, enough for a sentence with three article ids.
+    static let fileAlertBytes = 2_048
+    /// The maximum number of one member's claim and release events that subscribers receive in each
+    /// `eventPeriod`. It is enough for a program that claims a whole edition at once.
+    static let eventsPerMember = 256
+    /// The window of the `eventsPerMember` rate limit.
+    static let eventPeriod = Span.seconds(10)
+    /// Subscribers get a new snapshot once no event has been dropped for this long.
+    static let resyncQuietPeriod = Span.seconds(2)
+    /// If events keep being dropped, subscribers get a new snapshot after this long.
+    static let resyncDeadline = Span.seconds(30)
+    /// How long events are batched for the log, hooks and the desktop. The delay is not noticeable.
+    static let sinkPause = Duration.milliseconds(100)
+    /// The maximum number of events queued for these sinks, for example while the home's file
+    /// system hangs. Further events are dropped.
+    static let sinkEvents = 10_000
+    /// The maximum number of members listed in a message.
+    static let namedMembers = 5
+    /// The default time for a holder to answer an ask: enough to read it, and short enough to wait
+    /// for.
+    static let askSeconds = 120.0
+    /// The maximum timeout of a wait: a year and a day, longer than anyone waits.
+    static let waitSeconds = 366 * 86_400
+    /// The default lifetime of an invite, long enough for a colleague's next day at the office.
+    static let inviteSeconds: UInt64 = 7 * 86_400
+    /// The maximum lifetime of an invite.
+    static let inviteSecondsMax: Int64 = 365 * 86_400
+}

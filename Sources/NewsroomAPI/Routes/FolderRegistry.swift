@@ -1,0 +1,56 @@
+internal import BylineClient
+internal import Glibc
+internal import Newsroom
+internal import Synchronization
+
+/// The folder watcher's reports. The daemon itself never opens an editor's files.
+final class FolderRegistry: Sendable {
+    private struct Contents {
+        var session: SessionID?
+        var folders: [FolderReport] = []
+        var alerts: [Event] = []
+        var version = 0
+    }
+
+    private let home: HomeLocation
+    private let contents = Mutex(Contents())
+
+    init(home: HomeLocation) { self.home = home }
+
+    func replace(with folders: [FolderReport], from session: SessionID) {
+        contents.withLock {
+            ($0.session, $0.folders, $0.version) = (session, folders, $0.version + 1)
+        }
+    }
+
+    func add(_ alert: Event) {
+        contents.withLock {
+            $0.alerts = ($0.alerts + [alert]).suffix(NewsroomAPILimits.fileAlerts)
+            $0.version += 1
+        }
+    }
+
+    func list(in state: NewsroomState) -> FolderList {
+        FolderList(folders: folders(in: state) ?? [], alerts: contents.withLock { $0.alerts })
+    }
+
+    func version(in state: NewsroomState) -> Int? {
+        folders(in: state).map { _ in contents.withLock { $0.version } }
+    }
+
+    func warnings(in state: NewsroomState) -> [String] {
+        if let folders = folders(in: state) { return folders.flatMap(\.warnings) }
+        guard access(home.folderSettings, F_OK) == 0 else { return [] }
+        return [
+            "the folder watcher is not running, so opening a document does not claim it; start it "
+                + "with `\(home.watcherCommand)`"
+        ]
+    }
+
+    /// Returns nil if no watcher is running.
+    private func folders(in state: NewsroomState) -> [FolderReport]? {
+        contents.withLock { contents in
+            contents.session.flatMap { state.workplace.sessions[$0] }.map { _ in contents.folders }
+        }
+    }
+}

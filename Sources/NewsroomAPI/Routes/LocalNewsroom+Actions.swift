@@ -1,0 +1,72 @@
+internal import BylineClient
+internal import Foundation
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+
+extension LocalNewsroom {
+    /// The routes for actions that applications broadcast to each other.
+    var actionRoutes: [Route] {
+        [
+            Route(.get, "/v1/actions") { call in
+                let filter = EventFilter(type: try call.actionType())
+                return await node.read { Views(state: $0).emitted(filter) }
+            },
+            Route(.post, "/v1/actions") {
+                try await emit($0.decode(VerbatimActionRequest.self).request)
+            },
+        ]
+    }
+
+    private func emit(_ request: ActionRequest) async throws(APIError) -> EmittedID {
+        guard let type = try text("type", request.type, NewsroomLimits.actionTypeBytes) else {
+            throw .badRequest(
+                "the action's type is empty; specify a type, such as chat/said", field: "type")
+        }
+        guard !request.type.hasPrefix(EmittedAction.reservedPrefix) else {
+            throw .badRequest(
+                "types that begin with \(EmittedAction.reservedPrefix) are reserved for "
+                    + "Byline; begin the type with your application's name", field: "type")
+        }
+        guard let json = try? APICoding.encode(request.content) else {
+            throw .badRequest("the action has a number that JSON cannot represent; correct it")
+        }
+        guard json.count <= NewsroomLimits.actionPayloadBytes else {
+            throw .actionTooLarge(bytes: json.count, limit: NewsroomLimits.actionPayloadBytes)
+        }
+        let command = Command.emit(type, Array(json))
+        return try await ask(command) { reply, state in
+            Result { () throws(APIError) in
+                guard case .emitted(let id) = reply else {
+                    _ = try Views(state: state).answer(to: command, reply)
+                    throw .internal("the action was not emitted; check the log")
+                }
+                return EmittedID(id: "\(id)")
+            }
+        }.get()
+    }
+}
+
+extension Views {
+    /// Returns the application actions already delivered to subscribers, ordered by stamp.
+    func emitted(_ filter: EventFilter) -> [EmittedAction] {
+        state.deliveredActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
+            emitted($0, isPast: true)
+        }
+    }
+
+    /// Converts an action for the API. Returns nil if its type uses the reserved prefix.
+    ///
+    /// - Parameter isPast: Whether the action was delivered before. Actions that arrive before the
+    ///   daemon has synced are also marked as past, because they may be old.
+    func emitted(_ action: ApplicationAction, isPast: Bool = false) -> EmittedAction? {
+        let type = "\(action.type)"
+        guard !type.hasPrefix(EmittedAction.reservedPrefix) else { return nil }
+        let emission = Emission(
+            id: "\(action.id)", stamp: action.id.lamport.value, by: holder(action.id.member),
+            at: timestamp(state.localTime(action.emitted, of: action.id.member)),
+            window: isPast || !state.detector.isCaughtUp)
+        return EmittedAction(type, emission, saying: Data(action.payload))
+    }
+}

@@ -1,0 +1,134 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+
+extension LocalNewsroom {
+    func check(_ article: String, _ request: LockRequest) async throws(APIError) -> CheckAnswer {
+        let article = try id(article)
+        let claim = try claim(in: request)
+        let token = try token(in: request) ?? claim?.lamport
+        let revision = try revision(request.revision)
+        let result = await node.check(article, revision: revision) {
+            state -> Result<CheckAnswer, APIError> in
+            let views = Views(state: state)
+            let verdict: Result<Verdict, APIError> =
+                if claim == nil, let token {
+                    views.verdict(on: article, token: token, revision: revision)
+                } else {
+                    .success(state.check(article, claim, revision: revision))
+                }
+            return verdict.map { verdict in
+                var answer = answer(verdict, token, revision, views)
+                answer.connectivity = views.connectivity
+                answer.lastContact = state.connectivity == .connected ? nil : views.lastContact
+                if answer.outcome == .current {
+                    answer.warning = views.warning(aboutCopy: revision, of: article)
+                }
+                return answer
+            }
+        }
+        return try result.get()
+    }
+
+    private func token(in request: LockRequest) throws(APIError) -> LamportStamp? {
+        guard let token = request.token else { return nil }
+        guard token <= LamportStamp.max.value else {
+            throw .badRequest(
+                "token \(token) is above the maximum of \(LamportStamp.max.value); use the token "
+                    + "from the answer to your claim",
+                field: "token")
+        }
+        return LamportStamp(clamping: token)
+    }
+
+    private func claim(in request: LockRequest) throws(APIError) -> StampID? {
+        guard let claim = try claimID(request.claim, field: "claim") else { return nil }
+        if let token = request.token, token != claim.lamport.value {
+            throw .badRequest(
+                "token \(token) does not belong to this claim, whose token is "
+                    + "\(claim.lamport.value); use the token and claim id from the same answer")
+        }
+        return claim
+    }
+
+    private func answer(
+        _ verdict: Verdict, _ shown: LamportStamp?, _ revision: Text?, _ views: Views
+    ) -> CheckAnswer {
+        func answer(
+            _ outcome: CheckOutcome, _ view: LockView, _ text: (Lock) -> String
+        ) -> CheckAnswer {
+            let lock = views.lock(view)
+            return CheckAnswer(outcome, text(lock), lock: lock)
+        }
+        switch verdict {
+        case .current(let view):
+            // Scripts read the token from the last word.
+            return answer(.current, view) {
+                (views.aloneNote.map { $0 + "; " } ?? "") + holding($0)
+            }
+        case .staleCopy(let view, _):
+            return answer(.staleCopy, view) { _ in
+                views.warning(aboutCopy: revision, of: view.claim.article) ?? ""
+            }
+        case .stale(let view): return answer(.stale, view) { stale(shown, $0) }
+        case .otherClaim(let view):
+            return answer(.stale, view) {
+                """
+                token \($0.token) belongs to a different claim on this machine, by \($0.holder); \
+                keep a separate copy of your text, and ask them before you save it
+                """
+            }
+        case .orphaned(let view):
+            return answer(.orphaned, view) {
+                "\($0.holder) is gone; claim \($0.article), or take it over, before you save it"
+            }
+        case .free:
+            return CheckAnswer(
+                .free, "nobody holds the article; claim it before you save it", lock: nil)
+        case .pending(let view):
+            let lock = views.lock(view)
+            return CheckAnswer(
+                .pending,
+                "the claim is waiting for \(Warnings.acks(lock.missing)); save once it is held",
+                lock: lock)
+        case .unverified(let view, let doubt):
+            return CheckAnswer(
+                .unverified, views.explanation(of: doubt, about: view?.claim, token: shown),
+                lock: view.map { views.lock($0) })
+        }
+    }
+
+    private func holding(_ lock: Lock) -> String {
+        let verb = lock.holder.isSelf ? "hold" : "holds"
+        return "\(lock.holder) \(verb) \(lock.article) under token \(lock.token)"
+    }
+
+    private func stale(_ shown: LamportStamp?, _ lock: Lock) -> String {
+        let shown = shown.map { "token \($0.value) is stale: " } ?? ""
+        let advice =
+            lock.holder.isSelf
+            ? "the article may have changed since; keep a copy of your text, and reload the article"
+            : "keep a separate copy of your text, and ask them before you save it"
+        return "\(shown)\(holding(lock)); \(advice)"
+    }
+}
+
+extension Views {
+    /// Checks a token that was given without its claim id.
+    func verdict(
+        on article: ArticleID, token: LamportStamp, revision: Text?
+    ) -> Result<Verdict, APIError> {
+        do throws(AmbiguousToken) {
+            return .success(try state.check(article, token: token, revision: revision))
+        } catch {
+            let holders = error.claims.map { "\(holder($0.member))" }
+            let problem =
+                "token \(token.value) belongs to \(holders.count) claims of \(article), by "
+                + "\(holders.joined(separator: " and ")); also give the claim id that came "
+                + "with the token (--claim, or the field `claim`)"
+            return .failure(.badRequest(problem, field: "claim"))
+        }
+    }
+}

@@ -1,0 +1,108 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+internal import Wire
+
+extension LocalNewsroom {
+    /// The routes that list, create and withdraw invites.
+    var inviteRoutes: [Route] {
+        [
+            Route(.get, "/v1/invites") { _ in await node.read { Views(state: $0).openInvites } },
+            Route(.post, "/v1/invites") { try await invite($0.decode(InviteRequest.self)) },
+            Route(.post, "/v1/invites/withdraw") { call in
+                try await withdraw(call.decode(WithdrawRequest.self))
+            },
+        ]
+    }
+
+    private func invite(_ request: InviteRequest) async throws(APIError) -> Invitation {
+        let expires = try expiry(in: request.expiresSeconds)
+        let uses = request.uses ?? 1
+        guard (1...NewsroomLimits.members).contains(uses) else {
+            throw .badRequest(
+                "an invite allows 1 to \(NewsroomLimits.members) uses, not \(uses)")
+        }
+        let name = request.role ?? Role.editor.rawValue
+        guard let role = Role(rawValue: name) else {
+            throw .badRequest("\"\(name.prefix(64))\" is not a role; use editor or admin")
+        }
+        let (newsroom, member) = await node.read { ($0.newsroom, $0.member) }
+        let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
+        let invite = code.invite(by: member, as: role, until: expires, uses: uses)
+        try await ask(.invite(invite)) { reply, state in
+            guard case .adopted = reply else {
+                return Result<Void, APIError>.failure(Self.failure(reply, state))
+            }
+            return .success(())
+        }.get()
+        return Invitation(code, until: expires)
+    }
+
+    /// Returns the expiry time of an invite that is valid for `seconds`, or for the default
+    /// lifetime if nil.
+    func expiry(in seconds: UInt64?) throws(APIError) -> WallTime {
+        let seconds = Int64(clamping: seconds ?? NewsroomAPILimits.inviteSeconds)
+        guard (1...NewsroomAPILimits.inviteSecondsMax).contains(seconds) else {
+            throw .badRequest(
+                "an invite can be valid for 1 second to 365 days, not \(seconds) seconds")
+        }
+        return WallTime(
+            millisecondsSinceEpoch: SystemTime.now.wall.millisecondsSinceEpoch + seconds * 1_000)
+    }
+
+    private func withdraw(_ request: WithdrawRequest) async throws(APIError) -> [OpenInvite] {
+        let word = request.invite.lowercased()
+        let named = await node.read { state in
+            Views(state: state).openInvites.map(\.invite).filter { $0.hasPrefix(word) }
+        }
+        guard !word.isEmpty, let id = named.first, named.count == 1, let digest = Bytes32(hex: id)
+        else {
+            let found = named.count > 1 ? "several open invites begin" : "no open invite begins"
+            throw APIError(
+                .noInvite,
+                "\(found) with \"\(word.prefix(64))\"; list them with `byline invites`")
+        }
+        return try await ask(.withdraw(FactID(digest))) { reply, state in
+            guard case .adopted = reply else {
+                return Result<[OpenInvite], APIError>.failure(Self.failure(reply, state))
+            }
+            return .success(Views(state: state).openInvites)
+        }.get()
+    }
+
+    private static func failure(_ reply: Reply, _ state: NewsroomState) -> APIError {
+        if case .full(let limit) = reply {
+            return .limit(
+                "you have reached the limit of \(limit) membership records per admin; ask "
+                    + "another admin to do this")
+        }
+        return .forbidden("only an admin can do that; \(Views(state: state).whomToAsk)")
+    }
+}
+
+extension Invitation {
+    init(_ code: JoinCode, until expires: WallTime) {
+        self.init(
+            code: code.text, expires: Timestamp(milliseconds: expires.millisecondsSinceEpoch))
+    }
+}
+
+extension Views {
+    /// The invites that can still be used, ordered by expiry time.
+    var openInvites: [OpenInvite] {
+        let open = state.roster.usesLeft.compactMap { id, usesLeft -> (Invite, Fact, Int)? in
+            guard let fact = state.facts.facts[id], case .invite(let invite) = fact.body,
+                invite.expires >= state.now.wall
+            else { return nil }
+            return (invite, fact, usesLeft)
+        }
+        return open.sorted { ($0.0.expires, $0.1.id) < ($1.0.expires, $1.1.id) }
+            .map { invite, fact, usesLeft in
+                OpenInvite(
+                    invite: fact.id.digest.hex, by: holder(fact.author), role: invite.role.rawValue,
+                    usesLeft: usesLeft, expires: timestamp(invite.expires))
+            }
+    }
+}

@@ -1,0 +1,133 @@
+internal import BylineClient
+internal import Foundation
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+
+/// Converts requests about an article into the core's commands.
+extension LocalNewsroom {
+    /// The routes for claiming, waiting, asking and checking a save.
+    var lockRoutes: [Route] {
+        [
+            Route(immediate: .claim) { article, request, respond in
+                perform(
+                    .claim(
+                        try id(article), try details(request), offline: request.offline == true),
+                    having: try revision(request.revision), respond)
+            },
+            Route(.take, take),
+            Route(immediate: .release) { article, request, respond in
+                perform(
+                    .release(
+                        try id(article), revision: try revision(request.revision),
+                        note: try note(request.note)), respond)
+            },
+            Route(.check, check),
+            Route(.wait, wait, streaming: keepWaiting),
+            Route(.unwait) { article, _ in try await perform(.unwait(try id(article))) },
+            Route(.give) { article, request in
+                guard let heir = request.to else {
+                    throw APIError.badRequest("`to` is missing; specify the recipient")
+                }
+                return try await perform(
+                    .give(
+                        try id(article), try await member(called: heir),
+                        note: try note(request.note)))
+            },
+            Route(.ask, ask), Route(.answer, answer),
+        ]
+    }
+
+    private func take(
+        _ article: String, _ request: LockRequest
+    ) async throws(APIError) -> LockAnswer {
+        var details = try details(request)
+        (details.desk, details.title) = (nil, nil)
+        details.reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
+        if let holder = request.from { details.from = try await member(called: holder) }
+        (details.skipsYield, details.takesBack) = (request.now, request.undo)
+        let isConfirmed = request.confirmed == true || request.undo == true
+        let insistence: TakeoverMode =
+            request.force == true ? .forced : isConfirmed ? .confirmed : .asking
+        return try await perform(
+            .take(try id(article), details, offline: request.offline == true, insistence),
+            having: try revision(request.revision))
+    }
+
+    private func ask(
+        for article: String, _ request: LockRequest
+    ) async throws(APIError) -> LockAnswer {
+        let question = AskParameters(
+            message: try text("message", request.message, NewsroomLimits.messageBytes),
+            within: try span(request.seconds ?? NewsroomAPILimits.askSeconds),
+            session: try sessionID(request.session))
+        return try await perform(.ask(try id(article), question))
+    }
+
+    private func answer(
+        _ article: String, _ request: LockRequest
+    ) async throws(APIError) -> LockAnswer {
+        let article = try id(article)
+        let word: Answer.AnswerKind?
+        switch request.answer {
+        case .give?: word = nil
+        case .decline?: word = .declined
+        case .later?:
+            guard let seconds = request.seconds else {
+                throw .badRequest("the answer \"later\" needs a delay; add `seconds`")
+            }
+            word = .later(try span(seconds))
+        default:
+            throw .badRequest(
+                "the answer must be give, decline or later, not "
+                    + "\"\((request.answer?.rawValue ?? "").prefix(64))\"")
+        }
+        let message = try text("message", request.message, NewsroomLimits.messageBytes)
+        var asker: MemberID?
+        if let name = request.to { asker = try await member(called: name) }
+        return try await perform(.answer(article, to: asker, word, message))
+    }
+
+    private func span(_ seconds: Double) throws(APIError) -> Span {
+        let most = NewsroomLimits.maximumAskTimeout.milliseconds / 1_000
+        guard let count = Int64(exactly: seconds), (1...most).contains(count) else {
+            throw .badRequest(
+                "the number of seconds must be a whole number from 1 to \(most), not "
+                    + "\(String(format: "%g", seconds))")
+        }
+        return .seconds(count)
+    }
+
+    /// Returns the one member that a name in a request refers to.
+    func member(called word: String) async throws(APIError) -> MemberID {
+        let word = word.normalFormC
+        return try await node.read { state throws(APIError) in
+            do throws(NameError) {
+                return try People(state.facts).member(called: word, by: state.member)
+            } catch {
+                throw .noMember(error)
+            }
+        }
+    }
+}
+
+extension APIError {
+    /// Returns the error for a name that matches no member, or several.
+    static func noMember(_ error: NameError) -> APIError {
+        let (cause, known): (String, [String])
+        switch error {
+        case .unknown(let word, let others):
+            (cause, known) = ("nobody here is called \"\(word)\"", others)
+        case .removed(let word, let others):
+            (cause, known) = ("\"\(word)\" was removed from this newsroom", others)
+        case .ambiguous(let word, let choices):
+            return .badRequest(
+                "\"\(word)\" matches more than one member; specify the device or key, one of "
+                    + choices.joined(separator: ", "))
+        }
+        let names = known.joined(separator: ", ")
+        let remedy = known.isEmpty ? "there is no other member yet" : "name \(names)"
+        return APIError(.noEditor, "\(cause); \(remedy)")
+    }
+}

@@ -1,0 +1,163 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+internal import Wire
+
+/// The routes for members and their roles. An irreversible change is made only after the caller
+/// confirms it.
+extension LocalNewsroom {
+    var memberRoutes: [Route] {
+        [
+            Route(.get, "/v1/members") { _ in await node.read { Views(state: $0).members } },
+            Route(.promote) { request in
+                let member = try await named(request)
+                return try await change(.promotion, of: member, request) { _ in .grant(member) }
+            },
+            Route(.remove) { request in
+                let member = try await named(request)
+                let reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
+                return try await change(.removal, of: member, request) { _ in
+                    .remove(member, reason: reason)
+                }
+            },
+            Route(.rekey, rekey),
+            Route(.recover, recover),
+            Route(.leave) { request in
+                let member = await node.read(\.member)
+                return try await change(.departure, of: member, request) { _ in .leave }
+            },
+            Route(.rename, rename),
+        ]
+    }
+
+    private func named(_ request: MemberRequest) async throws(APIError) -> MemberID {
+        guard let name = request.member, !name.isEmpty else {
+            throw .badRequest("`member` is missing; specify a member")
+        }
+        return try await member(called: name)
+    }
+
+    /// Replaces a member's key. The returned code identifies the rightful successor, because
+    /// someone else may have the old key.
+    private func rekey(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
+        let member = try await named(request)
+        let reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
+        let (newsroom, admin) = await node.read { ($0.newsroom, $0.member) }
+        let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
+        let expires = try expiry(in: nil)
+        let invite = code.invite(by: admin, until: expires)
+        let answer = try await change(.rekeying, of: member, request) { _ in
+            .rekey(member, invite, reason: reason)
+        }
+        guard answer.outcome == .done else { return answer }
+        return MemberAnswer(
+            answer.outcome, answer.text, member: answer.member,
+            invitation: Invitation(code, until: expires))
+    }
+
+    private func recover(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
+        let member =
+            request.member == nil ? await node.read(\.member) : try await named(request)
+        let code = request.code ?? ""
+        let answer = try await change(.recovery, of: member, request) { state throws(APIError) in
+            .adopt(try state.recovery(by: code, .grant(Grant(member: member))))
+        }
+        guard answer.outcome == .done else { return answer }
+        let voters = try await node.read { state throws(APIError) -> Fact? in
+            guard let voters = state.votersToRecover else { return nil }
+            return try state.recovery(by: code, .configuration(voters))
+        }
+        guard let voters else { return answer }
+        return try await perform(.adopt(voters), for: .recovery, of: member)
+    }
+
+    private func rename(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
+        let editor = try text("editor", request.editor, VocabularyLimits.nameBytes)
+        let device = try text("device", request.device, VocabularyLimits.nameBytes)
+        let (member, names) = await node.read { ($0.member, $0.roster.members[$0.member]?.names) }
+        guard editor != nil || device != nil else {
+            throw .badRequest("`editor` and `device` are missing; specify at least one new name")
+        }
+        guard let names else { throw await error(.notAMember, .renaming, of: member) }
+        let new = Names(
+            editor: editor ?? names.editor, device: device ?? names.device, isAgent: names.isAgent)
+        return try await perform(.rename(new), for: .renaming, of: member)
+    }
+
+    /// - Parameter command: Builds the command from the current state, or throws if it is not
+    ///   possible.
+    private func change(
+        _ change: RosterChange, of member: MemberID, _ request: MemberRequest,
+        command: @Sendable (NewsroomState) throws(APIError) -> Command
+    ) async throws(APIError) -> MemberAnswer {
+        let (command, question) = try await node.read {
+            state throws(APIError) -> (Command, MemberAnswer) in
+            let views = Views(state: state)
+            if let refusal = state.refusal(of: change, of: member) {
+                throw views.error(refusal, change, of: member)
+            }
+            let question = MemberAnswer(
+                .needsConfirmation, views.consequences(of: change, of: member),
+                member: views.holder(member))
+            return (try command(state), question)
+        }
+        guard request.confirmed == true else { return question }
+        return try await perform(command, for: change, of: member)
+    }
+
+    private func perform(
+        _ command: Command, for change: RosterChange, of member: MemberID
+    ) async throws(APIError) -> MemberAnswer {
+        try await ask(command) { reply, state in
+            Result { () throws(APIError) in
+                try Views(state: state).answer(to: change, of: member, reply)
+            }
+        }.get()
+    }
+
+    private func error(
+        _ refusal: RosterRefusal, _ change: RosterChange, of member: MemberID
+    ) async -> APIError {
+        await node.read { Views(state: $0).error(refusal, change, of: member) }
+    }
+}
+
+extension NewsroomState {
+    /// Returns a fact signed with the recovery code.
+    fileprivate func recovery(by code: String, _ body: FactBody) throws(APIError) -> Fact {
+        let fact: Fact
+        do throws(CodeError) {
+            fact = try Founding.recovery(
+                code: code, body, in: newsroom, lamport: clock.now.advanced())
+        } catch {
+            throw .badRequest("\(error)")
+        }
+        guard fact.author.key == roster.genesis?.recoveryKey else {
+            throw .forbidden(
+                "this recovery code belongs to another newsroom; use the code for "
+                    + "\(roster.genesis?.name.description ?? "this one")")
+        }
+        return fact
+    }
+}
+
+extension Views {
+    /// Converts the reply to a membership change into a response.
+    fileprivate func answer(
+        to change: RosterChange, of id: MemberID, _ reply: Reply
+    ) throws(APIError) -> MemberAnswer {
+        switch reply {
+        case .adopted: return MemberAnswer(.done, outcome(of: change, of: id), member: holder(id))
+        case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
+        case .full(let limit):
+            throw .limit(
+                "the newsroom has reached its limit of \(limit) membership records; create "
+                    + "a new newsroom")
+        default:
+            // The change was allowed when it was checked, but the state has changed since.
+            throw error(state.refusal(of: change, of: id) ?? .notAMember, change, of: id)
+        }
+    }
+}

@@ -1,0 +1,86 @@
+internal import BylineClient
+internal import Foundation
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+internal import Wire
+
+extension LocalNewsroom {
+    /// The routes for the editor's other devices and unseen notices.
+    var peopleRoutes: [Route] {
+        [
+            Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
+            Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
+            Route(.get, "/v1/notices") { _ in await node.read { Views(state: $0).unseen } },
+            Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
+        ]
+    }
+
+    private func linkDevice(_ request: DeviceRequest) async throws(APIError) -> [Device] {
+        let other = try await member(called: request.member)
+        let answer = try await ask(.vouch(other, isOwn: request.own != false)) { reply, state in
+            (reply, Views(state: state).devices)
+        }
+        switch answer.0 {
+        case .full(let limit):
+            throw .limit("an editor can link at most \(limit) other devices; unlink one first")
+        case .forbidden:
+            throw .forbidden(
+                "that device is this machine, or is not a member of the newsroom; GET "
+                    + "/v1/members lists the members")
+        default: return answer.1
+        }
+    }
+
+    // MARK: Notices
+
+    func markSeen(_ request: SeenRequest) async throws(APIError) -> SeenNotices {
+        let ids = try request.notices.map(noticeID)
+        let seen = try await ask(.see(ids)) { reply, _ -> [StampID] in
+            guard case .seen(let ids) = reply else { return [] }
+            return ids
+        }
+        return SeenNotices(seen: seen.map { "\($0)" })
+    }
+
+    func noticeID(_ text: String) throws(APIError) -> StampID {
+        guard let id = StampID(text) else {
+            throw .badRequest(
+                "\"\(text.prefix(64))\" is not a notice id; use an id from GET /v1/notices")
+        }
+        return id
+    }
+}
+
+extension Views {
+    /// The editor's other devices, whether linked by this member, by the other device, or by both.
+    var devices: [Device] {
+        state.roster.orderedIDs.compactMap { other in
+            guard other != state.member else { return nil }
+            let isVouched = state.workplace.ownDevices.contains(other)
+            let isOffered = state.linkedDevices(by: other).contains(state.member)
+            guard isVouched || isOffered else { return nil }
+            return Device(
+                holder: holder(other),
+                state: isVouched && isOffered ? .own : isVouched ? .waiting : .offered)
+        }
+    }
+
+    /// Returns whether this member and `other` have both confirmed that they are the same editor.
+    func isOwn(_ other: MemberID) -> Bool {
+        state.workplace.ownDevices.contains(other)
+            && state.linkedDevices(by: other).contains(state.member)
+    }
+}
+
+extension StampID {
+    /// Parses the `stamp-member` form of `description`. Returns nil for any other text.
+    init?(_ description: String) {
+        let parts = description.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.count == 2, parts[0].count <= 16, parts[0].allSatisfy(\.isNumber),
+            let lamport = UInt64(parts[0]), let key = Bytes32(hex: parts[1])
+        else { return nil }
+        self.init(lamport: LamportStamp(clamping: lamport), member: MemberID(key))
+    }
+}

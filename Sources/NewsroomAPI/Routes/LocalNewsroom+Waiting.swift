@@ -1,0 +1,123 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+
+extension LocalNewsroom {
+    /// Claims an article or joins its line, and responds immediately.
+    func wait(for article: String, _ request: LockRequest) async throws(APIError) -> LockAnswer {
+        let deadline = try request.seconds.map(waitTimeout).map(SystemTime.now.wall.deadline)
+        return try await perform(
+            try entry(article, request, in: try sessionID(request.session), until: deadline),
+            having: try revision(request.revision))
+    }
+
+    /// Claims an article or joins its line, and streams the progress. An invalid request fails
+    /// before the stream starts. The stream counts as a connection of the session, and the wait
+    /// ends with that session.
+    func keepWaiting(
+        for article: String, _ request: LockRequest
+    ) async throws(APIError) -> Feed {
+        let session = try sessionID(request.session) ?? .random
+        let entry = try entry(article, request, in: session)
+        let (article, copy) = (try id(article), try revision(request.revision))
+        let question = try request.question.map(noticeID)
+        let patience = try request.seconds.map(waitTimeout)
+        let isEntering = request.acksOnly != true
+        if isEntering { try await open(session, agent: request.agent) { _, _ in } }
+        let close = { @Sendable in if isEntering { self.close(session) } }
+        let acquisition = await node.read {
+            Acquisition(
+                of: article, entering: isEntering ? entry : nil, awaiting: question,
+                within: patience, in: $0)
+        }
+        let progress = WaitProgress(newsroom: self, entry: entry, copy: copy, request: acquisition)
+        do throws(APIError) {
+            try await progress.begin()
+            // A later error only ends the stream. The client gets the error when it retries.
+            return Feed(AsyncStream { try? await progress.next() }, onClose: close)
+        } catch {
+            close()
+            throw error
+        }
+    }
+
+    private func entry(
+        _ article: String, _ request: LockRequest, in session: SessionID?,
+        until deadline: WallTime? = nil
+    ) throws(APIError) -> Command {
+        var details = try details(request)
+        details.session = session
+        details.waitDeadline = deadline
+        return .wait(try id(article), details, isLasting: request.lasting == true)
+    }
+
+    private func waitTimeout(_ seconds: Double) throws(APIError) -> Span {
+        guard (0...Double(NewsroomAPILimits.waitSeconds)).contains(seconds) else {
+            throw .badRequest(
+                "the timeout must be 0 to \(NewsroomAPILimits.waitSeconds) seconds, not "
+                    + "\(seconds); omit it to wait indefinitely", field: "seconds")
+        }
+        return .milliseconds(Int64(seconds * 1_000))
+    }
+}
+
+/// Produces the successive responses to one streaming wait request.
+private actor WaitProgress {
+    private struct WaitUpdate: Equatable, Sendable {
+        let request: Acquisition
+        let step: Acquisition.Step
+        let answer: Result<LockAnswer, APIError>?
+    }
+
+    let newsroom: LocalNewsroom
+    /// The command that the responses refer to.
+    let entry: Command
+    let copy: Text?
+    private var request: Acquisition
+    private var first: LockAnswer?
+    private var isOver = false
+
+    init(newsroom: LocalNewsroom, entry: Command, copy: Text?, request: Acquisition) {
+        self.newsroom = newsroom
+        self.entry = entry
+        self.copy = copy
+        self.request = request
+    }
+
+    /// Requests the article and prepares the first response.
+    func begin() async throws(APIError) { first = try await next() }
+
+    /// Returns the next response, or nil after the last one or when the daemon stops.
+    func next() async throws(APIError) -> LockAnswer? {
+        if let answer = first.take() { return answer }
+        var reply: Reply?
+        while !isOver, let look = await nextUpdate(after: reply) {
+            request = look.request
+            if case .ask(let command) = look.step {
+                reply = try await newsroom.ask(command) { reply, _ in reply }
+                continue
+            }
+            var answer = try look.answer?.get()
+            if request.hasTimedOut { answer = answer?.afterTimeout }
+            if case .end = look.step { isOver = true } else { answer?.more = true }
+            return answer
+        }
+        return nil
+    }
+
+    private func nextUpdate(after reply: Reply?) async -> WaitUpdate? {
+        await newsroom.node.first { [request, entry, copy] state in
+            var request = request
+            guard let step = request.next(after: reply, in: state) else { return nil }
+            switch step {
+            case .ask: return WaitUpdate(request: request, step: step, answer: nil)
+            case .progress(let reply), .end(let reply):
+                let answer = Result { () throws(APIError) in
+                    try Views(state: state).answer(to: entry, reply, having: copy)
+                }
+                return WaitUpdate(request: request, step: step, answer: answer)
+            }
+        }
+    }
+}

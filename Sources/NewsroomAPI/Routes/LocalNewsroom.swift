@@ -1,0 +1,289 @@
+public import BylineClient
+internal import Foundation
+internal import Hooks
+public import LocalAPI
+internal import NIOCore
+internal import Newsroom
+public import Node
+internal import Replication
+public import Storage
+internal import Transport
+public import Wire
+
+/// Implements the local API: answers queries from the node's state and passes commands to the
+/// store. Each extension file has the routes for one subject.
+public struct LocalNewsroom: Sendable {
+    let node: NodeActor
+    let identity: Wire.Identity
+    let events: EventPublisher
+    let board: Board
+    /// The journal, or why it could not be opened.
+    let history: Result<Journal, StorageError>
+    let folders: FolderRegistry
+    /// Returns the name of the discovery backend.
+    let discovery: @Sendable () -> String
+
+    /// Creates the API of a running node.
+    ///
+    /// `history` is the journal, or why it could not be opened. `discovery` returns the name of the
+    /// discovery backend in use.
+    public init(
+        node: NodeActor, identity: Wire.Identity, events: EventPublisher, board: Board,
+        history: Result<Journal, StorageError>, home: HomeLocation,
+        discovery: @escaping @Sendable () -> String
+    ) {
+        self.node = node
+        self.identity = identity
+        self.events = events
+        self.board = board
+        self.history = history
+        folders = FolderRegistry(home: home)
+        self.discovery = discovery
+    }
+
+    var hub: EventHub { events.hub }
+    var sinks: EventSinks { events.sinks }
+
+    /// All routes except the board's own.
+    public var routes: [Route] {
+        readingRoutes + lockRoutes + sessionRoutes + actionRoutes + memberRoutes + peopleRoutes
+            + inviteRoutes + handoverRoutes + folderRoutes + [metricsRoute]
+    }
+
+    private var readingRoutes: [Route] {
+        [
+            Route(.get, "/v1/status") { _ in try await runOffLoop(status) },
+            Route(.get, "/v1/presence") { call in
+                let desk = try call.desk()
+                return await node.read { Views(state: $0).presence(desk: desk) }
+            },
+            Route(.get, "/v1/locks") { call in
+                let desk = try call.desk()
+                return await node.read { Views(state: $0).locks(desk: desk) }
+            },
+            Route(.get, "/v1/locks/{article}") { call in
+                let article = try id(call.article)
+                let lock = await node.read { Views(state: $0).lockOrPending(of: article) }
+                guard let lock else { throw APIError.free(call.article) }
+                return lock
+            },
+            Route(.get, "/v1/devtools") { _ in events.recent.steps },
+            Route(.get, "/v1/history") { call in
+                let query = try call.historyQuery()
+                return try await runOffLoop { () async throws(APIError) in try await history(query)
+                }
+            },
+            Route(streaming: .get, "/v1/events") { call in
+                let query = try call.eventQuery()
+                let close = try await open(query.sessions)
+                let daemon = await summary(of: node.read { $0 })
+                let cursor = await node.read { subscribe(query, of: daemon, in: $0) }
+                return Feed(cursor, hasFastHeartbeat: query.wantsHeartbeat, onClose: close)
+            },
+        ]
+    }
+
+    /// Subscribes to a snapshot followed by live events. A reconnecting client instead resumes
+    /// after its last event, if possible.
+    private func subscribe(
+        _ query: Call.EventQuery, of daemon: DaemonSummary, in state: NewsroomState
+    ) -> EventHub.Cursor {
+        let (filter, id) = (query.filter, query.after)
+        if let id, let cursor = hub.subscribe(after: id, where: filter.admits) { return cursor }
+        let first = Views(state: state).initialEvents(filter, of: daemon, isGap: id != nil)
+        return hub.subscribe(startingWith: first, where: filter.admits)
+    }
+
+    private func status() async throws(APIError) -> Status {
+        // Work on a copy: the warnings scan all members and facts, which would block the node's
+        // loop.
+        let state = await node.read { $0 }
+        let views = Views(state: state)
+        let me = views.holder(state.member)
+        let summary = await summary(of: state)
+        var status = Status(
+            newsroom: state.facts.format1ID?.hex ?? "\(state.newsroom)", name: summary.name,
+            policy: summary.policy,
+            identity: BylineClient.Identity(
+                member: me.member, editor: me.editor, device: me.device),
+            peers: state.membersHere.count - 1, members: state.roster.members.count,
+            cutOff: summary.cutOff, discovery: discovery(),
+            stateDigest: state.summary(
+                hash: Signer(identity: identity, newsroom: state.newsroom).hash
+            ).hex,
+            pending: state.ownPending.map(\.claim.article.description),
+            lamport: state.clock.now.value, version: summary.version, instance: summary.instance,
+            pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.port),
+            board: board.status, warnings: summary.warnings,
+            counters: await counters(state))
+        status.peerVersions = views.peerVersions
+        status.connectivity = views.connectivity
+        status.cutOffReason = state.connectivity.cutOffReason.map { .init($0) }
+        status.lastContact = views.lastContact
+        status.undoable = state.undoableArticles.map(\.description)
+        return status
+    }
+
+    /// Returns the daemon's status for subscribers.
+    func summary(of state: NewsroomState) async -> DaemonSummary {
+        let interfaces = await node.interfaceWarnings
+        var summary = DaemonSummary(
+            name: state.roster.genesis?.name.description ?? "",
+            policy: state.roster.genesis?.policy.rawValue ?? "",
+            cutOff: state.isCutOff, version: Version.current,
+            instance: "\(state.instance.start.value)-\(String(state.instance.nonce, radix: 16))",
+            warnings: Warnings.sentences(about: state) + journalWarnings
+                + interfaces + sinks.hooks.problems + board.warnings
+                + folders.warnings(in: state))
+        summary.connectivity = Views(state: state).connectivity
+        summary.foldersVersion = folders.version(in: state)
+        return summary
+    }
+
+    var journal: Journal? { try? history.get() }
+
+    private var journalWarnings: [String] {
+        if case .failure(let error) = history { return ["\(error)"] }
+        guard let refused = journal?.blockedChanges else { return [] }
+        return [
+            "the history cannot be written to disk, and \(refused) changes are queued; "
+                + "free some space and check the log"
+        ]
+    }
+
+    // MARK: Commands
+
+    /// - Parameter revision: The revision that the caller's copy is based on.
+    func perform(
+        _ command: Command, having revision: Text? = nil
+    ) async throws(APIError) -> LockAnswer {
+        try await withCheckedContinuation { continuation in
+            node.eventLoop.execute {
+                perform(command, having: revision) { continuation.resume(returning: $0) }
+            }
+        }.get()
+    }
+
+    /// Performs a command on the node's loop. The response is sent before the network packet.
+    func perform(
+        _ command: Command, having revision: Text? = nil, _ respond: @escaping Route.Respond
+    ) {
+        node.assumeIsolated { node in
+            node.begin(command) { reply, state in
+                respond(
+                    Result { () throws(APIError) in
+                        let reply = try reply.mapError { APIError.internal("\($0)") }.get()
+                        return try Views(state: state).answer(to: command, reply, having: revision)
+                    })
+            }
+        }
+    }
+
+    func ask<Value: Sendable>(
+        _ command: Command, answer: @escaping @Sendable (Reply, NewsroomState) -> Value
+    ) async throws(APIError) -> Value {
+        switch await node.perform(command, answer: answer) {
+        case .success(let value): return value
+        case .failure(let error): throw .internal("\(error)")
+        }
+    }
+
+    // MARK: Parsing requests
+
+    func id(_ article: String) throws(APIError) -> ArticleID {
+        do {
+            return try ArticleID(ArticleName.normalized(article))
+        } catch {
+            throw .badRequest("\(error)")
+        }
+    }
+
+    /// Parses the details of an immediate or queued claim.
+    func details(_ request: LockRequest) throws(APIError) -> ClaimDetails {
+        var details = ClaimDetails(
+            desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
+            title: try text("title", request.title, NewsroomLimits.titleBytes),
+            note: try note(request.note),
+            session: try sessionID(request.session),
+            agent: try text("agent", request.agent, NewsroomLimits.agentBytes))
+        details.revision = try revision(request.revision)
+        guard request.above ?? 0 <= LamportStamp.max.value else {
+            throw .badRequest(
+                "the token to exceed is above the maximum of \(LamportStamp.max.value); check the "
+                    + "number", field: "above")
+        }
+        details.above = request.above.map { LamportStamp(clamping: $0) }
+        details.isExplicit = request.confirmed
+        details.context = try context(request.context)
+        details.resumes = try claimID(request.resume, field: "resume")
+        return details
+    }
+
+    private func context(_ value: JSONValue?) throws(APIError) -> [UInt8]? {
+        guard let value else { return nil }
+        guard let json = try? APICoding.encode(value) else {
+            throw .badRequest(
+                "the context has a number that JSON cannot represent; correct it", field: "context")
+        }
+        guard json.count <= NewsroomLimits.contextBytes else {
+            throw APIError(
+                .tooLarge,
+                "the context has \(json.count) bytes of JSON, and the limit is "
+                    + "\(NewsroomLimits.contextBytes); attach ids instead of whole records")
+        }
+        return Array(json)
+    }
+
+    func claimID(_ name: String?, field: String) throws(APIError) -> StampID? {
+        guard let name else { return nil }
+        guard let claim = StampID(name) else {
+            throw .badRequest(
+                "\"\(name.prefix(80))\" is not a claim id; use the id that was returned "
+                    + "with the token",
+                field: field)
+        }
+        return claim
+    }
+
+    func revision(_ name: String?) throws(APIError) -> Text? {
+        try text("revision", name, NewsroomLimits.revisionBytes)
+    }
+
+    func text(
+        _ field: String, _ value: String?, _ limit: Int
+    ) throws(APIError) -> Text? {
+        guard let value, !value.isEmpty else { return nil }
+        do {
+            return try Text(value.normalFormC, limit: limit)
+        } catch {
+            throw .badRequest("the \(field) \(error)", field: field)
+        }
+    }
+
+    func counters(_ state: NewsroomState) async -> [String: UInt64] {
+        var counters: [String: UInt64] = [:]
+        // order-free: keys of a dictionary
+        for (drop, count) in state.drops { counters["drop.\(drop.rawValue)"] = count }
+        for (quota, count) in state.overQuota { counters["drop.quota.\(quota.rawValue)"] = count }
+        for (drop, count) in await node.drops { counters["drop.wire.\(drop.rawValue)"] = count }
+        counters["unknown.relayed"] = state.unknownStatements
+        counters["unknown.skipped"] = await node.skippedStatements
+        guard let traffic = await node.traffic else { return counters }
+        for (drop, count) in traffic.drops { counters["drop.transport.\(drop.rawValue)"] = count }
+        counters["sent.multicast.packets"] = traffic.multicastSent.packets
+        counters["sent.multicast.bytes"] = traffic.multicastSent.bytes
+        counters["sent.tcp.bytes"] = traffic.tcpSent.bytes
+        counters["received.multicast.packets"] = traffic.multicastReceived.packets
+        counters["received.multicast.bytes"] = traffic.multicastReceived.bytes
+        counters["received.tcp.bytes"] = traffic.tcpReceived.bytes
+        counters.merge(sinks.counters) { $1 }
+        if let dropped = journal?.dropped, dropped > 0 { counters["drop.journal"] = dropped }
+        if let refused = journal?.blockedChanges { counters["journal.waiting"] = UInt64(refused) }
+        for (member, advance) in state.clockPushes.totals {  // order-free: as above
+            counters["clock.advance.\(member)"] = advance
+        }
+        counters["links"] = UInt64(state.linkTable.links.count)
+        counters["clones"] = UInt64(state.roster.orderedIDs.count { state.isCloned($0) })
+        return counters
+    }
+}

@@ -1,0 +1,283 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+
+/// Warnings for the administrator, each with its remedy.
+public enum Warnings {
+    static func sentences(about state: NewsroomState) -> [String] {
+        var sentences = outdatedMembers(in: state)
+        if let newcomer = state.outdatedNewcomer {
+            sentences.append(
+                """
+                the machine at \(newcomer.host) could not join, because its Byline is too old \
+                for this newsroom. Install Byline 0.2.0 or later there, and try the same code \
+                again
+                """)
+        }
+        if let warning = Views(state: state).connectivityWarning { sentences.append(warning) }
+        if state.votersToRecover != nil && state.connectivity == .connected {
+            sentences.append(
+                """
+                claims are blocked, because members who were chosen as the next voters have \
+                since been removed. Run `byline recover` with the newsroom's recovery code
+                """)
+        }
+        if let reason = nonVoterWarning(in: state) { sentences.append(reason) }
+        switch state.membershipState {
+        case .outsider: sentences.append(exclusion(in: state))
+        case .joining, .member, .cutOff, .stopping: break
+        }
+        for view in state.ownPending {
+            let missing = Views(state: state).lock(view).missing
+            sentences.append(
+                "your claim of \(view.claim.article) is waiting for \(acks(missing)). If "
+                    + "those members stay offline, release it")
+        }
+        for device in Views(state: state).devices where device.state == .offered {
+            let name = "\(device.holder.editor) on \(device.holder.device)"
+            sentences.append(
+                "\(name) claims to be one of your devices. If it is, run `byline devices "
+                    + "--add \(device.holder.member.prefix(12))`; if not, tell an admin")
+        }
+        if let since = state.adminsMissingSince {
+            sentences.append(admins(in: state, missingSince: since))
+        }
+        sentences += state.equivocatingMembers.prefix(NewsroomAPILimits.namedMembers).map {
+            fork(by: $0, in: state)
+        }
+        sentences += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
+        sentences += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
+        if state.isDiskRefusing {
+            sentences.append(
+                "this machine cannot write to its disk; free some space and check the log. "
+                    + "Until then, new claims are unverified, because a restart would lose them"
+                    + (state.isMute
+                        ? ". Colleagues also receive nothing from this machine, and may "
+                            + "claim the articles that you hold" : ""))
+        }
+        return sentences
+    }
+
+    /// Returns warnings about members whose daemons are too old to work with this one.
+    private static func outdatedMembers(in state: NewsroomState) -> [String] {
+        state.roster.orderedIDs.filter(state.isTooOld).prefix(NewsroomAPILimits.namedMembers).map {
+            let who = Views(state: state).holder($0)
+            return
+                "\(who.editor) on \(who.device) runs a Byline that is too old for this one, so you "
+                + "cannot see each other's locks. Install Byline 0.2.0 or later on that machine"
+        }
+    }
+
+    /// Returns why this machine's acks do not count yet, or nil if they do.
+    private static func nonVoterWarning(in state: NewsroomState) -> String? {
+        guard let current = state.facts.voters.current?.configuration,
+            let member = state.roster.members[state.member], !current.includes(member.id)
+        else { return nil }
+        let here = state.membersHere.intersection(current.voters).count
+        let reason =
+            member.isProvisional
+            ? "no admin's machine has admitted it"
+            : "\(current.majority) of the \(current.voters.count) voters must agree, and "
+                + (here == 1 ? "1 is here" : "\(here) are here")
+        return "this machine is not a voter yet: \(reason). You can still claim articles"
+    }
+
+    /// Returns warnings about invites that were used more often than allowed. Only admins and the
+    /// machines involved see them, until the horizon has passed since the invite expired.
+    private static func overusedInvites(in state: NewsroomState) -> [String] {
+        let isAdmin = state.roster.members[state.member]?.role == .admin
+        let since = state.now.wall.millisecondsSinceEpoch - NewsroomLimits.horizon.milliseconds
+        return state.roster.overused.sorted { $0.key < $1.key }.filter { id, redeemers in
+            guard case .invite(let invite)? = state.facts.facts[id]?.body else { return false }
+            return invite.expires.millisecondsSinceEpoch > since
+                && (isAdmin || redeemers.contains(state.member))
+        }.map { Views(state: state).overuse(by: $0.value) }
+    }
+
+    /// Returns warnings about members with large clock skew. If most members are skewed, the
+    /// warning blames this machine's clock.
+    private static func clocks(in state: NewsroomState) -> [String] {
+        let off = state.membersWithClockSkew
+        guard let first = off.first else { return [] }
+        let views = Views(state: state)
+        if off.count > 1, off.count * 2 > state.membersHere.count - 1 {
+            let lead = state.clockLead(of: first).map { difference(-$0.milliseconds) } ?? ""
+            return [
+                "this machine's clock is \(lead) most other members' clocks; correct it, "
+                    + "for example with `timedatectl`"
+            ]
+        }
+        return off.prefix(NewsroomAPILimits.namedMembers).map { other in
+            let who = views.holder(other)
+            let lead = state.clockLead(of: other).map { difference($0.milliseconds) } ?? ""
+            return
+                """
+                the clock of \(who.editor) on \(who.device) is \(lead) this machine's; have it \
+                corrected, for example with `timedatectl`. Times from that machine are converted \
+                to this machine's clock
+                """
+        }
+    }
+
+    /// Returns warnings about members that advance the Lamport clock too fast, and about this
+    /// machine's clock if it is too far ahead for the others to follow.
+    private static func logicalClocks(in state: NewsroomState) -> [String] {
+        let views = Views(state: state)
+        var sentences = state.clockDrivers.prefix(NewsroomAPILimits.namedMembers).map {
+            other, advance in
+            let who = views.holder(other)
+            return
+                """
+                \(who.editor) on \(who.device) is advancing the newsroom's logical clock too \
+                fast: it moved this machine's clock by \(advance), whereas normal work moves it \
+                by thousands. Run `byline status` on that machine. If it names another member, \
+                that member is the cause. Otherwise, ask an admin to remove the machine, then \
+                join it again
+                """
+        }
+        if state.isFarAhead {
+            sentences.append(
+                """
+                this machine's logical clock is far ahead of the other members' clocks. They \
+                ignore its messages until they catch up, which may take minutes or never happen. \
+                If this warning persists, move the home directory aside and join again with a \
+                new code
+                """)
+        }
+        return sentences
+    }
+
+    /// Returns warnings about members that exceed their quotas.
+    private static func quotas(in state: NewsroomState) -> [String] {
+        let views = Views(state: state)
+        return state.membersOverQuota.prefix(NewsroomAPILimits.namedMembers).map { other, quotas in
+            let who = views.holder(other)
+            let names = quotas.map(\.rawValue).joined(separator: ", ")
+            return
+                """
+                \(who.editor) on \(who.device) is over its quota of \(names): this machine \
+                accepts no more of them, and other members are not affected. Check the programs \
+                on that machine; if nobody can explain it, ask an admin to remove the machine
+                """
+        }
+    }
+
+    /// Formats a clock skew, such as "700 days behind" or "5 min ahead of".
+    public static func difference(_ milliseconds: Int64) -> String {
+        let minutes = milliseconds.magnitude / 60_000
+        let length =
+            minutes < 120
+            ? "\(minutes) min" : minutes < 2_880 ? "\(minutes / 60) h" : "\(minutes / 1_440) days"
+        return length + (milliseconds < 0 ? " behind" : " ahead of")
+    }
+
+    /// Returns warnings about members whose state does not converge with this node's.
+    private static func differences(in state: NewsroomState) -> [String] {
+        let views = Views(state: state)
+        return state.membersWithStalledSync.prefix(NewsroomAPILimits.namedMembers).map { other in
+            let who = views.holder(other)
+            return
+                """
+                \(who.editor) on \(who.device) and this machine have been out of sync for more \
+                than \(NewsroomLimits.syncStallTimeout.milliseconds / 1_000) s, so either may show a \
+                held article as free. Restart bylined on that machine; if the problem persists, \
+                tell an admin
+                """
+        }
+    }
+
+    private static func admins(in state: NewsroomState, missingSince since: WallTime) -> String {
+        let views = Views(state: state)
+        let admins = views.members.filter { $0.role == Role.admin.rawValue }
+            .prefix(NewsroomAPILimits.namedMembers).map { "\($0.editor) on \($0.device)" }
+        let who = admins.isEmpty ? "" : " (\(admins.joined(separator: ", ")))"
+        return
+            """
+            no admin's machine has been reachable since \
+            \(views.timestamp(since).dayAndMinute)\(who), so nobody can invite or remove \
+            members. Start an admin's machine, or appoint another admin with `byline recover` \
+            and the newsroom's recovery code
+            """
+    }
+
+    /// Returns warnings about members whose key is in use on two machines.
+    private static func clones(in state: NewsroomState) -> [String] {
+        state.roster.orderedIDs.filter { state.isCloned($0) }.map { clone(of: $0, in: state) }
+    }
+
+    /// Returns the warning about a member that signed two different entries with one version.
+    static func fork(by member: MemberID, in state: NewsroomState) -> String {
+        let who = Views(state: state).holder(member)
+        return
+            """
+            \(who.editor) on \(who.device) signed two different entries with the same version. \
+            The cause may be a virtual machine that was copied while running, or a malicious \
+            program. Check whether a copy is running. If nobody knows of one, ask an admin to \
+            replace that member's key
+            """
+    }
+
+    /// Returns the warning for a machine whose own key is duplicated, shown in `status` and on a
+    /// claim.
+    private static func ownClone(in state: NewsroomState) -> String {
+        let host = state.hosts(ofCloned: state.member).first.map { " at \($0)" } ?? ""
+        return """
+            this machine and another\(host) are using the same key, probably because a home \
+            directory or a disk was copied. They cannot be told apart, so neither may claim or \
+            save. \(remedy)
+            """
+    }
+
+    /// Returns the warning about a duplicated key, which may be this machine's or another member's.
+    static func clone(of member: MemberID, in state: NewsroomState) -> String {
+        guard member != state.member else { return ownClone(in: state) }
+        let who = Views(state: state).holder(member)
+        let hosts = state.hosts(ofCloned: member)
+        let places = hosts.isEmpty ? "" : ", at \(hosts.joined(separator: " and "))"
+        return
+            """
+            two machines are using the key of \(who.editor) on \(who.device)\(places), probably \
+            because a home directory or a disk was copied. Their locks are unverified. \(remedy)
+            """
+    }
+
+    private static let remedy =
+        "On the copy, stop bylined, move its home directory aside and join again with a "
+        + "new code; the original resumes 20 s later"
+
+    /// Describes missing acks, such as "2 more acknowledgements, from Grace on host-2, Linus on
+    /// host-3".
+    static func acks(_ missing: MissingAcks?) -> String {
+        guard let missing else { return "acknowledgements from a majority" }
+        let count =
+            missing.count == 1 ? "1 more acknowledgement" : "\(missing.count) more acknowledgements"
+        let shown = missing.members.prefix(NewsroomAPILimits.namedMembers).map {
+            "\($0.editor) on \($0.device)"
+        }
+        let rest = missing.members.count - shown.count
+        return
+            "\(count), from "
+            + "\((shown + (rest > 0 ? ["\(rest) others"] : [])).joined(separator: ", "))"
+    }
+
+    /// Returns why this machine is no longer a member, and how to rejoin.
+    private static func exclusion(in state: NewsroomState) -> String {
+        switch state.facts.exclusionReason(of: state.member) {
+        case .inviteUsed?:
+            return
+                "this machine is no longer a member: someone else used its invite code "
+                + "first. \(rejoinAdvice)"
+        case .inviteWithdrawn?:
+            return
+                "this machine is no longer a member: an admin withdrew its invite. \(rejoinAdvice)"
+        default: break
+        }
+        let cause = state.facts.removal(of: state.member).flatMap {
+            Views(state: state).membership(of: state.member, by: $0)?.text
+        }
+        return "\(cause ?? "this machine was removed from the newsroom"). \(rejoinAdvice)"
+    }
+
+    private static let rejoinAdvice =
+        "To rejoin, move the home directory aside and join with a code from `byline invite`"
+}

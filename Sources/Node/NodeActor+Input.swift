@@ -1,0 +1,131 @@
+public import Discovery
+internal import Logging
+internal import NIOCore
+internal import NIOPosix
+internal import Newsroom
+internal import Redux
+internal import Replication
+internal import Transport
+internal import Wire
+
+/// Converts the events of discovery and the transport into actions.
+extension NodeActor {
+    /// Dispatches the newsroom's daemons that mDNS found. Returns the services that the address
+    /// book accepted; it has no room for the others yet.
+    public func discovered(_ services: [DiscoveredService]) -> [DiscoveredService] {
+        func endpoints(_ service: DiscoveredService) -> [Endpoint] {
+            service.addresses.map { Endpoint(host: $0, port: service.port) }
+        }
+        let hints = services.flatMap { service in
+            let member = MemberTag(hex: service.memberTag).flatMap { packets.member(of: $0) }
+            return endpoints(service).map { Hint($0, of: member) }
+        }
+        dispatch(.discovered(hints))
+        let known = store.state.linkTable.addresses.addresses
+        return services.filter { endpoints($0).contains { known[$0] != nil } }
+    }
+
+    func handle(_ event: TransportEvent) {
+        if early != nil {
+            // The transport starts first, because the node needs its port. Datagrams cannot be
+            // decrypted yet, and losing one is harmless.
+            if case .datagram = event { return }
+            early?.append(event)
+            return
+        }
+        switch event {
+        case .datagram(let bytes, let endpoint):
+            receive(bytes, from: endpoint)
+            ticker?.tickEarlyIfDue()
+        case .frame(let link, let bytes): receive(bytes, on: link)
+        case .linkUp(let link, let peer, let endpoint, let isDialled):
+            logger.debug(
+                "link up",
+                metadata: ["peer": "\(peer)", "at": "\(endpoint)", "dialled": "\(isDialled)"])
+            dispatch(.linkUp(link, peer, endpoint, isDialled: isDialled))
+        case .linkDown(let link, let reason):
+            logger.debug("link down", metadata: ["link": "\(link.number)", "why": "\(reason)"])
+            dispatch(.linkDown(link))
+        case .dialFailed(let endpoint, let failure):
+            logger.debug("dial failed", metadata: ["to": "\(endpoint)", "why": "\(failure)"])
+            dispatch(.dialFailed(endpoint, isRefused: failure == .refused))
+        case .dropped(let reason):
+            logger.debug("dropped by the transport", metadata: ["why": "\(reason)"])
+        case .interfacesChanged(let names):
+            logger.info("interfaces in use", metadata: ["names": "\(names)"])
+        case .networkChanged:
+            logger.info("this machine may be on another network")
+            dispatch(.networkChanged)
+        case .interfacesLeftOut(let names):
+            // Container interfaces come and go, so warn only once.
+            if interfacesLeftOut.isEmpty, let warning = InterfaceWarnings.leftOut(names) {
+                logger.warning("\(warning)")
+            }
+            interfacesLeftOut = names
+        case .interfacesMissing(let names):
+            if let warning = InterfaceWarnings.missing(names) { logger.warning("\(warning)") }
+            interfacesMissing = names
+        }
+    }
+
+    private func receive(_ packet: [UInt8], from endpoint: Endpoint) {
+        do throws(WireError) {
+            guard let envelope = try packets.open(packet, ownInstance: store.state.instance) else {
+                return
+            }
+            let message = try decoded(envelope)
+            if !message.isEmpty { dispatch(.datagram(message, from: endpoint)) }
+        } catch {
+            count(error)
+        }
+    }
+
+    private func receive(_ frame: [UInt8], on link: LinkID) {
+        guard store.state.linkTable.links[link]?.isGreeted == true else {
+            return examine(frame, on: link)
+        }
+        do throws(WireError) {
+            let message = try decoded(frame)
+            if !message.isEmpty { dispatch(.message(link, message)) }
+        } catch {
+            count(error)
+        }
+    }
+
+    /// Decodes an unauthenticated frame on another thread. The link is paused until then.
+    private func examine(_ frame: [UInt8], on link: LinkID) {
+        transport?.hold(link)
+        // These copies are free unless new facts arrive in the meantime.
+        let (newsroom, known) = (store.state.newsroom, store.state.facts.facts)
+        NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
+            UntrustedFrame(frame, of: newsroom) { known[$0] != nil }
+        }.whenSuccess { examined in self.assumeIsolated { $0.take(examined, on: link) } }
+    }
+
+    private func take(_ examined: UntrustedFrame, on link: LinkID) {
+        switch examined.message {
+        case .success(let message):
+            dispatch(.message(link, message))
+        case .failure(let error):
+            count(error)
+            // An unverified peer may believe that it is a member, and must learn why it is not. So
+            // skip its early messages cheaply and keep the link, as for a later version's.
+            if error != .notForStrangers && error != .unknownVersion {
+                transport?.close(
+                    link, reason: "invalid message from an unauthenticated peer: \(error)")
+            }
+        }
+        transport?.release(link, after: examined.verifications)
+    }
+
+    private func decoded(_ envelope: [UInt8]) throws(WireError) -> Message {
+        try packets.decode(envelope, from: .member) { statement in
+            store.ask { $0.knows(statement) }
+        }
+    }
+
+    func count(_ error: WireError) {
+        drops[error, default: 0] += 1
+        logger.debug("dropped", metadata: ["why": "\(error)"])
+    }
+}

@@ -1,0 +1,292 @@
+public import BylineClient
+public import Logging
+public import NIOCore
+public import Newsroom
+public import Redux
+internal import Replication
+public import Storage
+public import Transport
+public import Wire
+
+/// The sole owner of the store. It dispatches incoming events and performs effects in order.
+///
+/// It runs on the transport's event loop, so a datagram is reduced and answered without switching
+/// threads.
+public actor NodeActor {
+    /// Receives a command's result and the state at that moment.
+    public typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void
+
+    /// The event loop on which the node runs.
+    public nonisolated let eventLoop: any EventLoop
+    /// The executor of ``eventLoop``.
+    public nonisolated var unownedExecutor: UnownedSerialExecutor {
+        eventLoop.executor.asUnownedSerialExecutor()
+    }
+
+    let store: Store<NewsroomReducer>
+    private let records: any RecordStore
+    private let journal: Journal?
+    let logger: Logger
+    private let keyMaker: KeyMaker
+    var packets: PacketCodec
+    let surveyor: NetworkSurveyor?
+    private(set) var transport: NetworkTransport?
+    /// The digest of the roster last passed to the transport.
+    private var rosterDigest: Bytes32?
+    private var listener: (@Sendable (Announcement, NewsroomState) -> Void)?
+    private var writes = WriteQueue()
+    private var waiting: [RequestID: ReplyHandler] = [:]
+    private var requests: UInt64 = 0
+    /// Transport events received before the node starts; nil after the start.
+    var early: [TransportEvent]? = []
+    var ticker: Ticker?
+    /// Whether the node has stopped. Writes may still complete, but nothing is dispatched.
+    private var isClosed = false
+    /// Datagrams and frames that were dropped before they reached the store, by reason.
+    public internal(set) var drops: [WireError: UInt64] = [:]
+    /// The interfaces that are unused because they exceed the transport's limit.
+    var interfacesLeftOut: [String] = []
+    /// The configured interfaces that are not up.
+    public internal(set) var interfacesMissing: [String] = []
+
+    /// Creates a node, which is idle until ``start(_:over:announcing:)``.
+    ///
+    /// A node without a `journal` keeps no history, and one without a `surveyor` sends no probes.
+    /// A `recorder` receives every action and every use of the key.
+    public init(
+        boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordStore,
+        journal: Journal?, eventLoop: any EventLoop, logger: Logger,
+        recorder: Recorder<Action, KeyUse>?, surveyor: NetworkSurveyor?
+    ) {
+        self.eventLoop = eventLoop
+        self.records = records
+        self.journal = journal
+        self.logger = logger
+        packets = PacketCodec(newsroom: boot.newsroom, member: boot.member)
+        self.keyMaker = keyMaker
+        self.surveyor = surveyor
+        store = Store(
+            NewsroomState(member: boot.member, newsroom: boot.newsroom, at: SystemTime.now),
+            reducer: NewsroomReducer(
+                signing: recorder.map { Signer(recording: signer, $0.note) } ?? signer),
+            middleware: recorder.map { [$0.middleware()] } ?? [])
+    }
+
+    /// Returns the result of calling `body` with the current state. A copy of the state that
+    /// outlives this call forces the next action to copy everything it changes.
+    public func read<Value: Sendable, Failure: Error>(
+        _ body: @Sendable (NewsroomState) throws(Failure) -> Value
+    ) throws(Failure) -> Value {
+        try body(store.state)
+    }
+
+    /// Checks a save of `article` and calls `body`. It updates the state's clock first, because a
+    /// request may arrive between a wake from sleep and the next tick.
+    public func check<Value: Sendable>(
+        _ article: ArticleID, revision: Text?, _ body: @Sendable (NewsroomState) -> Value
+    ) -> Value {
+        dispatch(.checked(article, revision: revision))
+        return body(store.state)
+    }
+
+    /// The current warnings about the network interfaces.
+    public var interfaceWarnings: [String] {
+        [
+            InterfaceWarnings.leftOut(interfacesLeftOut),
+            InterfaceWarnings.missing(interfacesMissing),
+        ]
+        .compactMap(\.self)
+    }
+
+    /// The number of received statements that were skipped because this version cannot read them.
+    public var skippedStatements: UInt64 { packets.skipped }
+
+    /// The transport's counters, or nil while the node is not running.
+    public var traffic: TransportCounters? { transport?.counters }
+
+    // MARK: Running
+
+    /// Starts the node on a transport that is already running.
+    public func start(
+        _ boot: Boot, over transport: NetworkTransport,
+        announcing listener: @escaping @Sendable (Announcement, NewsroomState) -> Void
+    ) {
+        self.transport = transport
+        self.listener = listener
+        // A replay takes its initial time from the first action.
+        dispatch(.started(boot), at: store.state.now)
+        let missed = early ?? []
+        early = nil
+        for event in missed { handle(event) }
+        ticker = Ticker(on: eventLoop) { [weak self] in
+            self?.assumeIsolated { $0.dispatch(.tick) }
+        }
+    }
+
+    /// Sends the goodbye message and stops the node.
+    public func stop() async {
+        ticker?.stop()
+        dispatch(.stopping)
+        await awaitPendingWrites()
+        await transport?.stop()
+        // Discard late results from other threads, because the transport's loops now stop.
+        transport = nil
+        isClosed = true
+        // order-free: the requests are independent
+        for asker in waiting.values { asker(.failure(.stopped), store.state) }
+        waiting = [:]
+    }
+
+    /// Waits for pending writes and their effects. The goodbye may be held back until the clock's
+    /// ceiling is durable.
+    private func awaitPendingWrites() async {
+        while writes.isBusy {
+            await withCheckedContinuation { continuation in
+                records.write([]) { [eventLoop] _ in
+                    eventLoop.execute { continuation.resume() }
+                }
+            }
+        }
+    }
+
+    /// Dispatches a command and returns the result of `answer`, which receives the reply and the
+    /// matching state before any other action runs.
+    public func perform<Value: Sendable>(
+        _ command: Command, answer: @escaping @Sendable (Reply, NewsroomState) -> Value
+    ) async -> Result<Value, Obstacle> {
+        await withCheckedContinuation { continuation in
+            begin(command) { result, state in
+                continuation.resume(returning: result.map { answer($0, state) })
+            }
+        }
+    }
+
+    /// Dispatches a command without a task. `asker` is called in order with the other effects.
+    public func begin(_ command: Command, for asker: @escaping ReplyHandler) {
+        guard !isClosed else { return asker(.failure(.stopped), store.state) }
+        requests += 1
+        waiting[RequestID(requests)] = asker
+        dispatch(.command(RequestID(requests), command))
+    }
+
+    /// Returns the first non-nil value of `selection`, now or after a later action. Returns nil if
+    /// the task is cancelled.
+    public func first<Value: Equatable & Sendable>(
+        _ selection: @escaping @Sendable (NewsroomState) -> Value?
+    ) async -> Value? {
+        if let value = selection(store.state) { return value }
+        let (values, continuation) = AsyncStream<Value>.makeStream()
+        let subscription = store.subscribe(to: selection) { value in
+            if let value { continuation.yield(value) }
+        }
+        defer { subscription.end() }
+        return await values.first { _ in true }
+    }
+
+    /// Dispatches the end of a session's connection.
+    public func sessionClosed(_ id: SessionID) {
+        dispatch(.sessionClosed(id))
+    }
+
+    /// Dispatches an event and performs its effects. Does nothing after the node has stopped.
+    public func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
+        guard !isClosed else { return }
+        store.dispatch(Action(at: time, event)) { _, effects in
+            packets.update(
+                roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
+                instance: store.state.instance, key: store.state.keyring.newsroomKey,
+                at: store.state.now.monotonic)
+            followRoster()
+            performEffects(effects)
+        }
+    }
+
+    /// Passes the current members to the transport when the roster changes.
+    private func followRoster() {
+        let digest = store.state.facts.rosterDigest
+        guard digest != rosterDigest, let transport else { return }
+        rosterDigest = digest
+        transport.update(members: Set(store.state.roster.orderedIDs))
+    }
+
+    // MARK: Output
+
+    private func performEffects(_ effects: [Effect]) {
+        for effect in effects {
+            switch effect {
+            case .answer(let request, .diskRefused(let isDone)):
+                waiting.removeValue(forKey: request)?(.failure(.disk(isDone: isDone)), store.state)
+            case .answer(let request, let reply):
+                waiting.removeValue(forKey: request)?(.success(reply), store.state)
+            case .multicast(let message):
+                multicast(message)
+            case .send(let message, let links):
+                for frame in MessageCodec.frames(for: message) {
+                    for link in links { transport?.send(frame, to: link) }
+                }
+            case .write(let write, let records):
+                writes.add(write, records)
+                beginWrite()
+            case .gather:
+                let time = TimeAmount.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds)
+                eventLoop.scheduleTask(in: time) {
+                    self.assumeIsolated { $0.dispatch(.gathered) }
+                }
+            case .dial(let endpoint):
+                transport?.dial(endpoint)
+            case .surveyNetwork: surveyNetwork(store.state)
+            case .identifyNetwork(let peer): identifyNetwork(of: peer)
+            case .close(let link):
+                transport?.close(link, reason: "closed by the newsroom's rules")
+            case .rotateKey(let order):
+                requests += 1
+                let adopt = Command.adopt(keyMaker.rotation(order))
+                store.enqueue(Action(at: SystemTime.now, .command(RequestID(requests), adopt)))
+            case .notify(let announcement):
+                listener?(announcement, store.state)
+            case .journal(let task):
+                if case .conclude(let outcome) = task { logger.note(outcome) }
+                journal?.perform(task, at: SystemTime.now) { [eventLoop] answer in
+                    eventLoop.execute {
+                        self.assumeIsolated { $0.dispatch(.journalAnswered(answer)) }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Multicasts a message. Parts too large for a datagram travel only over links.
+    private func multicast(_ message: Message) {
+        do throws(WireError) {
+            for envelope in MessageCodec.datagrams(for: message) {
+                guard let packet = try packets.seal(envelope) else { return }
+                transport?.multicast(packet)
+            }
+        } catch {
+            count(error)
+        }
+    }
+
+    /// Writes all queued records, unless a write is in progress.
+    private func beginWrite() {
+        guard let batch = writes.begin() else { return }
+        records.write(batch) { [eventLoop] result in
+            eventLoop.execute {
+                self.assumeIsolated { $0.endWrite(result) }
+            }
+        }
+    }
+
+    private func endWrite(_ result: Result<Void, StorageError>) {
+        guard !isClosed else { return }
+        switch result {
+        case .success:
+            dispatch(writes.end(isWritten: true))
+            beginWrite()
+        case .failure(let error):
+            // Log the error once, not several times a second: the log may be on the same disk.
+            logger.log(level: store.state.isDiskRefusing ? .debug : .error, "\(error)")
+            dispatch(writes.end(isWritten: false))
+        }
+    }
+}

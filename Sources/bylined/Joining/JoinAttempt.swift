@@ -1,0 +1,148 @@
+internal import BylineClient
+internal import Logging
+internal import NIOCore
+internal import NIOPosix
+internal import Newsroom
+internal import Node
+internal import StandardStreams
+internal import Storage
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// Joins a newsroom by running the daemon's node until a member admits it. Until then only the key
+/// is on disk, so an interrupted join can be resumed.
+struct JoinAttempt {
+    let code: JoinCode
+    let names: Names
+    let home: String
+    let options: NetworkOptions
+    let logger: Logger
+
+    /// Joins the newsroom and creates the home.
+    ///
+    /// - Throws: An error if no member admitted this machine, or the home cannot be created.
+    func join(within limit: Duration) async throws {
+        let identity = try Home.prepareIdentity(at: home)
+        let records = JoinRecordBuffer()
+        let progress = try await runUntilAdmitted(as: identity, keeping: records, within: limit)
+        guard progress == .joined else {
+            throw Obstacle(JoinMessages.failure(progress, after: limit))
+        }
+        try Home.create(
+            at: home, identity: identity, newsroom: code.newsroom, records: records.all)
+        if let warning = await LostLocks.record(in: home) {
+            try? StandardStream.error.write("byline: warning: \(warning.withoutControls)\n")
+        }
+    }
+
+    /// Runs the node until it is admitted, is refused or times out. Returns its progress.
+    private func runUntilAdmitted(
+        as identity: Wire.Identity, keeping records: JoinRecordBuffer, within limit: Duration
+    ) async throws -> JoinProgress {
+        var boot = Boot(member: identity.member, newsroom: code.newsroom, facts: [])
+        boot.invitation = code.invitation(of: identity, names: names)
+        boot.software = .software
+        boot.namedPeers = options.peers
+        boot.entropy = .random(in: .min ... .max)
+        let linkLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let node = NodeActor(
+            boot: boot,
+            signer: Signer(
+                identity: identity, newsroom: code.newsroom, redeeming: code.secret),
+            keyMaker: KeyMaker(identity: identity, newsroom: code.newsroom),
+            records: records, journal: nil, eventLoop: MultiThreadedEventLoopGroup.singleton.next(),
+            logger: logger, recorder: nil, surveyor: nil)
+        let transport = try node.makeTransport(
+            port: options.port ?? 0, identity: identity, interfaces: options.interfaces,
+            linksOn: linkLoops.next())
+        boot.port = try await transport.start()
+        await node.start(boot, over: transport) { _, _ in }
+        let finder = DiscoveryService(
+            node: node, newsroom: code.newsroom, member: identity.member, port: boot.port,
+            options: options, logger: logger)
+        let progress = await withTaskGroup(of: JoinProgress?.self) { group in
+            group.addTask {
+                try? await finder.run()
+                return nil
+            }
+            group.addTask {
+                await reportProgress(of: node, within: limit)
+                return nil
+            }
+            group.addTask {
+                await node.first { state in
+                    switch state.joinProgress {
+                    case .joined, .refused: state.joinProgress
+                    case .searching, .met: nil
+                    }
+                }
+            }
+            group.addTask {
+                try? await Task.sleep(for: limit)
+                return await node.read(\.joinProgress)
+            }
+            defer { group.cancelAll() }
+            for await progress in group { if let progress { return progress } }
+            return .searching
+        }
+        await node.stop()
+        try await linkLoops.shutdownGracefully()
+        if progress == .searching, let missing = JoinMessages.missing(await node.interfacesMissing)
+        {
+            throw Obstacle(missing)
+        }
+        return progress
+    }
+
+    /// Prints progress messages once the join takes longer than people expect.
+    private func reportProgress(of node: NodeActor, within limit: Duration) async {
+        guard (try? await Task.sleep(for: DaemonLimits.progressDelay)) != nil else { return }
+        var told: Set<String> = []
+        while !Task.isCancelled {
+            let sentence = await node.first { [told] state in
+                JoinMessages.wait(state.joinProgress, for: limit).flatMap {
+                    told.contains($0) ? nil : $0
+                }
+            }
+            guard let sentence else { return }
+            try? StandardStream.error.write("byline: \(sentence)\n")
+            told.insert(sentence)
+        }
+    }
+}
+
+/// Buffers the records of a joining machine, whose home is created only after admission.
+///
+/// From the newsroom key onwards it reports every write as failed. Otherwise the node would send
+/// messages that depend on durability, such as acks, for a membership that a crash could undo.
+private final class JoinRecordBuffer: RecordStore {
+    private struct Records {
+        var written: [Newsroom.Record] = []
+        var refused: [Newsroom.Record] = []
+        var hasKey = false
+    }
+
+    private let records = Mutex(Records())
+
+    var all: [Newsroom.Record] { records.withLock { $0.written + $0.refused } }
+
+    func write(
+        _ new: [Newsroom.Record],
+        completion: @escaping @Sendable (Result<Void, StorageError>) -> Void
+    ) {
+        let isWritten = records.withLock { records in
+            records.hasKey =
+                records.hasKey
+                || new.contains { if case .newsroomKey = $0 { true } else { false } }
+            guard records.hasKey else {
+                records.written += new
+                return true
+            }
+            // A failed write is retried together with all later records.
+            if !new.isEmpty { records.refused = new }
+            return false
+        }
+        completion(isWritten ? .success(()) : .failure(.closed(path: "the home")))
+    }
+}

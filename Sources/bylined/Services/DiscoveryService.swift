@@ -1,0 +1,108 @@
+internal import Discovery
+internal import Logging
+internal import NIOCore
+internal import NIOPosix
+internal import Newsroom
+internal import Node
+internal import Replication
+internal import ServiceLifecycle
+internal import Synchronization
+internal import Wire
+
+/// Passes the newsroom's daemons that mDNS finds to the node. It sends one limited batch per tick,
+/// because anyone on the network can announce thousands of services.
+final class DiscoveryService: Service, Sendable {
+    private struct DiscoveryBacklog {
+        var state = DiscoveryState.off
+        /// The services that the node has not accepted yet, by name.
+        var pendingServices: [String: DiscoveredService] = [:]
+        /// Whether a delivery to the node is scheduled.
+        var isScheduled = false
+    }
+
+    private let node: NodeActor
+    private let newsroom: NewsroomTag
+    private let member: MemberTag
+    private let port: UInt16
+    private let options: NetworkOptions
+    private let logger: Logger
+    private let backlog = Mutex(DiscoveryBacklog())
+
+    /// Creates a service that advertises a daemon listening on `port` and browses for others.
+    init(
+        node: NodeActor, newsroom: NewsroomID, member: MemberID, port: UInt16,
+        options: NetworkOptions, logger: Logger
+    ) {
+        self.node = node
+        self.port = port
+        self.options = options
+        self.logger = logger
+        self.newsroom = NewsroomTag(newsroom)
+        self.member = MemberTag(member, in: newsroom)
+    }
+
+    /// The name of the discovery backend in use.
+    var backend: String {
+        switch backlog.withLock({ $0.state }) {
+        case .off: "off"
+        case .running(let backend): backend.rawValue
+        case .waiting: "waiting"
+        }
+    }
+
+    func run() async throws {
+        let discovery = Discovery(
+            mode: options.discovery,
+            advertisement: Advertisement(
+                newsroomTag: "\(newsroom)", memberTag: "\(member)", port: port),
+            interfaces: options.interfaces, logger: logger
+        ) { self.take($0) }
+        discovery.start()
+        try? await gracefulShutdown()
+        // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
+        try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
+            discovery.stop()
+        }.get()
+    }
+
+    private func take(_ event: DiscoveryEvent) {
+        let isFirst = backlog.withLock { findings in
+            switch event {
+            case .stateChanged(let new): findings.state = new
+            case .found(let service)
+            where service.newsroomTag == "\(newsroom)" && service.memberTag != "\(member)":
+                findings.pendingServices[service.name] = service
+            // The address book drops unresponsive addresses by itself.
+            case .found(let service): findings.pendingServices[service.name] = nil
+            case .lost(let name): findings.pendingServices[name] = nil
+            }
+            guard !findings.pendingServices.isEmpty, !findings.isScheduled else { return false }
+            findings.isScheduled = true
+            return true
+        }
+        if isFirst { scheduleDelivery() }
+    }
+
+    private func scheduleDelivery(_ pause: Span = NewsroomLimits.tick) {
+        node.eventLoop.scheduleTask(in: .milliseconds(pause.milliseconds)) { self.deliverBatch() }
+    }
+
+    /// Passes one tick's batch of randomly chosen services to the node. The rest stay queued,
+    /// because the colleague that a joining machine needs may be among thousands of fake services.
+    private func deliverBatch() {
+        let news = backlog.withLock { $0.pendingServices.values.shuffled() }
+            .prefix(DaemonLimits.servicesAtOnce)
+        let taken = node.assumeIsolated { $0.discovered(Array(news)) }
+        let isMore = backlog.withLock { findings in
+            for service in taken where findings.pendingServices[service.name] == service {
+                findings.pendingServices[service.name] = nil
+            }
+            findings.isScheduled = !findings.pendingServices.isEmpty
+            return findings.isScheduled
+        }
+        if isMore {
+            scheduleDelivery(
+                taken.count < news.count ? DaemonLimits.discoveryRetryDelay : NewsroomLimits.tick)
+        }
+    }
+}

@@ -52,14 +52,7 @@ extension Views {
                 "this machine was removed from the newsroom, or is not a member; ask an "
                     + "admin for an invite code, move the home directory aside, and join again")
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
-        case .full(let limit):
-            switch command {
-            case .wait, .ask, .answer:
-                throw .limit(
-                    "this machine has reached the limit of \(limit) articles waited for, "
-                        + "now or in the last seven days; stop waiting for some")
-            default: throw .limit("this machine holds \(limit) articles; release some")
-            }
+        case .full(let limit): throw .limit(message(forLimit: limit, of: command))
         case .tokenTooHigh(let limit):
             throw .limit(
                 """
@@ -70,6 +63,20 @@ extension Views {
             .diskRefused:
             throw .internal(
                 "the daemon produced a reply that does not match the request; check the log")
+        }
+    }
+
+    /// Describes the limit that a command has reached. The core reports only its value.
+    private func message(forLimit limit: Int, of command: Command) -> String {
+        switch command {
+        case .wait, .ask, .answer:
+            "this machine has reached the limit of \(limit) articles waited for, now or in the "
+                + "last seven days; stop waiting for some"
+        case .emit where limit == LamportStamp.max.value:
+            "this machine's logical clock has reached its maximum of \(limit), so it cannot emit "
+                + "actions; tell an admin"
+        case .emit: "the action exceeds the limit of \(limit) bytes; shorten it"
+        default: "this machine holds \(limit) articles; release some"
         }
     }
 
@@ -86,7 +93,7 @@ extension Views {
         let why =
             state.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
             ?? aloneNote
-        // `byline` rewrites the time after the last " at ", so `why` must not contain that word.
+        // `byline` finds this time by the words "by NAME at", and converts it to its own time zone.
         let last = lock.lastRevision.map {
             let at = $0.at.minute(now: timestamp(state.now.wall))
             return "; the last revision is \($0.revision), saved by \($0.by) at \(at)"

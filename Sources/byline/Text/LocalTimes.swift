@@ -17,8 +17,10 @@ extension Event {
 extension LockAnswer {
     /// The answer's sentence with its time in this process's time zone.
     var localText: String {
-        guard outcome == .held, let saved = lock?.lastRevision?.at else { return text }
-        return text.replacingTime(after: text.ranges(of: " at ").last, with: saved)
+        guard outcome == .held, let saved = lock?.lastRevision else { return text }
+        // The article and the revision come earlier, and may contain any words.
+        let words = " by \(saved.by) at ".withoutControls
+        return text.replacingTime(after: text.ranges(of: words).last, with: saved.at)
     }
 }
 

@@ -261,7 +261,7 @@ public final class Journal: Sendable {
     private func pruneIfDue(_ db: Database, written: Int, now: Time) throws {
         // Work on a copy, so that pruning stays due if it throws.
         var pruning = state.withLock { $0.pruning }
-        try pruning.run(in: db, written: written, at: now, keeping: days)
+        try pruning.run(in: db, path: path, written: written, at: now, keeping: days)
         let after = pruning
         state.withLock { $0.pruning = after }
     }

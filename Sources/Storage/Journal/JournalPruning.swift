@@ -16,26 +16,34 @@ struct JournalPruning {
     private var followed: Moment?
 
     /// Prunes the journal if enough time has passed or enough changes were written.
-    mutating func run(in db: Database, written: Int, at now: Time, keeping days: Int) throws {
+    ///
+    /// - Throws: `StorageError.damaged` with `path` if a row has an invalid value.
+    mutating func run(
+        in db: Database, path: String, written: Int, at now: Time, keeping days: Int
+    ) throws {
         let count = unpruned.map { $0 + written } ?? .max
         let isTime = last.map { now.monotonic - $0 >= StorageLimits.journalPruneInterval } ?? true
         guard isTime || count >= StorageLimits.journalUnpruned else {
             unpruned = count
             return
         }
-        let date = try followed(now, in: db)
-        try Self.deleteExpired(
-            before: date.millisecondsSinceEpoch - Span.days(Int64(days)).milliseconds, db)
-        try Self.enforceLimits(db)
+        let date = try followed(now, in: db, path: path)
+        let (oldest, isOverflow) = date.millisecondsSinceEpoch.subtractingReportingOverflow(
+            Span.days(Int64(days)).milliseconds)
+        // Only a damaged date overflows, and no change is older than that.
+        if !isOverflow { try Self.deleteExpired(before: oldest, db) }
+        try Self.enforceLimits(db, path: path)
         unpruned = 0
         last = now.monotonic
     }
 
     /// Advances the journal's date towards the wall clock as far as allowed. Returns the earlier of
     /// the two.
-    private mutating func followed(_ now: Time, in db: Database) throws -> WallTime {
+    private mutating func followed(_ now: Time, in db: Database, path: String) throws -> WallTime {
         let wall = now.wall.millisecondsSinceEpoch
-        let stored = try Int64.fetchOne(db, sql: "SELECT date FROM journal")
+        let stored = try Row.fetchOne(db, sql: "SELECT date FROM journal").flatMap {
+            try CheckedRow(row: $0, table: "journal", path: path).time("date")
+        }?.millisecondsSinceEpoch
         let isTime =
             followed.map { now.monotonic - $0 >= StorageLimits.journalPruneInterval } ?? true
         var date = stored ?? wall
@@ -63,16 +71,18 @@ struct JournalPruning {
 
     /// Enforces the size limits. The member with the most changes loses its oldest ones first, so
     /// one member's flood cannot evict another's history.
-    private static func enforceLimits(_ db: Database) throws {
+    private static func enforceLimits(_ db: Database, path: String) throws {
         let rows = try Row.fetchAll(
-            db, sql: "SELECT member, count(*) AS changes FROM changes GROUP BY member")
-        let share = share(of: rows.map { $0["changes"] })
-        for row in rows where row["changes"] > share {
+            db, sql: "SELECT member, count(*) AS changes FROM changes GROUP BY member"
+        ).map { CheckedRow(row: $0, table: "changes", path: path) }
+        let counts: [Int] = try rows.map { try $0.number("changes") }
+        let share = share(of: counts)
+        for (row, count) in zip(rows, counts) where count > share {
             try db.execute(
                 sql: """
                     DELETE FROM changes WHERE member = ?1 AND id <= (SELECT id FROM changes
                         WHERE member = ?1 ORDER BY id DESC LIMIT 1 OFFSET ?2)
-                    """, arguments: [row["member"] as Data, share])
+                    """, arguments: [Data(try row.bytes("member")), share])
         }
         let pages = try Int.fetchOne(db, sql: "PRAGMA page_count") ?? 0
         let free = try Int.fetchOne(db, sql: "PRAGMA freelist_count") ?? 0

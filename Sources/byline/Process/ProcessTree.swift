@@ -5,7 +5,8 @@ internal import Glibc
 struct ProcessTree {
     let root: pid_t
 
-    /// Suspends the processes, parents first, so that none can start a child unnoticed.
+    /// Suspends the root, and then its descendants in no particular order. It repeats until it
+    /// finds no new process, because a descendant may start a child in the meantime.
     func stop() {
         kill(root, SIGSTOP)
         var stopped: Set<pid_t> = [root]
@@ -17,7 +18,7 @@ struct ProcessTree {
         }
     }
 
-    /// Resumes the processes, children first, so that no parent misses a signal from a child.
+    /// Resumes the descendants in no particular order, and then the root.
     func resume() {
         for pid in descendants { kill(pid, SIGCONT) }  // order-free: each signal is independent
         kill(root, SIGCONT)

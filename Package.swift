@@ -192,7 +192,7 @@ let package = Package(
             swiftSettings: tests),
         .testTarget(
             name: "WireTests",
-            dependencies: ["Newsroom", "Replication", "TestSupport", "Wire", crypto],
+            dependencies: ["Newsroom", "Replication", "Wire", crypto],
             swiftSettings: tests),
         .testTarget(
             name: "DiscoveryTests", dependencies: ["Discovery", "TestSupport", logging],
@@ -207,7 +207,7 @@ let package = Package(
         .testTarget(
             name: "StorageTests",
             dependencies: [
-                "Newsroom", "Replication", "Storage", "TestSupport", "Wire", crypto,
+                "Newsroom", "Replication", "Storage", "TestSupport", "Wire",
                 .product(name: "GRDB", package: "GRDB.swift"),
             ],
             swiftSettings: tests),

@@ -7,7 +7,7 @@ import Testing
 @testable import Simulator
 
 @Suite struct AmbiguousTokenTests {
-    @Test func `a token of two claims is a bad request that names both holders`() throws {
+    @Test func `a token shared by two claims is a bad request that names both holders`() throws {
         let article = try ArticleID("budget")
         var options = Options(seed: 1, policy: .quorum, faults: .none)
         options.knowsAddresses = true
@@ -19,7 +19,7 @@ import Testing
             simulation.connectivity.cut(from: other, to: 1)
         }
         simulation.connectivityChanged()
-        // Neither hears of the other's claim, so their clocks give the same token.
+        // Neither receives the other's claim, so their clocks produce the same token.
         let tokens = try simulation.hosts[1...2].map { host in
             simulation.ask(.claim(article, ClaimDetails(), offline: false), host)
             return try #require(host.process?.state.pending(of: article).first?.claim.id.lamport)

@@ -3,7 +3,7 @@ import Testing
 @testable import Newsroom
 @testable import bylined
 
-/// What a newcomer is told that nobody lets in.
+/// The messages for a joining machine that is refused.
 @Suite struct JoinWordingTests {
     private func sentence(for refusal: Refusal, clockLead: Span? = nil) -> String {
         let rebuff = JoinRejection(
@@ -12,7 +12,7 @@ import Testing
         return JoinMessages.failure(.refused(refusal, rebuff), after: .seconds(30))
     }
 
-    @Test func eachRefusalTellsWhoseItIsAndWhatToDoNext() {
+    @Test func `each refusal names the machine and the next step`() {
         let refusals = (1...9 as ClosedRange<UInt32>).compactMap(Refusal.init)
         #expect(refusals.count == 9 && Refusal(rawValue: 10) == nil)
         for refusal in refusals {
@@ -21,9 +21,9 @@ import Testing
         }
     }
 
-    @Test func anExpiryTellsOfClocksThatDiffer() {
+    @Test func `the message for an expired code mentions clock skew`() {
         let ahead = sentence(for: .inviteExpired, clockLead: .seconds(3 * 3_600))
-        #expect(ahead.contains("The clock of that machine is 3 h ahead of this one's"))
+        #expect(ahead.contains("The clock of that machine is 3 h ahead of this machine's"))
         let alike = sentence(for: .inviteExpired, clockLead: .seconds(-100))
         #expect(alike.contains("expired") && !alike.contains("clock"))
         #expect(!sentence(for: .inviteUsed, clockLead: .seconds(3 * 3_600)).contains("clock"))

@@ -8,14 +8,14 @@ import Testing
 @testable import NewsroomAPI
 @testable import Simulator
 
-/// What the daemon says of all that can happen, and of all that can become of a command.
+/// The daemon's messages for every event and every reply to a command.
 @Suite struct SentenceTests {
     private let views: Views
-    /// What Editor 1 holds, as Editor 0's daemon knows it.
+    /// Editor 1's claim, as Editor 0's daemon knows it.
     private let claim: Claim
     private let word: Text
     private let fact: Fact
-    /// By which this member ended the key of another one, who goes on under a fresh one.
+    /// The fact with which this member replaced another member's key.
     private let rekeying: Fact
 
     private var article: ArticleID { claim.article }
@@ -49,7 +49,7 @@ import Testing
 
     // MARK: Events
 
-    /// One announcement of each kind, and what is said of it: the compiler asks for a new kind's.
+    /// Lists each kind of announcement with its message. The switch must cover any new kind.
     private func next(after last: Announcement?) -> (Announcement, String?)? {
         let holder = "Editor 1 on host-1"
         let ask = Ask(lamport: claim.id.lamport, message: word, within: .seconds(600))
@@ -59,11 +59,13 @@ import Testing
         case .released?:
             return (
                 .uncertified(claim),
-                "the claim of budget by \(holder) needs a majority anew; nobody holds it meanwhile"
+                "the claim of budget by \(holder) needs a majority again; nobody holds it "
+                    + "until then"
             )
         case .uncertified?:
             return (.offered(claim, to: me), "budget was released, and goes to you")
-        case .offered?: return (.given(claim, by: claim.member), "\(holder) left budget to you")
+        case .offered?:
+            return (.given(claim, by: claim.member), "\(holder) handed budget over to you")
         case .given(_, by: .some)?:
             return (.given(claim, by: nil), "you waited for budget, and it is your turn")
         case .given?:
@@ -71,20 +73,19 @@ import Testing
                 article: article, lamport: claim.id.lamport, member: claim.member, ask: ask)
             return (
                 .asked(wish),
-                "\(holder) asks you for budget, \"deadline\"; without an answer within 10 min, and "
-                    + "with nobody at work here, it goes to them"
+                "\(holder) asks you for budget, \"deadline\"; if you stay idle and don't answer "
+                    + "within 10 min, the lock passes to them"
             )
         case .asked?:
-            return (.answered(heard(.declined)), "\(holder) declines to give budget, \"deadline\"")
+            let text = "\(holder) declines to hand over budget, \"deadline\""
+            return (.answered(heard(.declined)), text)
         case .answered(let heard)? where heard.answer.word == .declined:
-            return (
-                .answered(self.heard(.busy)),
-                "\(holder) is at work on budget, and keeps it, \"deadline\""
-            )
+            let text = "\(holder) is working on budget and is keeping it, \"deadline\""
+            return (.answered(self.heard(.busy)), text)
         case .answered(let heard)? where heard.answer.word == .busy:
             return (
                 .answered(self.heard(.later(.seconds(600)))),
-                "\(holder) gives budget in 10 min, \"deadline\""
+                "\(holder) will hand over budget in 10 min, \"deadline\""
             )
         case .answered?: return (.line(article), "in line for budget: nobody")
         case .line?:
@@ -101,18 +102,18 @@ import Testing
         case .lost?:
             return (
                 .cloned(CloneNotice(id: claim.id, at: .unknown)),
-                "two machines run with the key of \(holder), at 10.0.0.2, as when a home or a disk "
-                    + "was copied: their locks are unverified. On the copy, stop bylined, move "
-                    + "its home aside and join anew with a new code; 20 s later the other one "
-                    + "goes on"
+                "two machines are using the key of \(holder), at 10.0.0.2, probably because a "
+                    + "home directory or a disk was copied. Their locks are unverified. On the "
+                    + "copy, stop bylined, move its home directory aside and join again with a "
+                    + "new code; the original resumes 20 s later"
             )
         case .cloned?:
             return (
                 .forked(claim.member),
-                "\(holder) wrote two different things as one, as a virtual machine does that was "
-                    + "copied while it ran, or a dishonest program. Look whether a copy runs. If "
-                    + "nobody knows of one, have an admin end that key, and give its editor a "
-                    + "fresh one"
+                "\(holder) signed two different entries with the same version. The cause may be "
+                    + "a virtual machine that was copied while running, or a malicious program. "
+                    + "Check whether a copy is running. If nobody knows of one, ask an admin to "
+                    + "replace that member's key"
             )
         case .forked?:
             return (
@@ -123,8 +124,8 @@ import Testing
         case .revisionForked?:
             return (
                 .inviteOverused(by: [me, claim.member]),
-                "more machines than may used one invite: you, \(holder); an admin removes whoever "
-                    + "nobody knows"
+                "an invite was used by more machines than it allows: you, \(holder); an admin "
+                    + "should remove any machine that nobody recognises"
             )
         case .inviteOverused?:
             return (
@@ -132,11 +133,11 @@ import Testing
                 "budget is unverified: this machine cannot tell whether you hold it"
             )
         case .unverified?: return (.verified(claim), "budget is verified: you hold it")
-        case .verified?: return (.caughtUp, "your daemon knows the newsroom as it is")
+        case .verified?: return (.caughtUp, "your daemon is in sync with the newsroom")
         case .caughtUp?:
             return (
                 .moved(article, of: SessionID(high: 0, low: 1), to: .elsewhere),
-                "budget goes on in another session of yours until that ends"
+                "budget has moved to another of your sessions until that session ends"
             )
         case .moved?: return (.orphaned(claim), "\(holder) is gone; anyone may claim budget")
         case .orphaned?: return (.restored(claim), "\(holder) is back with budget")
@@ -166,12 +167,12 @@ import Testing
             guard case .removal(let removal) = rekeying.body else { return nil }
             return (
                 .membership(removal.member, rekeying),
-                "you gave Editor 3 on host-3 a fresh key, and the old one is out"
+                "you gave Editor 3 on host-3 a new key and revoked the old one"
             )
         case .membership?:
             return (
                 .renamed(claim.member, from: Names(editor: word, device: word)),
-                "deadline on deadline is \(holder) now"
+                "deadline on deadline is now \(holder)"
             )
         case .renamed?:
             let action = ApplicationAction(
@@ -200,7 +201,7 @@ import Testing
             by: claim.member, at: .unknown)
     }
 
-    @Test func `each announcement has one sentence, and the API's description names it`() throws {
+    @Test func `each announcement has its message, and openapi.yaml lists its event`() throws {
         var names: Set = ["snapshot", "session", "overflow", "pending", "refreshed"]
         names.formUnion(FileAlert.names.map(\.rawValue))
         var last: Announcement?
@@ -218,7 +219,7 @@ import Testing
         #expect(names == Set(described))
     }
 
-    @Test func `Redux DevTools gets the last events, each with what it led to`() throws {
+    @Test func `Redux DevTools gets the latest events, each with its resulting state`() throws {
         let recent = RecentEvents()
         let claimed = try #require(views.event(.claimed(claim)))
         for _ in 0..<60 { recent.note(claimed, in: views.state) }
@@ -240,7 +241,7 @@ import Testing
             let article: String?
 
             init(from decoder: any Decoder) throws {
-                // The first action has a text.
+                // The first action's payload is a string.
                 article = try? decoder.container(keyedBy: Key.self).decode(
                     String.self, forKey: .article)
             }
@@ -256,7 +257,7 @@ import Testing
         let stagedActionIds: [Int]
     }
 
-    @Test func `who begins to watch is told who is here and what is held`() {
+    @Test func `a new subscriber gets a snapshot of the members and locks`() {
         let daemon = DaemonSummary(
             name: "Gazette", policy: "advisory", cutOff: false, version: "1", instance: "2",
             warnings: [])
@@ -272,15 +273,19 @@ import Testing
         arguments: [
             (.takenOver, "you lost budget: Editor 1 on host-1 took it over at"),
             (.away, "you lost budget: Editor 1 on host-1 claimed it while you were away"),
-            (.outvoted, "your claim of budget gave way to that of Editor 1 on host-1"),
-            (.unanswered, "you lost budget: nobody here answered Editor 1 on host-1"),
-            (.continued, "budget is continued on host-1"),
+            (.outvoted, "your claim of budget lost to a claim by Editor 1 on host-1"),
+            (
+                .unanswered,
+                "you lost budget: Editor 1 on host-1 asked for it, and you did not answer"
+            ),
+            (.continued, "budget has moved to host-1"),
             (.expired, "you lost budget: this machine"),
             (.unwritten, "you lost budget: your claim is missing from this machine's database"),
             (.undone, "budget is released, as you"),
-            (.removed, "you lost budget: this machine is no member"),
+            (.removed, "you lost budget: this machine is no longer a member"),
         ] as [(Newsroom.LossReason, String)])
-    func `a loss says why, and how it came`(reason: Newsroom.LossReason, text: String) throws {
+    func `the message for a loss gives its reason`(reason: Newsroom.LossReason, text: String) throws
+    {
         let notice = Notice(
             claim: StampID(lamport: claim.id.lamport, member: me), article: article, winner: claim,
             reason: reason, at: .unknown)
@@ -291,7 +296,7 @@ import Testing
 
     // MARK: Answers
 
-    /// One reply of each kind: the compiler asks for a new one.
+    /// Lists each kind of reply. The switch must cover any new kind.
     private func next(after last: Reply?) -> Reply? {
         switch last {
         case nil: .held(claim)
@@ -342,7 +347,7 @@ import Testing
         }
     }
 
-    @Test func `no answer names a command: pages and programs show it, too`() {
+    @Test func `no answer names a command, because pages and programs also show it`() {
         let details = ClaimDetails()
         let commands: [Newsroom.Command] = [
             .claim(article, details, offline: false), .take(article, details, offline: false),
@@ -371,7 +376,7 @@ import Testing
         }
     }
 
-    @Test func `an answer says what became of the command, and what can be done`() throws {
+    @Test func `an answer gives the command's result and the next step`() throws {
         let claiming = Newsroom.Command.claim(article, ClaimDetails(), offline: false)
         func text(_ command: Newsroom.Command, _ reply: Reply) throws -> String {
             try views.answer(to: command, reply).text

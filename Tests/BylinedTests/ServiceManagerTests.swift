@@ -4,10 +4,10 @@ import Testing
 
 @testable import bylined
 
-/// What a service manager hears, at a real socket.
+/// The notifications that a service manager receives, on a real socket.
 @Suite struct ServiceManagerTests {
     @Test(arguments: ["@byline-\(getpid())", "\(NSTemporaryDirectory())/byline-\(getpid())"])
-    func `it is told by a datagram, and says how long it waits`(name: String) throws {
+    func `a notification is one datagram, and the watchdog timeout is read`(name: String) throws {
         let listener = socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue), 0)
         defer {
             close(listener)
@@ -25,7 +25,7 @@ import Testing
         #expect(text == "READY=1\nSTATUS=well")
     }
 
-    @Test func `there is none where nobody named one, and its watchdog may be another's`() {
+    @Test func `a manager needs a socket, and another process's watchdog is ignored`() {
         #expect(ServiceManager(environment: [:]) == nil)
         let other = ServiceManager(
             environment: ["NOTIFY_SOCKET": "/s", "WATCHDOG_USEC": "1", "WATCHDOG_PID": "1"])

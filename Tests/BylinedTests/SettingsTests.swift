@@ -16,7 +16,7 @@ import Testing
         settings.all.first { $0.name == name }
     }
 
-    @Test func `the command line goes before the environment, the file and the default`() throws {
+    @Test func `the command line overrides the environment, the file and the default`() throws {
         let file = """
             # The office's network.
             port = 7950            # as the firewall has it
@@ -40,7 +40,7 @@ import Testing
         #expect(setting("no-notify", of: other)?.value == "true")
     }
 
-    @Test func `the last of a typed option counts, and all of a repeatable one`() throws {
+    @Test func `an option takes its last value, and a repeatable option takes all`() throws {
         let typed = ["--port", "1", "--peer=a:1", "--port=2", "--peer", "b:2"]
         let all = try settings("", typed: typed)
         #expect(setting("port", of: all)?.value == "2")
@@ -75,7 +75,8 @@ import Testing
         ("interface = ['a#\u{7f}\\', \"1\"] # '", ["--interface=a#\u{7f}\\", "--interface=1"]),
         ("interface = []", []),
     ])
-    func `a file of Byline 0.2 still opens`(text: String, arguments: [String]) throws {
+    func `a file that Byline 0.2 accepted is still valid`(text: String, arguments: [String]) throws
+    {
         #expect(try settings(text).arguments == arguments)
     }
 
@@ -97,13 +98,13 @@ import Testing
         ("\nport", "line 2: this is not valid TOML"),
         ("port = 1\n[daemon]", "line 2: daemon is a table"),
         ("port = 1 2", "line 1: this is not valid TOML"),
-        ("port = [1, 2]", "line 1: port has one value, and not 2"),
+        ("port = [1, 2]", "line 1: port takes one value, not 2"),
         ("interface = [\"a\"", "line 1: this is not valid TOML"),
         ("port = 1.5", "line 1: port has a value of type floating-point number"),
-        ("no-board = 1", "line 1: no-board is true or false"),
+        ("no-board = 1", "line 1: no-board must be true or false"),
         ("log-level = debug", "write settings as in `port = 7947` or `log-level = \"debug\"`"),
     ])
-    func `a wrong line is named with what to do`(text: String, words: String) throws {
+    func `an error names the invalid line and the remedy`(text: String, words: String) throws {
         let error = #expect(throws: Obstacle.self) { try settings(text) }
         #expect(error?.description.contains(words) == true, "\(error?.description ?? "")")
     }

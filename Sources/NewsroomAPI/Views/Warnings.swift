@@ -179,9 +179,9 @@ public enum Warnings {
             return
                 """
                 \(who.editor) on \(who.device) and this machine have been out of sync for more \
-                than \(NewsroomLimits.syncStallTimeout.milliseconds / 1_000) s, so either may show a \
-                held article as free. Restart bylined on that machine; if the problem persists, \
-                tell an admin
+                than \(NewsroomLimits.syncStallTimeout.milliseconds / 1_000) s, so either may \
+                show a held article as free. Restart bylined on that machine; if the problem \
+                persists, tell an admin
                 """
         }
     }

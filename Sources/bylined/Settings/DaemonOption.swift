@@ -16,7 +16,8 @@ struct DaemonOption {
         (self.name, self.kind, self.defaultValue) = (name, kind, defaultValue)
     }
 
-    /// All options of ``Bylined`` but `--home` and `--record`. A test compares the list with the help.
+    /// All options of ``Bylined`` but `--home` and `--record`. A test compares the list with the
+    /// help.
     static func all() throws -> [DaemonOption] {
         let defaults = try Bylined.parse([])
         return [

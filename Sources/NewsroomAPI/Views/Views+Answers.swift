@@ -1,0 +1,285 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Replication
+
+/// Converts the core's replies to commands into API responses, each with a message for people.
+extension Views {
+    /// - Parameter revision: The revision that the caller's copy is based on.
+    func answer(
+        to command: Command, _ reply: Reply, having revision: Text? = nil
+    ) throws(APIError) -> LockAnswer {
+        let article = command.requirements.article.map { "\($0)" } ?? "the article"
+        switch reply {
+        case .held(let claim): return held(claim, having: revision)
+        case .pending(let claim): return pending(claim, having: revision)
+        case .released(let claim): return released(claim, by: command)
+        case .saved(let claim):
+            let rest =
+                claim.isHeld && claim.changes?.state == .unsaved
+                ? "; it still has unsaved changes" : ""
+            return LockAnswer(
+                .saved, "your save of \(article) is recorded\(rest)", lock: lock(of: claim.article))
+        case .reported(let claim):
+            return LockAnswer(
+                .reported, "you have \(claim.isUnsaved ? "" : "no ")unsaved changes in \(article)",
+                lock: lock(for: command))
+        case .refused(let claim, let reason): return refused(command, for: claim, reason)
+        case .waiting(_, let place): return waiting(for: command, article, at: place)
+        case .leftLine:
+            let isAsked = if case .unwait = command { true } else { false }
+            return LockAnswer(
+                isAsked ? .left : .refused, "you left the line for \(article)",
+                lock: lock(for: command), refusal: isAsked ? nil : .notInLine)
+        case .asked(let claim): return asked(claim)
+        case .heard(let heard):
+            let event = answer(heard)
+            let isOver = event.answer != .later
+            let refusal: RefusalWord = heard.isExpiry ? .expired : .declined
+            return LockAnswer(
+                isOver ? .refused : .asked, event.text, lock: event.lock,
+                refusal: isOver ? refusal : nil, question: event.notice)
+        case .answered(let claim, let asker):
+            let asker = holder(asker)
+            return LockAnswer(.answered, "you answered \(asker)", lock: lock(claim), next: asker)
+        case .free: return LockAnswer(.free, free(article, command), lock: nil)
+        case .mine, .kept, .notWaiting, .absent, .noMember, .enoughGifts, .notAsked, .askedByMany,
+            .superseded, .nothingToUndo:
+            return refused(command, article, reply)
+        case .noSession: throw .noSession(command.requirements.session?.description ?? "")
+        case .forbidden:
+            throw .forbidden(
+                "this machine was removed from the newsroom, or is not a member; ask an "
+                    + "admin for an invite code, move the home directory aside, and join again")
+        case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
+        case .full(let limit): throw .limit(message(forLimit: limit, of: command))
+        case .tokenTooHigh(let limit):
+            throw .limit(
+                """
+                the token to exceed is too far ahead of this machine's clock, which can advance \
+                to at most \(limit.value), and by that much only once a minute; check the number
+                """)
+        case .adopted, .noInvite, .emitted, .session, .seen, .noted, .devices, .batch, .blocked,
+            .diskRefused:
+            throw .internal(
+                "the daemon produced a reply that does not match the request; check the log")
+        }
+    }
+
+    /// Describes the limit that a command has reached. The core reports only its value.
+    private func message(forLimit limit: Int, of command: Command) -> String {
+        switch command {
+        case .wait, .ask, .answer:
+            "this machine has reached the limit of \(limit) articles waited for, now or in the "
+                + "last seven days; stop waiting for some"
+        case .emit where limit == LamportStamp.max.value:
+            "this machine's logical clock has reached its maximum of \(limit), so it cannot emit "
+                + "actions; tell an admin"
+        case .emit: "the action exceeds the limit of \(limit) bytes; shorten it"
+        default: "this machine holds \(limit) articles; release some"
+        }
+    }
+
+    /// Returns the article's lock, or else its first pending claim.
+    private func lock(for command: Command) -> Lock? {
+        command.requirements.article.flatMap { lockOrPending(of: $0) }
+    }
+
+    // MARK: Holding
+
+    private func held(_ claim: Claim, having revision: Text?) -> LockAnswer {
+        let lock = lock(claim)
+        let doubt = lock.state == .unverified ? ", unverified" : ""
+        let why =
+            state.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
+            ?? aloneNote
+        // `byline` finds this time by the words "by NAME at", and converts it to its own time zone.
+        let last = lock.lastRevision.map {
+            let at = $0.at.minute(now: timestamp(state.now.wall))
+            return "; the last revision is \($0.revision), saved by \($0.by) at \(at)"
+        }
+        return LockAnswer(
+            .held,
+            "you hold \(claim.article) (token \(lock.token)\(doubt))\(last ?? "")"
+                + (why.map { "; " + $0 } ?? ""),
+            lock: lock, warning: warning(claim, having: revision))
+    }
+
+    private func pending(_ claim: Claim, having revision: Text?) -> LockAnswer {
+        let lock = ownPending(of: claim.article)
+        return LockAnswer(
+            .pending,
+            """
+            your claim of \(claim.article) is waiting for \(Warnings.acks(lock?.missing)); it \
+            stays pending until then, or until you release it
+            """,
+            lock: lock, warning: warning(claim, having: revision))
+    }
+
+    private func warning(_ claim: Claim, having copy: Text?) -> String? {
+        let stale = warning(aboutCopy: copy, of: claim.article)
+        let warnings = [stale, similarLocksWarning(for: claim.article)].compactMap { $0 }
+        return warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
+    }
+
+    private func released(_ claim: Claim, by command: Command) -> LockAnswer {
+        let (article, lock) = (claim.article, lock(of: claim.article))
+        let next = claim.offer.map { holder($0.member) }
+        let unsaved =
+            claim.changes?.state == .unsaved
+            ? "; your unsaved changes are only on this machine" : ""
+        switch command {
+        case .give, .answer:
+            let heir = next.map { " to \($0)" } ?? ""
+            return LockAnswer(
+                .given, "you gave \(article)\(heir)\(unsaved)", lock: lock, next: next)
+        default:
+            let text =
+                lock.map { "you withdrew your claim of \(article), which \($0.holder) holds" }
+                ?? "you released \(article); "
+                + (next.map { "\($0) is next in line" } ?? "it is free")
+            return LockAnswer(.released, text + unsaved, lock: lock, next: next)
+        }
+    }
+
+    private func free(_ article: String, _ command: Command) -> String {
+        switch command {
+        case .release: return "nobody holds \(article), so there is nothing to release"
+        case .saved: return "nobody holds \(article); claim it before you record a save"
+        case .reportChanges: return "nobody holds \(article); claim it before you report changes"
+        case .answer: return "nobody holds \(article), so there is nothing to answer"
+        case .give: return "nobody holds \(article); claim it before you hand it over"
+        default:
+            let absent = command.requirements.article.flatMap { lock(of: $0)?.holder }
+            return absent.map { "\($0), who holds \(article), is gone; claim it" }
+                ?? "\(article) is free; claim it"
+        }
+    }
+
+    // MARK: Waiting and asking
+
+    private func waiting(
+        for command: Command, _ article: String, at place: Int
+    ) -> LockAnswer {
+        let lock = lock(for: command)
+        let ahead = lock?.line.prefix(place - 1).last.map { ", after \($0.who)" } ?? ""
+        let holder =
+            command.requirements.article.flatMap { state.lock(of: $0)?.claim }.map {
+                state.isUnsavedOrphan($0)
+                    ? "; " + blockage(by: $0)
+                    : "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
+            } ?? lock.map { "; \($0.holder) has a pending claim on it" }
+        return LockAnswer(
+            .waiting, "you are number \(place) in line for \(article)\(ahead)\(holder ?? "")",
+            lock: lock, place: place)
+    }
+
+    private func asked(_ claim: Claim) -> LockAnswer {
+        let (article, lock) = (claim.article, lock(claim))
+        let ask = state.waitQueue.waits[article]?.wish.ask
+        let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
+        let time = seconds.map(Self.length(seconds:)) ?? "some time"
+        return LockAnswer(
+            .asked,
+            "you asked \(lock.holder) for \(article), who has \(time) to answer; if they "
+                + "don't answer and have been idle for two minutes, the lock passes to you",
+            lock: lock, place: state.place(of: state.member, for: article),
+            question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
+            seconds: seconds)
+    }
+
+    // MARK: Refusals
+
+    private func refused(
+        _ command: Command, for claim: Claim, _ reason: RefusalReason
+    ) -> LockAnswer {
+        let holder = "\(holder(of: claim))\(awayRemark(claim.member))"
+        let article = "\(claim.article)"
+        var word = RefusalWord(reason)
+        let text: String
+        switch (reason, command) {
+        case (.cutOff, _): text = offlineRefusal(of: claim)
+        case (.unsaved, _): text = blockage(by: claim)
+        case (.pendingOther, _):
+            text =
+                "\(holder) claimed \(article) and is waiting for acknowledgements; wait, "
+                + "or take it over"
+        case (.needsConfirmation, _):
+            text =
+                "\(holder) holds \(article) and may be working on it; ask for it, or take "
+                + "it over anyway"
+        case (.agentMustForce, _):
+            text =
+                "\(holder) holds \(article), and people have priority over agents; wait in "
+                + "line for it, or force the take-over"
+        case (.heldByOther, .release), (.heldByOther, .answer), (.heldByOther, .give),
+            (.heldByOther, .saved), (.heldByOther, .reportChanges):
+            word = .notHeld
+            text = "\(holder) holds \(article), not you"
+        case (.heldByOther, _):
+            text = "\(holder) holds \(article); ask for it, wait in line, or take it over"
+        }
+        return LockAnswer(.refused, text, lock: lock(claim), refusal: word)
+    }
+
+    private func refused(_ command: Command, _ article: String, _ reply: Reply) -> LockAnswer {
+        let lock = lock(for: command)
+        func refusal(_ word: RefusalWord, _ text: String, next: Holder? = nil) -> LockAnswer {
+            LockAnswer(.refused, text, lock: lock, refusal: word, next: next)
+        }
+        switch reply {
+        case .mine:
+            let isGift = if case .give = command { true } else { false }
+            let remedy =
+                isGift
+                ? "name someone else as the recipient" : "there is no need to ask for it"
+            return refusal(.heldBySelf, "you hold \(article) yourself; \(remedy)")
+        case .superseded:
+            return refusal(
+                .superseded,
+                "your claim of \(article) has ended, and the article may have changed since; "
+                    + "keep a copy of your text, and reload the article")
+        case .nothingToUndo:
+            return refusal(
+                .nothingToUndo,
+                "you have not lost \(article) in the last 10 minutes; claim it, or take it over")
+        case .kept(let heir):
+            let heir = holder(heir)
+            let text =
+                "\(article) is reserved for \(heir), who is next in line; wait in line, or "
+                + "take it over"
+            return refusal(.keptForOther, text, next: heir)
+        case .absent(let heir):
+            return refusal(
+                .absent,
+                "\(holder(heir)) is not here to take \(article); release it, or give it to "
+                    + "someone else")
+        case .enoughGifts(let heir):
+            return refusal(
+                .absent,
+                "\(holder(heir)) still has \(NewsroomLimits.openGifts) articles from you, "
+                    + "which is the limit; release \(article), and ask them to claim it")
+        case .noMember:
+            return refusal(
+                .absent, "the recipient of \(article) is no longer a member; name someone else")
+        case .askedByMany(let askers):
+            let names = askers.map { "\(holder($0))" }.joined(separator: ", ")
+            return refusal(
+                .askedByMany,
+                "several colleagues are asking for \(article); specify which one to "
+                    + "answer: \(names)")
+        case .notAsked:
+            let askers = command.requirements.article.map { state.openAsks(about: $0) } ?? []
+            let names = askers.map { "\(holder($0.member))" }.joined(separator: ", ")
+            let text =
+                names.isEmpty
+                ? "nobody is asking you for \(article)"
+                : "that member is not asking for \(article); answer \(names) instead"
+            return refusal(.notAsked, text)
+        default:
+            let text = "you are not in line for \(article)"
+            return lock?.holder.isSelf == true
+                ? refusal(.heldBySelf, text + "; you hold it") : refusal(.notInLine, text)
+        }
+    }
+}

@@ -138,6 +138,18 @@ extension NewsroomState {
         commitClaim(claim, entry, &out)
     }
 
+    /// Answers the request for a newly created claim. Under `advisory` it is held immediately.
+    /// Under `quorum` it is pending, but a sole voter defers the reply until its promise is durable.
+    private mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
+        if !needsMajority {
+            out.answer(.held(claim))
+        } else if facts.voters.current?.configuration.voters != [member] {
+            out.answer(.pending(claim))
+        } else if let request = out.request {
+            lockTable.hold(request, for: claim.article)
+        }
+    }
+
     /// Returns the next claim of an article, with a new stamp and a term above every known or
     /// promised term.
     mutating func makeClaim(

@@ -23,18 +23,6 @@ extension NewsroomState {
         return first
     }
 
-    /// Answers the request for a newly created claim. A sole voter defers the reply until its own
-    /// promise is durable.
-    mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
-        if !needsMajority {
-            out.answer(.held(claim))
-        } else if facts.voters.current?.configuration.voters != [member] {
-            out.answer(.pending(claim))
-        } else if let request = out.request {
-            lockTable.hold(request, for: claim.article)
-        }
-    }
-
     /// Returns the claims that a new claim supersedes: those in `named`, those superseded by this
     /// member's last certified claim, and those of members gone for the grace period.
     func supersededUnderQuorum(_ article: ArticleID, _ named: [StampID]) -> [StampID] {

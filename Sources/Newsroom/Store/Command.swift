@@ -146,9 +146,38 @@ extension Command {
     }
 }
 
+/// The entry point of commands: `begin` orders them, `perform` checks their requirements, and
+/// `execute` dispatches them.
 extension NewsroomState {
+    /// Executes a command, or defers it until the stamps it may need are durably reserved.
+    ///
+    /// This node's output waits for that reservation. If the command ran earlier and the
+    /// reservation failed, it would be reported as failed although it had taken effect.
+    mutating func begin(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
+        if let token = command.claimDetails?.above, !raiseClock(to: token) {
+            let limit = clock.now.advanced(by: NewsroomLimits.clockAdvance)
+            return out.add(.answer(request, .tokenTooHigh(limit: limit)))
+        }
+        // Commands are executed in the order in which they arrive.
+        let isNext = !gate.defersCommands && out.deferred.isEmpty
+        let awaitsFacts = staged != nil && command.signsFacts
+        guard isNext && !awaitsFacts && out.rules.hasRoom(clock, stampsOfACommand) else {
+            if let ceiling = clock.reserve(for: stampsOfACommand) {
+                out.write([.ceiling(ceiling)])
+            }
+            return out.deferred.append((request, command))
+        }
+        perform(command, request, &out)
+    }
+
+    /// The stamps to reserve for a command. Ending a session or removing a member may rewrite each
+    /// of this member's entries twice.
+    private var stampsOfACommand: UInt64 {
+        64 + 2 * UInt64(replica.namespaces[member]?.current?.count ?? 0)
+    }
+
     /// Executes a command, or answers with the requirement that it does not meet.
-    mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
+    private mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         out.request = request
         defer { out.request = nil }
         let required = command.requirements

@@ -30,7 +30,7 @@ extension NewsroomState {
         if detector.hearsNobody && monitor.suspectsPartition == nil {
             monitor.assessSilence(of: detector.peers)
         }
-        let next = out.rules.needsMajority ? quorumConnectivity() : advisoryConnectivity(out.rules)
+        let next = out.rules.needsMajority ? quorumConnectivity() : advisoryConnectivity(out.common)
         if monitor.enter(next, at: moment) {
             out.touched.formUnion(lockTable.contests.keys)
             if monitor.state == .alone { follow(detector.showSilentPeersAsGone(roster), &out) }
@@ -58,12 +58,11 @@ extension NewsroomState {
         return .cutOff(detector.watch.hereCount == 0 ? .hearsNobody : reason)
     }
 
-    private func advisoryConnectivity(_ rules: LockRules) -> ConnectivityState {
+    private func advisoryConnectivity(_ rules: CommonRules) -> ConnectivityState {
         guard roster.members.count > 1 else { return .alone }
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
-        let isHeard = monitor.acknowledgements.isHeard || !rules.needsToBeHeard
         guard detector.hearsNobody || detector.accountsForAll(roster) else {
-            guard isHeard else { return silentOr(.unheard) }
+            guard rules.isHeard(self) else { return silentOr(.unheard) }
             return detector.isSynced ? .connected : .cutOff(.syncing)
         }
         guard let obstacle = obstacleToAlone(rules) else { return .alone }
@@ -72,12 +71,12 @@ extension NewsroomState {
     }
 
     /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
-    private func obstacleToAlone(_ rules: LockRules) -> CutOffReason? {
+    private func obstacleToAlone(_ rules: CommonRules) -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
         if detector.accountsForAll(roster) { return nil }
-        let obstacle = monitor.networks.obstacle(lastHeard: monitor.lastHeard, at: moment)
-        if obstacle == .hearsNobody || !rules.usesKnownNetworks { return .hearsNobody }
+        let obstacle = rules.networkObstacle(self)
+        if obstacle == .hearsNobody { return .hearsNobody }
         return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
     }
 

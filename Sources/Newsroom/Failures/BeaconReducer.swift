@@ -89,7 +89,7 @@ extension NewsroomState {
             drop(.staleBeacon)
             return false
         }
-        advanceClock(beacon.lamport, from: beacon.member, under: out.rules)
+        advanceClock(beacon.lamport, from: beacon.member, under: out.common)
         takeRank()
         if beacon.isGoodbye {
             markDown(of: beacon.member, saysGoodbye: true, &out)

@@ -84,7 +84,7 @@ extension NewsroomState {
 
     mutating func noteDuplicate(_ beacon: Beacon, from endpoint: Endpoint?, _ out: inout Outbox) {
         guard !isStopping, !cloneWatch.isOwn(beacon.instance) else { return }
-        advanceClock(beacon.lamport, from: member, under: out.rules)
+        advanceClock(beacon.lamport, from: member, under: out.common)
         takeRank()
         let date = detector.logDuplicateBeacon(
             beacon, since: max(started, moment - roster.goneAfter))
@@ -101,7 +101,7 @@ extension NewsroomState {
 
     /// Records that another instance of this member's key exists or existed.
     mutating func noteDuplicate(_ run: Instance, _ out: inout Outbox) {
-        advanceClock(run.start, from: member, under: out.rules)
+        advanceClock(run.start, from: member, under: out.common)
         // Report the instance immediately. If it is alive, it will answer.
         if !isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(&out) }
     }

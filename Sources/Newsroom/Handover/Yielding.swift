@@ -116,18 +116,23 @@ extension NewsroomState {
         }
     }
 
+    /// Returns this member's unsaved lock as it is when its yield ends; nil while the yield is
+    /// still waiting for an answer. The changes stay unsaved, because silence is not a save.
+    func lockAfterYield(of lock: Claim, since started: Moment) -> Claim? {
+        let isLate = moment - started >= NewsroomLimits.yieldDeadline
+        guard isLate || handovers.trackers[lock.article]?.hasAnsweredYield != false else {
+            return nil
+        }
+        var lock = lock
+        if requestedLocks.contains(where: { $0.lock.id == lock.id }) { lock.yielded = clock.now }
+        return lock
+    }
+
     private mutating func endYieldIfDue(of article: ArticleID, _ out: inout Outbox) {
         guard let yield = handovers.yields[article] else { return }
-        if var lock = lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
-            let isLate = moment - yield.started >= NewsroomLimits.yieldDeadline
-            guard isLate || handovers.trackers[article]?.hasAnsweredYield != false else { return }
-            if isLate, out.rules.takesSilenceForSave {
-                lock.changes = Changes(.saved, since: now.wall)
-            }
-            if requestedLocks.contains(where: { $0.lock.id == lock.id }) {
-                lock.yielded = clock.now
-            }
-            if lock != lockTable.lock(of: article) { amend(lock, &out) }
+        if let lock = lockTable.lock(of: article), lock.member == member, lock.isUnsaved {
+            guard let after = out.common.lockAfterYield(self, lock, yield.started) else { return }
+            if after != lock { amend(after, &out) }
         }
         handovers.yields[article] = nil
         for move in yield.moves {

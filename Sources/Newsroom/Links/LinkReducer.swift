@@ -122,7 +122,7 @@ extension NewsroomState {
             roster.includes(link.member)
         else { return }
         linkTable.greet(id, at: moment)
-        advanceClockOnGreeting(hello.lamport, from: link.member, under: out.rules)
+        advanceClockOnGreeting(hello.lamport, from: link.member, under: out.common)
         takeRank()
         if link.isDialled { out.write([.peer(link.member, link.endpoint)]) }
         introduce(on: id, &out)

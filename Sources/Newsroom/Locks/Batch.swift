@@ -19,7 +19,7 @@ extension NewsroomState {
         _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
         let blockers = articles.compactMap { article in
-            obstacle(toClaiming: article, details, offline: offline, out.rules)
+            obstacle(toClaiming: article, details, offline: offline, out.common)
                 .map { BatchItem(article: article, reply: $0) }
         }
         guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }

@@ -30,7 +30,7 @@ extension NewsroomState {
             if let entry = replica.entry(member, .claim(article)),
                 case .claim(let claim) = entry.payload.body
             {
-                let after = judged(claim, out.rules)
+                let after = judged(claim, out)
                 journal(
                     entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
                 learnSave(from: entry, &out)
@@ -54,7 +54,7 @@ extension NewsroomState {
             guard let contest = lockTable.contests[article] else { continue }
             for member in contest.contenders.keys.sorted() {
                 guard let claim = contest.contenders[member]?.claim else { continue }
-                let contender = judged(claim, out.rules)
+                let contender = judged(claim, out)
                 lockTable.set(member, to: contender, for: article, under: out.rules)
                 indexPending(article, of: member, &out)
             }
@@ -63,12 +63,12 @@ extension NewsroomState {
         }
     }
 
-    private func judged(_ claim: Claim, _ rules: LockRules) -> Contender {
-        guard rules.needsMajority else {
+    private func judged(_ claim: Claim, _ out: Outbox) -> Contender {
+        guard out.rules.needsMajority else {
             return Contender(claim: claim, isEstablished: claim.isEstablished)
         }
         let isCertified =
-            claim.certificate.map { rules.establishes($0, claim.certified, facts) } ?? false
+            claim.certificate.map { out.common.establishes($0, claim.certified, facts) } ?? false
         return Contender(
             claim: claim, isEstablished: isCertified && claim.past == nil,
             isPastEstablished: isCertified && claim.past != nil)

@@ -4,11 +4,11 @@ extension NewsroomState {
     mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if let refusal = obstacle(toClaiming: article, details, offline: offline, out.rules) {
+        if let refusal = obstacle(toClaiming: article, details, offline: offline, out.common) {
             return out.answer(refusal)
         }
         if answerOwnPending(article, details, &out) { return }
-        switch availability(of: article, for: details, offline: offline, out.rules) {
+        switch availability(of: article, for: details, offline: offline, out.common) {
         case .free(let names): createClaim(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
         case .held, .kept: preconditionFailure("a held or reserved article is refused above")
@@ -17,7 +17,7 @@ extension NewsroomState {
 
     /// Returns the refusal that an ordinary claim would get; nil if the claim can be made.
     func obstacle(
-        toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: LockRules
+        toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: CommonRules
     ) -> Reply? {
         guard ownPending(article) == nil else { return nil }
         if !(offline && isCutOff), let rival = pendingRival(of: article) {
@@ -218,8 +218,8 @@ extension NewsroomState {
             let mine = contest.contenders[member]?.claim, mine.isHeld
         else { return }
         // A pending claim's target may turn out to be an orphan with unsaved changes.
-        if !mine.isTakeover, out.rules.protectsUnsaved, let lock = contest.lock?.claim,
-            lock.member != member, lock.isUnsaved, contest.pending.contains(mine)
+        if !mine.isTakeover, let lock = contest.lock?.claim, lock.member != member,
+            out.common.needsTakeover(lock), contest.pending.contains(mine)
         {
             return lose(mine, to: lock, .outvoted, &out)
         }

@@ -126,7 +126,7 @@ extension NewsroomState {
     /// Republishes this member's claim with a certificate, if the acks are sufficient.
     mutating func certify(_ mine: Claim, by tally: AckTally, _ out: inout Outbox) {
         let acks = tally.acks.keys.sorted().compactMap { tally.acks[$0] }.filter {
-            out.rules.isCurrent($0, facts)
+            out.common.isCurrent($0, facts)
         }
         // Choose exactly a majority, including this member's own ack if it is valid.
         let own = acks.filter { $0.member == member }
@@ -134,11 +134,30 @@ extension NewsroomState {
             facts.voters.current?.configuration.majority ?? roster.members.count / 2 + 1
         let chosen = own + acks.filter { $0.member != member }.prefix(majority - own.count)
         let certificate = Certificate(chosen.sorted { $0.member < $1.member })
-        guard out.rules.establishes(certificate, mine, facts) else { return }
+        guard out.common.establishes(certificate, mine, facts) else { return }
         var claim = mine
         claim.certificate = certificate
         claim.past = nil
         let entry = write(.claim(claim), .claim(mine.article), &out)
         publish([entry], recording: [.ownClaim(claim, written: now.wall)], &out)
+    }
+}
+
+extension FactSet {
+    /// Returns whether an ack was given under the current roster or voter configuration.
+    func isCurrent(_ ack: Ack) -> Bool {
+        guard let current = voters.current else {
+            return ack.rosterDigest == rosterDigest && ack.rosterSize == roster.members.count
+        }
+        return ack.rosterDigest == current.id.digest && current.configuration.includes(ack.member)
+            && ack.rosterSize == current.configuration.voters.count
+    }
+
+    /// Returns whether a certificate shows that a majority acknowledged a claim: a majority of the
+    /// voters, or of the members if the newsroom has no voters.
+    func certifies(_ certificate: Certificate, _ claim: Claim) -> Bool {
+        voters.current == nil
+            ? certificate.establishes(claim, among: roster.members.keys)
+            : voters.certifies(certificate, claim)
     }
 }

@@ -9,7 +9,7 @@ extension NewsroomState {
             return out.answer(.refused(rival, .pendingOther))
         }
         let lock: Claim
-        switch availability(of: article, offline: false, out.rules) {
+        switch availability(of: article, offline: false, out.common) {
         case .free: return out.answer(.free)
         case .mine(let lock): return out.answer(.mine(lock))
         case .kept(let heir): return out.answer(.kept(for: heir))

@@ -60,18 +60,19 @@ extension NewsroomState {
             || detector.hearsNobody && isUnaccountedFor(other)
     }
 
-    private func rivalHeir(of article: ArticleID, _ rules: LockRules) -> MemberID? {
-        guard rules.keepsOffers, let heir = heir(of: article), heir != member else { return nil }
+    /// Returns the member that a vacant article is reserved for, unless it is this member.
+    func rivalHeir(of article: ArticleID) -> MemberID? {
+        guard let heir = heir(of: article), heir != member else { return nil }
         return heir
     }
 
     /// Returns whether this member can claim an article. An editor can continue with a lock that
     /// she holds on another device.
     func availability(
-        of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool, _ rules: LockRules
+        of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool, _ rules: CommonRules
     ) -> Availability {
         guard let lock = lockTable.lock(of: article) else {
-            if let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
+            if let heir = rules.rivalHeir(self, article) { return .kept(for: heir) }
             // Supersede a free article's last claim, so that its holder is not treated as a rival
             // if it has not learned of the release yet.
             return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
@@ -83,8 +84,8 @@ extension NewsroomState {
         guard isDirect || isOrphaned(lock) else {
             return .held(lock, isOutOfReach(lock.member) ? .cutOff : .heldByOther)
         }
-        if lock.isUnsaved, rules.protectsUnsaved { return .held(lock, .unsaved) }
-        if !isDirect, let heir = rivalHeir(of: article, rules) { return .kept(for: heir) }
+        if rules.needsTakeover(lock) { return .held(lock, .unsaved) }
+        if !isDirect, let heir = rules.rivalHeir(self, article) { return .kept(for: heir) }
         return .free(naming: [lock.id])
     }
 }

@@ -13,16 +13,13 @@ extension NewsroomState {
             open(article, in: claiming.session, &out)
             return out.answer(.pending(mine))
         }
-        let availability = availability(of: article, for: details, offline: false, out.rules)
+        let availability = availability(of: article, for: details, offline: false, out.common)
         // This member may have obtained the lock since the caller last checked.
         if case .mine(let lock) = availability {
             open(article, in: claiming.session, &out)
             return out.answer(.held(lock))
         }
-        // If the wait predates this daemon's start, the current holder may not be known yet.
-        let isUnknown =
-            waitQueue.waits[article] != nil && !detector.isVerified
-            && out.rules.syncsBeforeTakingTurn
+        let isUnknown = out.common.isHolderUnknown(self, article)
         if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
             return createClaim(article, claiming, naming: names, &out)
         }
@@ -41,6 +38,12 @@ extension NewsroomState {
         storeWait(wait, stamp: wish.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
+    }
+
+    /// Returns whether this member's wait predates the daemon's start, and the article's current
+    /// holder may not be known yet.
+    func isHolderUnknown(of article: ArticleID) -> Bool {
+        waitQueue.waits[article] != nil && !detector.isVerified
     }
 
     /// Publishes this member's wait request if it has changed, and persists the wait together with
@@ -130,12 +133,12 @@ extension NewsroomState {
         for article in out.touchedInOrder {
             followVacancy(of: article)
             countGift(article)
-            refuseGift(of: article, under: out.rules)
+            refuseGift(of: article, under: out.common)
         }
         guard isActive, !isCloned(member) else { return }
         guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
         // order-free: sorted
-        let given = waitQueue.vacancies.filter { isGiven($0.value, under: out.rules) }.map(\.key)
+        let given = waitQueue.vacancies.filter { isGiven($0.value, under: out.common) }.map(\.key)
         for article in Set(waitQueue.waits.keys).union(given).sorted() {
             applyAnswer(about: article, &out)
             expireWait(for: article, &out)
@@ -144,7 +147,7 @@ extension NewsroomState {
         }
     }
 
-    private func isGiven(_ vacancy: Vacancy, under rules: LockRules) -> Bool {
+    private func isGiven(_ vacancy: Vacancy, under rules: CommonRules) -> Bool {
         guard let offer = vacancy.offer, offer.wish == nil else { return false }
         if let giver = vacancy.claim?.member, peerCache.lastKnown.contains(giver) { return false }
         // A node that has just started does not know yet which of its articles were gifts.
@@ -153,9 +156,8 @@ extension NewsroomState {
     }
 
     /// Returns whether this member accepts another gift from the member that released the article.
-    private func hasRoom(for gift: Vacancy, under rules: LockRules) -> Bool {
-        !rules.boundsGifts
-            || gift.claim.map { quotas.hasRoom(forGiftOf: $0.member, in: lockTable) } ?? true
+    private func hasRoom(for gift: Vacancy, under rules: CommonRules) -> Bool {
+        gift.claim.map { rules.acceptsGift(self, $0.member) } ?? true
     }
 
     /// Counts an unrequested article against its giver's quota while this member has it. After a
@@ -173,7 +175,7 @@ extension NewsroomState {
 
     /// Records a gift that this member refuses because the giver's quota is full. Anyone may claim
     /// the article once the turn is over.
-    private mutating func refuseGift(of article: ArticleID, under rules: LockRules) {
+    private mutating func refuseGift(of article: ArticleID, under rules: CommonRules) {
         guard let vacancy = waitQueue.vacancies[article], vacancy.since == moment,
             vacancy.offer?.isGift(to: member) == true,
             let giver = vacancy.claim?.member, !hasRoom(for: vacancy, under: rules)
@@ -193,6 +195,10 @@ extension NewsroomState {
         }
     }
 
+    /// Whether this member may claim an article when its turn comes. A node that has just started
+    /// or woken up does not know the current holder yet.
+    var mayTakeTurns: Bool { detector.isVerified && !isCutOff }
+
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
         let wait = waitQueue.waits[article]
         if wait.map({ isFulfilled($0.wish) }) ?? false
@@ -201,18 +207,17 @@ extension NewsroomState {
             return forgetWait(for: article, &out)
         }
         guard let vacancy = waitQueue.vacancies[article] else { return }
-        if isGiven(vacancy, under: out.rules), vacancy.claim?.member == member {
+        if isGiven(vacancy, under: out.common), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
         }
-        // A node that has just started or woken up does not know the current holder yet.
-        guard out.rules.takesTurns, detector.isVerified, !isCutOff,
+        guard out.common.mayTakeTurns(self),
             ownPending(article) == nil, pendingRival(of: article) == nil,
-            case .free(let names) = availability(of: article, offline: false, out.rules),
+            case .free(let names) = availability(of: article, offline: false, out.common),
             wait != nil || heir(of: article) == member
         else { return }
         // A briefly disconnected program may reconnect in time for its turn.
         guard workplace.isOpen(wait?.session) else { return }
-        guard wait != nil || hasRoom(for: vacancy, under: out.rules) else {
+        guard wait != nil || hasRoom(for: vacancy, under: out.common) else {
             return refuse(.gifts, of: vacancy.claim?.member ?? member)
         }
         guard waitQueue.takeTurn(for: article, at: moment) else { return }

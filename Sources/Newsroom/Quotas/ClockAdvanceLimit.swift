@@ -13,13 +13,9 @@ extension NewsroomState {
     /// member's budget.
     @discardableResult
     mutating func advanceClock(
-        _ stamp: LamportStamp, from other: MemberID, under rules: LockRules
+        _ stamp: LamportStamp, from other: MemberID, under rules: CommonRules
     ) -> Bool {
-        guard rules.boundsClocks else {
-            clock.merge(stamp)
-            return true
-        }
-        guard clockPushes.push(&clock, to: stamp, by: other, at: moment) else {
+        guard rules.advanceClock(&clockPushes, &clock, stamp, other, moment) else {
             drop(.farAhead)
             return false
         }
@@ -28,7 +24,7 @@ extension NewsroomState {
 
     /// Returns whether an entry may be merged now: its member's quota has room, and the clock has
     /// reached, or can be advanced to, the entry's stamps and term.
-    mutating func admits(_ entry: NewsroomEntry, under rules: LockRules) -> Bool {
+    mutating func admits(_ entry: NewsroomEntry, under rules: CommonRules) -> Bool {
         guard quotas.spendEntry(of: entry.member, at: moment) else {
             refuse(.entries, of: entry.member)
             quotas.pauseEntries(from: entry.member, at: moment)
@@ -41,7 +37,7 @@ extension NewsroomState {
         return true
     }
 
-    private mutating func advanceClockToEntry(_ entry: NewsroomEntry, under rules: LockRules)
+    private mutating func advanceClockToEntry(_ entry: NewsroomEntry, under rules: CommonRules)
         -> Bool
     {
         guard case .claim(let claim) = entry.payload.body else {
@@ -54,7 +50,7 @@ extension NewsroomState {
     }
 
     /// Returns the delta cut off before the first entry that may not be merged now.
-    mutating func admitted(_ delta: NewsroomDelta, under rules: LockRules) -> NewsroomDelta {
+    mutating func admitted(_ delta: NewsroomDelta, under rules: CommonRules) -> NewsroomDelta {
         let known = delta.entries.prefix {
             replica.knows($0) || admits($0, under: rules)
         }
@@ -67,7 +63,7 @@ extension NewsroomState {
     /// Advances the clock towards a greeting's stamp. A newcomer has no clock yet, so it adopts the
     /// newsroom's, which may be years ahead, from the first peer that greets it.
     mutating func advanceClockOnGreeting(
-        _ stamp: LamportStamp, from other: MemberID, under rules: LockRules
+        _ stamp: LamportStamp, from other: MemberID, under rules: CommonRules
     ) {
         let isNewcomer = keyring.newsroomKey == nil
         if isNewcomer, stamp <= clock.now.advanced(by: NewsroomLimits.firstClockAdvance) {

@@ -69,12 +69,13 @@ public struct FactSet: Hashable, Sendable {
     /// - Returns: the new facts that were kept, in the given order, and the ids of previously held
     ///   facts that were dropped.
     mutating func mergeWithinQuotas(
-        _ new: [Fact], for own: MemberID, isBounded: Bool = true, hash: ([UInt8]) -> Bytes32
+        _ new: [Fact], for own: MemberID,
+        surplus findSurplus: (FactSet) -> [FactID] = { $0.surplus() },
+        hash: ([UInt8]) -> Bytes32
     ) -> (added: [Fact], left: [FactID]) {
         let unknown = merge(withoutUnknownAuthors(new), hash: hash)
-        guard isBounded, !unknown.isEmpty, roster.genesis != nil else { return (unknown, []) }
-        let surplus = FactQuotas(facts, roster, voters, counted: counted).surplus()
-            .filter { roster.includes(own) || !hasJoinedWith(own, $0) }
+        guard !unknown.isEmpty, roster.genesis != nil else { return (unknown, []) }
+        let surplus = findSurplus(self).filter { roster.includes(own) || !hasJoinedWith(own, $0) }
         guard !surplus.isEmpty else { return (unknown, []) }
         let dropped = surplus.compactMap { facts.removeValue(forKey: $0) }
         evaluate(after: dropped, hash: hash)
@@ -83,6 +84,9 @@ public struct FactSet: Hashable, Sendable {
             surplus.filter { id in !unknown.contains { $0.id == id } }
         )
     }
+
+    /// Returns the sorted ids of the facts that exceed their quota.
+    func surplus() -> [FactID] { FactQuotas(facts, roster, voters, counted: counted).surplus() }
 
     private var evaluatedVoters: VoterChain {
         guard let genesis = roster.genesis, genesis.policy.rules.needsMajority,

@@ -22,10 +22,10 @@ extension NewsroomState {
         precondition(staged == nil, "another roster change is already staged")
         var trial = facts
         _ = trial.mergeWithinQuotas(
-            new, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
+            new, for: member, surplus: out.common.surplusFacts, hash: out.signing.hash)
         guard trial.holds(new) else { return out.answer(.factQuotaReached) }
         let unknown = new.filter { facts.facts[$0.id] == nil }
-        guard !unknown.isEmpty, out.rules.writesFactsFirst else {
+        guard out.common.needsStaging(new, facts) else {
             adopt(unknown, from: nil, &out)
             return out.answer(.adopted, resting: .onAllWrites)
         }
@@ -64,7 +64,7 @@ extension NewsroomState {
 }
 
 extension FactSet {
-    fileprivate func holds(_ all: [Fact]) -> Bool { all.allSatisfy { facts[$0.id] != nil } }
+    func holds(_ all: [Fact]) -> Bool { all.allSatisfy { facts[$0.id] != nil } }
 }
 
 extension Reply {

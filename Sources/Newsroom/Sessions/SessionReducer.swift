@@ -33,7 +33,7 @@ extension NewsroomState {
     ) -> Bool {
         guard let sessions = workplace.claimOwners[article]?.sessions, sessions.contains(id)
         else { return false }
-        let owners = workplace.leave(article, by: id, endingIf: out.rules.endsClaim)
+        let owners = workplace.leave(article, by: id, endingIf: out.common.endsClaim)
         if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
             let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
             if owners == nil {

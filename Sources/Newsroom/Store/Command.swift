@@ -161,7 +161,7 @@ extension NewsroomState {
         // Commands are executed in the order in which they arrive.
         let isNext = !gate.defersCommands && out.deferred.isEmpty
         let awaitsFacts = staged != nil && command.signsFacts
-        guard isNext && !awaitsFacts && out.rules.hasRoom(clock, stampsOfACommand) else {
+        guard isNext && !awaitsFacts && out.common.hasRoomForStamps(clock, stampsOfACommand) else {
             if let ceiling = clock.reserve(for: stampsOfACommand) {
                 out.write([.ceiling(ceiling)])
             }

@@ -263,7 +263,7 @@ extension NewsroomState {
         let wasOutsider = isOutsider
         let credible = stranger.map { facts.acceptableFacts(new, from: $0) } ?? new
         let (added, left) = facts.mergeWithinQuotas(
-            credible, for: member, isBounded: out.rules.boundsFacts, hash: out.signing.hash)
+            credible, for: member, surplus: out.common.surplusFacts, hash: out.signing.hash)
         // Facts about a change of voters are obsolete once it is decided, so they are not counted.
         for fact in credible where facts.facts[fact.id] == nil && fact.succeeding == nil {
             drop(.factQuota)
@@ -273,7 +273,7 @@ extension NewsroomState {
             // No fact is rejected for its stamp: facts are evaluated as a set, and no claim has to
             // exceed their stamps.
             for fact in added where roster.includes(fact.author) {
-                advanceClock(fact.lamport, from: fact.author, under: out.rules)
+                advanceClock(fact.lamport, from: fact.author, under: out.common)
             }
             clock.merge(facts.voters.current?.configuration.floor ?? .zero)
             unknownStatements += UInt64(added.count { $0.body == .unknown })
@@ -326,7 +326,7 @@ extension NewsroomState {
         // Discard all entries of removed members before any lock is settled.
         disconnectNonMembers(&out)
         out.touchedMembers.formUnion(roster.orderedIDs)
-        for other in replica.namespaces.keys.sorted() where out.rules.isForgotten(other, roster) {
+        for other in replica.namespaces.keys.sorted() where out.common.isForgotten(other, roster) {
             index(replica.forget(other), of: other, &out)
         }
         lockTable.forgetAcks(ofOthersThan: roster)

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// Collects the effects and records of one action, and provides the signer.
+/// Collects the effects and records of one action, and provides the signer and the rules.
 struct Outbox {
     /// The writes that must be durable before an effect is performed.
     enum DurabilityBarrier {
@@ -12,7 +12,8 @@ struct Outbox {
     }
 
     let signing: any Signing
-    let rulesOf: @Sendable (LockPolicy) -> LockRules
+    let rulebook: Rulebook
+    /// The rules of the newsroom's lock policy.
     private(set) var rules: LockRules
     private(set) var effects: [(Effect, DurabilityBarrier)] = []
     /// Effects whose writes have become durable. They are performed before all others.
@@ -36,7 +37,9 @@ struct Outbox {
     /// The touched articles, sorted. Most actions touch none, and even an empty sort has a cost.
     var touchedInOrder: [ArticleID] { touched.isEmpty ? [] : touched.sorted() }
 
-    mutating func follow(_ policy: LockPolicy) { rules = rulesOf(policy) }
+    var common: CommonRules { rulebook.common }
+
+    mutating func follow(_ policy: LockPolicy) { rules = rulebook.lockRules(of: policy) }
 
     mutating func add(_ effect: Effect, resting rests: DurabilityBarrier = .onNothing) {
         effects.append((effect, rests))

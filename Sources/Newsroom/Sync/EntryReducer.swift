@@ -18,7 +18,7 @@ extension NewsroomState {
                 continue
             }
             detectEquivocation(by: entry, &out)
-            guard !replica.knows(entry), admits(entry, under: out.rules) else { continue }
+            guard !replica.knows(entry), admits(entry, under: out.common) else { continue }
             let changed = merge(from: entry.member, at: entry.instance) { $0.merge(entry) }
             index(changed, of: entry.member, &out)
             // An entry that was not stored is not relayed, or it would keep returning as new.
@@ -46,7 +46,7 @@ extension NewsroomState {
                 drop(.notAMember)
                 continue
             }
-            let delta = admitted(delta, under: out.rules)
+            let delta = admitted(delta, under: out.common)
             for entry in delta.entries {
                 detectEquivocation(by: entry, &out)
                 if !replica.knows(entry) { fresh.append(entry) }

@@ -2,8 +2,10 @@ internal import Newsroom
 internal import Replication
 
 extension PlantedBug {
-    /// Returns the production rules, with one rule replaced if this bug is a wrong rule.
-    func rules(of policy: LockPolicy) -> LockRules {
+    /// The production rules, with a replacement if this bug is a wrong rule.
+    var rulebook: Rulebook { Rulebook(common: commonRules, lockRules: lockRules) }
+
+    private func lockRules(of policy: LockPolicy) -> LockRules {
         var rules = policy.rules
         switch self {
         case .highestStampWins:
@@ -23,30 +25,47 @@ extension PlantedBug {
                 default: settlement
                 }
             }
-        case .ackCountsAcrossRosters:
+        case .quorumUnnamedTenure: ignoreConflicts(&rules, tenures: true)
+        case .quorumOpenPromiseIgnored: ignoreConflicts(&rules, tenures: false)
+        case .quorumWordBeforeItsDisk: rules.persistsClaimsBeforeSending = false
+        default: break
+        }
+        return rules
+    }
+
+    private var commonRules: CommonRules {
+        var rules = CommonRules()
+        switch self {
+        case .ackCountsAcrossRosters, .quorumAckOfAnyVoters:
             rules.isCurrent = { _, _ in true }
             weakenCertificates(&rules) { voters, size in voters * 2 > size }
         case .quorumMinorityCertifies:
             weakenCertificates(&rules) { voters, size in voters * 2 >= size }
-        case .quorumAckOfAnyVoters:
-            rules.isCurrent = { _, _ in true }
-            weakenCertificates(&rules) { voters, size in voters * 2 > size }
-        case .quorumUnnamedTenure: ignoreConflicts(&rules, tenures: true)
-        case .quorumOpenPromiseIgnored: ignoreConflicts(&rules, tenures: false)
-        case .quorumWordBeforeItsDisk: rules.persistsClaimsBeforeSending = false
-        case .doneAnsweredAsRefused: rules.hasRoom = { _, _ in true }
-        case .rosterChangedBeforeItsDisk: rules.writesFactsFirst = false
+        case .doneAnsweredAsRefused: rules.hasRoomForStamps = { _, _ in true }
+        case .rosterChangedBeforeItsDisk: rules.needsStaging = { _, _ in false }
         case .removedMemberKept: rules.isForgotten = { _, _ in false }
-        case .clockUnbounded: rules.boundsClocks = false
-        case .factsUnbounded: rules.boundsFacts = false
-        case .giftsUnbounded: rules.boundsGifts = false
-        case .hearingTakenForBeingHeard: rules.needsToBeHeard = false
-        case .knownNetworksIgnored: rules.usesKnownNetworks = false
-        case .unsavedOrphanClaimed: rules.protectsUnsaved = false
-        case .silenceTakenForSave: rules.takesSilenceForSave = true
-        case .offerIgnored: rules.keepsOffers = false
-        case .turnForgotten: rules.takesTurns = false
-        case .turnTakenTooSoon: rules.syncsBeforeTakingTurn = false
+        case .clockUnbounded:
+            rules.advanceClock = { _, clock, stamp, _, _ in
+                clock.merge(stamp)
+                return true
+            }
+        case .factsUnbounded: rules.surplusFacts = { _ in [] }
+        case .giftsUnbounded: rules.acceptsGift = { _, _ in true }
+        case .hearingTakenForBeingHeard: rules.isHeard = { _ in true }
+        case .knownNetworksIgnored: rules.networkObstacle = { _ in .hearsNobody }
+        case .unsavedOrphanClaimed: rules.needsTakeover = { _ in false }
+        case .silenceTakenForSave:
+            let lockAfterYield = rules.lockAfterYield
+            rules.lockAfterYield = { state, lock, started in
+                var after = lockAfterYield(state, lock, started)
+                if state.now.monotonic - started >= NewsroomLimits.yieldDeadline {
+                    after?.changes = Changes(.saved, since: state.now.wall)
+                }
+                return after
+            }
+        case .offerIgnored: rules.rivalHeir = { _, _ in nil }
+        case .turnForgotten: rules.mayTakeTurns = { _ in false }
+        case .turnTakenTooSoon: rules.isHolderUnknown = { _, _ in false }
         case .newestSessionAlone:
             let endsClaim = rules.endsClaim
             rules.endsClaim = { endsClaim($0, $1) || $1 }
@@ -63,7 +82,7 @@ extension PlantedBug {
 
     /// Makes the rules accept invalid certificates for which `isEnough` returns true.
     private func weakenCertificates(
-        _ rules: inout LockRules, _ isEnough: @escaping @Sendable (Int, Int) -> Bool
+        _ rules: inout CommonRules, _ isEnough: @escaping @Sendable (Int, Int) -> Bool
     ) {
         let establishes = rules.establishes
         rules.establishes = { certificate, claim, facts in

@@ -24,12 +24,11 @@ extension Simulation {
         state.keep(retention)
         let recorder = recorder(host)
         let signer = recorder.map { Signer(recording: host.signer, $0.note) } ?? host.signer
-        let bug = bug
         let process = Process(
             run: host.runs,
             store: Store(
                 state,
-                reducer: NewsroomReducer(signing: signer) { bug?.rules(of: $0) ?? $0.rules },
+                reducer: NewsroomReducer(signing: signer, rulebook: bug?.rulebook ?? .standard),
                 middleware: sabotage(of: host) + (recorder.map { [$0.middleware()] } ?? [])),
             packets: PacketCodec(
                 newsroom: host.newsroom, member: host.member,

@@ -83,8 +83,8 @@ extension NewsroomState {
             proveAlive(beacon.member, beacon.instance, at: signed, &out)
         case .newestRun(let isKnownRecent): isRecent = isKnownRecent
         }
-        let host = beacon.twin == nil ? nil : endpoint.flatMap(Self.host)
-        let lead = lead(of: beacon, ago: ago)
+        let host = beacon.twin == nil ? nil : endpoint?.reportedHost
+        let lead = beacon.clockLead(over: now.wall, ago: ago)
         guard detector.take(beacon, lead: lead, host: host, over: source) else {
             drop(.staleBeacon)
             return false
@@ -171,15 +171,11 @@ extension NewsroomState {
         return linkTable.greeted(except: source).filter { asked[$0].map { $0 > moment } ?? false }
     }
 
-    func links(towards member: MemberID, or others: [LinkID]) -> [LinkID] {
-        linkTable.direct(to: member).map { [$0] } ?? others
-    }
-
     func relayLinks(
         of author: MemberID, towards member: MemberID, from source: LinkID?
     ) -> [LinkID] {
         let others = relayLinks(of: author, from: source)
-        return source == nil ? others : links(towards: member, or: others)
+        return source == nil ? others : linkTable.links(towards: member, or: others)
     }
 
     /// Relays fresh beacons to the links that requested them. A goodbye goes to every link.

@@ -24,11 +24,13 @@ extension NewsroomState {
     public var membersWithClockSkew: [MemberID] {
         roster.orderedIDs.filter { clockLead(of: $0) != nil && detector.peers[$0]?.status != .gone }
     }
+}
 
-    /// Returns how far a beacon's wall clock is ahead of this machine's.
-    func lead(of beacon: Beacon, ago: Span) -> Span? {
-        let now = now.wall.millisecondsSinceEpoch - ago.milliseconds
-        let (lead, overflow) = beacon.wall.millisecondsSinceEpoch.subtractingReportingOverflow(now)
+extension Beacon {
+    /// Returns how far the wall clock of this beacon, sent `ago`, is ahead of this machine's.
+    func clockLead(over local: WallTime, ago: Span) -> Span? {
+        let now = local.millisecondsSinceEpoch - ago.milliseconds
+        let (lead, overflow) = wall.millisecondsSinceEpoch.subtractingReportingOverflow(now)
         return overflow ? nil : .milliseconds(lead)
     }
 }

@@ -90,7 +90,7 @@ extension NewsroomState {
             beacon, since: max(started, moment - roster.goneAfter))
         noteDuplicate(beacon.instance, &out)
         let isNews = cloneWatch.hear(
-            beacon, signedAfter: date, host: endpoint.flatMap(Self.host),
+            beacon, signedAfter: date, host: endpoint?.reportedHost,
             goneAfter: roster.goneAfter, at: moment)
         if isNews {
             sendBeacon(&out)
@@ -106,11 +106,10 @@ extension NewsroomState {
         if !isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(&out) }
     }
 
-    /// The longest time that a live instance of this member's key takes to answer.
-    private var duplicateAnswerTime: Span { roster.beaconPeriod * NewsroomLimits.twinAnswerBeacons }
-
     private mutating func supersedeDuplicate(_ out: inout Outbox) {
-        guard cloneWatch.startRenewal(of: instance, answerTime: duplicateAnswerTime, at: moment)
+        guard
+            cloneWatch.startRenewal(
+                of: instance, answerTime: roster.duplicateAnswerTime, at: moment)
         else { return }
         beginInstance(keeping: ownClaims, &out)
         sendBeacon(&out)
@@ -124,7 +123,7 @@ extension NewsroomState {
                 listeningSince: detector.listeningSince, goneAfter: roster.goneAfter, at: moment)
         else { return }
         if isCloned(member) {
-            cloneWatch.markDuplicateGone(answerTime: duplicateAnswerTime, at: moment)
+            cloneWatch.markDuplicateGone(answerTime: roster.duplicateAnswerTime, at: moment)
             supersedeDuplicate(&out)
             settle(ownClaims.map(\.article), &out)
             noteClone(of: member, &out)
@@ -141,10 +140,17 @@ extension NewsroomState {
         cloneWatch.add(notice)
         out.add(.notify(.cloned(notice)))
     }
+}
 
+extension Roster {
+    /// The longest time that a live instance of this member's key takes to answer.
+    fileprivate var duplicateAnswerTime: Span { beaconPeriod * NewsroomLimits.twinAnswerBeacons }
+}
+
+extension Endpoint {
     /// Returns a beacon's source host, or nil if it is link-local and so useless to other machines.
-    static func host(_ endpoint: Endpoint) -> Text? {
-        endpoint.host.hasPrefix("fe80:")
-            ? nil : try? Text(endpoint.host, limit: NewsroomLimits.hostBytes)
+    var reportedHost: Text? {
+        host.hasPrefix("fe80:")
+            ? nil : try? Text(host, limit: NewsroomLimits.hostBytes)
     }
 }

@@ -54,3 +54,14 @@ public struct Peer: Hashable, Sendable {
         status == .here && behindSince.map { $0 <= moment } ?? false
     }
 }
+
+extension FailureDetector {
+    func isHere(_ other: MemberID) -> Bool {
+        other == member || !hearsNobody && peers[other]?.status == .here
+    }
+
+    /// Returns whether this node hears its peers, and another member is not gone.
+    func isReachable(_ other: MemberID) -> Bool {
+        !hearsNobody && peers[other].map { $0.status != .gone } ?? false
+    }
+}

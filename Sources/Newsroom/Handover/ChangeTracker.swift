@@ -139,16 +139,10 @@ extension NewsroomState {
             let lock = lockTable.lock(of: article)
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
-        guard hasOpen(article, report.session) else { return out.answer(.superseded) }
+        guard workplace.hasOpen(article, report.session) else { return out.answer(.superseded) }
         if report.state == .unsaved, !report.cannotSave { noteSaving(of: article) }
         if track(report, in: &mine) { amend(mine, &out) }
         out.answer(.reported(mine))
-    }
-
-    /// Returns whether a session has this member's article open. Always true for a script without a
-    /// session.
-    func hasOpen(_ article: ArticleID, _ session: SessionID?) -> Bool {
-        session.map(sessions(with: article).contains) ?? true
     }
 
     /// Applies a report to this member's claim, and returns whether the claim changed.
@@ -156,7 +150,7 @@ extension NewsroomState {
     mutating func track(_ report: ChangeReport, revision: Text? = nil, in mine: inout Claim) -> Bool
     {
         let (isYielding, now) = (handovers.yields[mine.article] != nil, now.wall)
-        let sessions = sessions(with: mine.article)
+        let sessions = workplace.sessions(with: mine.article)
         return track(&mine) {
             $0.apply(
                 report, revision: revision, isYielding: isYielding, sessions: sessions, at: now)
@@ -169,12 +163,8 @@ extension NewsroomState {
         var tracker = handovers.trackers[mine.article] ?? ChangeTracker()
         change(&tracker)
         handovers.trackers[mine.article] = tracker
-        let summary = tracker.summary(of: sessions(with: mine.article))
+        let summary = tracker.summary(of: workplace.sessions(with: mine.article))
         return exchange(&mine.changes, with: summary) != summary
-    }
-
-    private func sessions(with article: ArticleID) -> [SessionID] {
-        workplace.claimOwners[article]?.sessions ?? []
     }
 
     /// Restores the trackers from the previous run's claims.
@@ -182,7 +172,7 @@ extension NewsroomState {
         for claim in claims where claim.isHeld && claim.changes != nil {
             handovers.trackers[claim.article] = ChangeTracker(
                 continuing: claim.changes,
-                sessions: sessions(with: claim.article))
+                sessions: workplace.sessions(with: claim.article))
         }
     }
 }

@@ -1,3 +1,5 @@
+internal import Replication
+
 /// What a holder's programs have reported about an article's text. A claim without a report means
 /// "unknown", never "saved". See Architecture.md, Hand-over.
 public struct Changes: Hashable, Sendable, Codable {
@@ -60,21 +62,21 @@ public struct Handover: Hashable, Sendable, Codable {
 extension Claim {
     /// Whether its holder has reported unsaved changes.
     public var isUnsaved: Bool { changes?.state.isUnsaved == true }
+
+    /// Returns the hand-over for a member's claim that follows this one; nil if there is nothing to
+    /// report.
+    func nextHandover(to successor: MemberID) -> Handover? {
+        let handover = Handover(endOf: self)
+        guard handover.note == nil else { return handover }
+        guard member != successor else { return nil }
+        let isOffered = offer?.member == successor
+        // An ordinary release to the first in line is reported only if it has a change report.
+        let wasMoved = isHeld || isOffered && (loss != nil || offer?.wish == nil)
+        return wasMoved || isUnsaved || isOffered && handover.changes != nil ? handover : nil
+    }
 }
 
 extension NewsroomState {
-    /// Returns the hand-over for a new claim that follows `last`; nil if there is nothing to
-    /// report.
-    func handover(after last: Claim) -> Handover? {
-        let handover = Handover(endOf: last)
-        guard handover.note == nil else { return handover }
-        guard last.member != member else { return nil }
-        let isOffered = last.offer?.member == member
-        // An ordinary release to the first in line is reported only if it has a change report.
-        let wasMoved = last.isHeld || isOffered && (last.loss != nil || last.offer?.wish == nil)
-        return wasMoved || last.isUnsaved || isOffered && handover.changes != nil ? handover : nil
-    }
-
     /// Returns how a claim's predecessor ended. The predecessor's release is preferred, because it
     /// may be more recent than the claim's copy.
     public func handover(before claim: Claim) -> Handover? {

@@ -49,17 +49,10 @@ public struct MemberStatus: Hashable, Sendable, Codable {
 
 extension NewsroomState {
     /// Returns a member's away note.
-    public func away(of other: MemberID) -> Away? { status(of: other).away }
+    public func away(of other: MemberID) -> Away? { replica.status(of: other).away }
 
     /// Returns the names of the folders that a member watches.
-    public func folders(of other: MemberID) -> [Text] { status(of: other).folders ?? [] }
-
-    func status(of other: MemberID) -> MemberStatus {
-        guard case .status(let status) = replica.entry(other, .status)?.payload.body else {
-            return .empty
-        }
-        return status
-    }
+    public func folders(of other: MemberID) -> [Text] { replica.status(of: other).folders ?? [] }
 
     /// Sets or clears this editor's away note.
     mutating func setAway(_ note: Text?, _ out: inout Outbox) {
@@ -81,7 +74,9 @@ extension NewsroomState {
     }
 
     mutating func publishStatus(_ out: inout Outbox) {
-        guard !isOutsider, !cloneWatch.isYielding, ownStatus != status(of: member) else { return }
+        guard !isOutsider, !cloneWatch.isYielding, ownStatus != replica.status(of: member) else {
+            return
+        }
         publish([write(.status(ownStatus), .status, &out)], &out)
     }
 
@@ -93,5 +88,14 @@ extension NewsroomState {
     private var ownStatus: MemberStatus {
         let requests = handovers.takeovers.prefix(NewsroomLimits.yieldRequests).map(\.yieldRequest)
         return MemberStatus(away: ownAway, yieldRequests: requests, folders: ownFolders)
+    }
+}
+
+extension NewsroomReplica {
+    func status(of other: MemberID) -> MemberStatus {
+        guard case .status(let status) = entry(other, .status)?.payload.body else {
+            return .empty
+        }
+        return status
     }
 }

@@ -47,7 +47,7 @@ extension NewsroomState {
         of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: TakeoverMode,
         _ out: inout Outbox
     ) -> Bool {
-        guard let request = out.request, lock.isUnsaved, isReachable(lock.member),
+        guard let request = out.request, lock.isUnsaved, detector.isReachable(lock.member),
             details.skipsYield != true, details.yieldedBy != lock.member
         else { return false }
         var next = details
@@ -68,7 +68,8 @@ extension NewsroomState {
         for var takeover in exchange(&handovers.takeovers, with: []) {
             let request = takeover.yieldRequest
             guard let lock = lockTable.lock(of: takeover.article),
-                lock.member == request.claim.member, lock.isUnsaved, isReachable(lock.member),
+                lock.member == request.claim.member, lock.isUnsaved,
+                detector.isReachable(lock.member),
                 lock.yielded ?? .zero < request.lamport,
                 moment - takeover.started < NewsroomLimits.yieldDeadline
             else {
@@ -81,10 +82,6 @@ extension NewsroomState {
         }
         for takeover in due { begin(takeover.command, takeover.request, &out) }
         publishStatus(&out)
-    }
-
-    func isReachable(_ other: MemberID) -> Bool {
-        !detector.hearsNobody && detector.peers[other].map { $0.status != .gone } ?? false
     }
 
     // MARK: The holder
@@ -103,8 +100,8 @@ extension NewsroomState {
 
     /// This member's locks that have an open yield request, each with its requester.
     private var requestedLocks: [(lock: Claim, by: MemberID)] {
-        handovers.requesters.sorted().filter(isReachable).flatMap { requester in
-            status(of: requester).yieldRequests.compactMap { request in
+        handovers.requesters.sorted().filter(detector.isReachable).flatMap { requester in
+            replica.status(of: requester).yieldRequests.compactMap { request in
                 guard request.claim.member == member else { return nil }
                 // order-free: a claim belongs to one article
                 let lock = handovers.trackers.keys.lazy.compactMap { lockTable.lock(of: $0) }
@@ -164,7 +161,7 @@ extension NewsroomState {
 
     /// Records whether another member's new status has yield requests.
     mutating func indexStatus(of other: MemberID) {
-        if other == member || status(of: other).yieldRequests.isEmpty {
+        if other == member || replica.status(of: other).yieldRequests.isEmpty {
             handovers.requesters.remove(other)
         } else {
             handovers.requesters.insert(other)

@@ -292,4 +292,8 @@ public struct LinkTable: Hashable, Sendable {
         }
         return (chosen, nil)
     }
+
+    func links(towards member: MemberID, or others: [LinkID]) -> [LinkID] {
+        direct(to: member).map { [$0] } ?? others
+    }
 }

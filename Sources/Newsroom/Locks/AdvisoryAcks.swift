@@ -68,12 +68,6 @@ extension NewsroomState {
         }
     }
 
-    /// Queues acks again that may have been lost: for the unestablished locks of `holder`, which
-    /// has reconnected, or for all locks if `holder` is nil.
-    mutating func requeueAcks(to holder: MemberID?, _ out: inout Outbox) {
-        for article in lockTable.forgetGivenAcks(to: holder) { queueAck(of: article, &out) }
-    }
-
     /// Counts a member's acks of this member's claims. Acks of other members' claims are ignored.
     mutating func receive(
         _ acks: [PlainAck], by voter: MemberID, on source: LinkID?, _ out: inout Outbox

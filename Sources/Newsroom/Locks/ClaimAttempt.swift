@@ -22,3 +22,13 @@ public struct ClaimAttempt: Hashable, Sendable {
         }
     }
 }
+
+extension SplitMix64 {
+    /// Returns the retry delay. Half of it is random, so that claimants that were refused together
+    /// do not collide again.
+    mutating func attemptPause(round: Int) -> Span {
+        let doubled = NewsroomLimits.attemptPause * (1 << Int64(min(round, 10)))
+        let limit = min(doubled, NewsroomLimits.attemptPauseMax).milliseconds
+        return .milliseconds(Int64.random(in: limit / 2...limit, using: &self))
+    }
+}

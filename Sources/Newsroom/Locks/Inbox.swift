@@ -40,4 +40,14 @@ public struct Inbox: Hashable, Sendable {
     mutating func markSeen(answerTo ask: LamportStamp) -> Bool {
         answers.removeValue(forKey: ask) != nil
     }
+
+    /// Returns the notice for the loss of this member's claim. One action can renew a claim and
+    /// then lose it, so the notice may name a later claim than the one that subscribers know.
+    func loss(of mine: Claim, at now: WallTime) -> Notice? {
+        if let notice = notices[mine.id] { return notice }
+        // order-free: a minimum
+        return notices.values.filter {
+            $0.article == mine.article && $0.claim > mine.id && $0.at == now
+        }.min { $0.claim < $1.claim }
+    }
 }

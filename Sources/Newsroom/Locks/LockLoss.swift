@@ -15,16 +15,6 @@ extension NewsroomState {
         out.add(.notify(.lost(notice)), resting: .onAllWrites)
     }
 
-    /// Returns the notice for the loss of this member's claim. One action can renew a claim and
-    /// then lose it, so the notice may name a later claim than the one that subscribers know.
-    func loss(of mine: Claim) -> Notice? {
-        if let notice = inbox.notices[mine.id] { return notice }
-        // order-free: a minimum
-        return inbox.notices.values.filter {
-            $0.article == mine.article && $0.claim > mine.id && $0.at == now.wall
-        }.min { $0.claim < $1.claim }
-    }
-
     /// Deletes this member's claims that are older than the horizon, leaving no tombstones, and
     /// notifies the editor of those that were still held.
     mutating func drop(_ claims: [Claim], _ out: inout Outbox) {
@@ -47,7 +37,8 @@ extension NewsroomState {
             } else if let fact = unseenFacts.first(where: { $0.notice == id }) {
                 inbox.markSeen(fact.id)
                 out.write([.factSeen(fact.id)])
-            } else if let fork = unseenForks.first(where: { $0.own.id == id }) {
+            } else if let fork = revisions.unseenForks(for: member).first(where: { $0.own.id == id }
+            ) {
                 revisions.markSeen(fork)
                 out.write([.memory(.forkSeen(fork.own.article, id))])
             } else {
@@ -76,7 +67,7 @@ extension NewsroomState {
         let heard = inbox.answers.values.filter { !untold.contains($0.id) }
             .map { ($0.at, $0.id, Announcement.answered($0)) }
         let cloned = cloneWatch.unseen.map { ($0.at, $0.id, Announcement.cloned($0)) }
-        let forked = unseenForks.filter { !untold.contains($0.own.id) }
+        let forked = revisions.unseenForks(for: member).filter { !untold.contains($0.own.id) }
             .map { ($0.at, $0.own.id, Announcement.revisionForked($0)) }
         return unseenFacts.map { .membership(member, $0) }
             + (lost + heard + cloned + forked).sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)

@@ -127,7 +127,7 @@ extension NewsroomState {
         workplace.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
-        claim.handover = last.flatMap(handover(after:))
+        claim.handover = last?.nextHandover(to: member)
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
         handovers.trackers[article] = nil
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
@@ -186,7 +186,9 @@ extension NewsroomState {
         publish(
             [entry],
             recording: [.ownClaim(claim, written: now.wall)] + [owners].compactMap(\.self), &out)
-        if case .acknowledge = out.rules.judge(self, claim, votingConfiguration) {
+        if case .acknowledge = out.rules.judge(
+            self, claim, facts.voters.votingConfiguration(of: member))
+        {
             promise(claim, &out)
         }
     }

@@ -267,6 +267,46 @@ public struct LockTable: Hashable, Sendable {
     private mutating func noteForgotten(_ claim: StampID, _ term: Term) {
         forgotten = max(forgotten, claim.lamport, LamportStamp(clamping: term.number))
     }
+
+    /// Returns a member's claim of an article, if it is waiting for a majority.
+    func pendingClaim(_ article: ArticleID, of claimant: MemberID) -> Claim? {
+        contests[article]?.pending.first { $0.member == claimant }
+    }
+
+    /// Returns the claim with this id if it is still pending.
+    func stillPendingClaim(_ claim: StampID, of article: ArticleID) -> Claim? {
+        pendingClaim(article, of: claim.member).flatMap { $0.id == claim ? $0 : nil }
+    }
+
+    /// Returns each member's newest claim of an article and the claims promised here, sorted.
+    func knownClaims(of article: ArticleID) -> [StampID] {
+        // order-free: sorted below
+        let newest = contests[article]?.contenders.values.map(\.claim.id) ?? []
+        // order-free: sorted below
+        let promised = promises[article].map { Array($0.values) } ?? []
+        return Set(newest + promised).sorted()
+    }
+
+    /// Returns whether another member's release still offers the article to `member`. If the
+    /// claim that accepted the offer were deleted, `member` would claim the article again.
+    func isGift(_ article: ArticleID, to member: MemberID) -> Bool {
+        // order-free: any of them
+        contests[article]?.contenders.contains { giver, contender in
+            giver != member && contender.claim.offer?.member == member
+        } ?? false
+    }
+
+    /// Returns the number of unrequested articles that `member` gave to `heir` and that nobody
+    /// else has claimed since.
+    func openGifts(from member: MemberID, to heir: MemberID) -> Int {
+        // order-free: a count
+        contests.values.count { contest in
+            guard contest.contenders[member]?.claim.offer?.isGift(to: heir) == true,
+                let last = contest.deciding?.claim
+            else { return false }
+            return last.member == (last.isHeld ? heir : member)
+        }
+    }
 }
 
 /// One of this member's locks, and the members that have acknowledged it.

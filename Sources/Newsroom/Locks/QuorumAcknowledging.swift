@@ -9,7 +9,7 @@ extension NewsroomState {
     /// ended.
     mutating func judgePending(_ article: ArticleID, _ out: inout Outbox) {
         // Non-voters, and voters that are sealing their promises, do not vote.
-        guard let configuration = votingConfiguration else { return }
+        guard let configuration = facts.voters.votingConfiguration(of: member) else { return }
         for claim in lockTable.contests[article]?.pending ?? [] {
             let isAsking = out.asking.contains(claim.id)
             if lockTable.promises[article]?[claim.term] == claim.id {
@@ -41,14 +41,16 @@ extension NewsroomState {
             claim, under: configuration, promises: lockTable.promises[claim.article] ?? [:],
             forgotten: lockTable.forgotten,
             contenders: lockTable.contests[claim.article]?.contenders ?? [:],
-            heardUpTo: syncedStamp, isHere: isHere)
+            heardUpTo: syncedStamp, isHere: detector.isHere)
     }
 
     /// Returns whether this member's promise to a claim is valid as an ack now. The promise may
     /// date from an earlier configuration, or from before this member knew the open claims that
     /// bind the current one.
     func isPromiseValidAck(_ claim: Claim) -> Bool {
-        guard let configuration = votingConfiguration, configuration.isAboveFloor(claim) else {
+        guard let configuration = facts.voters.votingConfiguration(of: member),
+            configuration.isAboveFloor(claim)
+        else {
             return false
         }
         let contenders = lockTable.contests[claim.article]?.contenders ?? [:]
@@ -85,9 +87,9 @@ extension NewsroomState {
     private mutating func giveAck(_ claim: Claim, _ out: inout Outbox) {
         guard roster.includes(member), isPromiseValidAck(claim) else { return }
         if claim.member != member {
-            out.acks.append(makeAck(claim, out.signing))
+            out.acks.append(facts.makeAck(claim, out.signing))
         } else if isPromiseWritten(claim, out) {
-            count(makeAck(claim, out.signing), &out)
+            count(facts.makeAck(claim, out.signing), &out)
         }
     }
 
@@ -119,7 +121,9 @@ extension NewsroomState {
         if linkTable.direct(to: claim.member) == nil {
             out.add(.multicast(.ackRefusal(refusal)))
         }
-        out.send(.ackRefusal(refusal), to: links(towards: claim.member, or: linkTable.greeted()))
+        out.send(
+            .ackRefusal(refusal),
+            to: linkTable.links(towards: claim.member, or: linkTable.greeted()))
     }
 
     /// Handles a refusal of this member's claim, or relays a refusal of another member's claim
@@ -130,7 +134,8 @@ extension NewsroomState {
         guard roster.includes(refusal.member), refusal.member != member else {
             return drop(.notAMember)
         }
-        guard let claim = pendingClaim(article, of: claimant), claim.id == refusal.claim else {
+        guard let claim = lockTable.pendingClaim(article, of: claimant), claim.id == refusal.claim
+        else {
             return drop(.strayRefusal)
         }
         guard lockTable.note(refusal) else { return }
@@ -151,7 +156,7 @@ extension NewsroomState {
         attempt.addObstacles(refusal.obstacles)
         // An honest member's term never exceeds its clock.
         attempt.term = max(attempt.term, min(refusal.term, Term(clamping: clock.now.value)))
-        attempt.next = min(attempt.next, moment + attemptPause(round: attempt.round))
+        attempt.next = min(attempt.next, moment + random.attemptPause(round: attempt.round))
         lockTable.track(attempt, for: article)
     }
 }

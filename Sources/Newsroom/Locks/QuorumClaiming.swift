@@ -54,15 +54,11 @@ extension NewsroomState {
         )
     }
 
-    func ownPending(_ article: ArticleID) -> Claim? { pendingClaim(article, of: member) }
-
-    func pendingClaim(_ article: ArticleID, of claimant: MemberID) -> Claim? {
-        lockTable.contests[article]?.pending.first { $0.member == claimant }
-    }
+    func ownPending(_ article: ArticleID) -> Claim? { lockTable.pendingClaim(article, of: member) }
 
     /// Updates the tally for a member's claim and, for this member's claim, the retry state.
     mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {
-        let claim = pendingClaim(article, of: claimant)
+        let claim = lockTable.pendingClaim(article, of: claimant)
         lockTable.trackPending(claim, of: claimant, for: article)
         guard let claim else {
             guard claimant == member, let request = lockTable.endAttempt(for: article) else {
@@ -73,7 +69,8 @@ extension NewsroomState {
         }
         out.asking.insert(claim.id)
         guard claimant == member, lockTable.attempts[article]?.claim != claim.id else { return }
-        let next = moment + attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
+        let next =
+            moment + random.attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
         var attempt = lockTable.attempts[article] ?? ClaimAttempt(claim: claim.id, next: next)
         // Keep the obstacles of the previous claim, which may still apply.
         (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
@@ -90,17 +87,18 @@ extension NewsroomState {
             else { continue }
             // A holder that was considered gone may be present with its certified claim.
             if !mine.isTakeover, let holder = lockTable.lock(of: article), holder.member != member,
-                isHere(holder.member)
+                detector.isHere(holder.member)
             {
                 lose(mine, to: holder, .outvoted, &out)
                 continue
             }
             if let request = attempt.request { out.add(.answer(request, .pending(mine))) }
             attempt.request = nil
-            let judgement = out.rules.judge(self, mine, votingConfiguration)
+            let judgement = out.rules.judge(
+                self, mine, facts.voters.votingConfiguration(of: member))
             if case .refuse(let obstacles) = judgement { attempt.addObstacles(obstacles) }
             attempt.round += 1
-            attempt.next = moment + attemptPause(round: attempt.round)
+            attempt.next = moment + random.attemptPause(round: attempt.round)
             lockTable.track(attempt, for: article)
             // Supersede the claims of members gone for the grace period, who cannot end them. Live
             // members end their own.
@@ -122,13 +120,5 @@ extension NewsroomState {
                 settle([article], &out)
             }
         }
-    }
-
-    /// Returns the retry delay. Half of it is random, so that claimants that were refused together
-    /// do not collide again.
-    mutating func attemptPause(round: Int) -> Span {
-        let doubled = NewsroomLimits.attemptPause * (1 << Int64(min(round, 10)))
-        let limit = min(doubled, NewsroomLimits.attemptPauseMax).milliseconds
-        return .milliseconds(Int64.random(in: limit / 2...limit, using: &random))
     }
 }

@@ -2,19 +2,14 @@ internal import Replication
 
 /// Handles signed acks and builds certificates from them under the `quorum` policy.
 extension NewsroomState {
-    /// Returns the claim with this id if it is still pending.
-    private func stillPendingClaim(_ claim: StampID, of article: ArticleID) -> Claim? {
-        pendingClaim(article, of: claim.member).flatMap { $0.id == claim ? $0 : nil }
-    }
-
     /// Counts this member's ack of its own claim. Called once the promise is durable, so that a
     /// certificate can rely on it.
     mutating func countOwnAck(of id: StampID, _ article: ArticleID, _ out: inout Outbox) {
         guard needsMajority else { return countOwnPlainAck(for: id, article, &out) }
-        guard roster.includes(member), let claim = stillPendingClaim(id, of: article),
+        guard roster.includes(member), let claim = lockTable.stillPendingClaim(id, of: article),
             isPromiseValidAck(claim)
         else { return }
-        count(makeAck(claim, out.signing), &out)
+        count(facts.makeAck(claim, out.signing), &out)
     }
 
     /// Sends the acks produced by the current action, batched where possible. They leave only after
@@ -28,7 +23,8 @@ extension NewsroomState {
         for claimant in Set(out.acks.map(\.claim.member)).sorted() {
             out.send(
                 .acks(out.acks.filter { $0.claim.member == claimant }),
-                to: links(towards: claimant, or: linkTable.greeted()), resting: .onAllWrites)
+                to: linkTable.links(towards: claimant, or: linkTable.greeted()),
+                resting: .onAllWrites)
         }
     }
 
@@ -38,7 +34,9 @@ extension NewsroomState {
     mutating func acknowledgeAgain(to link: LinkID?, _ out: inout Outbox) {
         guard !isOutsider else { return }
         guard needsMajority else {
-            return requeueAcks(to: link.flatMap { linkTable.links[$0]?.member }, &out)
+            let holder = link.flatMap { linkTable.links[$0]?.member }
+            for article in lockTable.forgetGivenAcks(to: holder) { queueAck(of: article, &out) }
+            return
         }
         var acks: [Ack] = []
         let claims = lockTable.contests.keys.sorted().flatMap { article in
@@ -52,7 +50,7 @@ extension NewsroomState {
             if isGiven && lockTable.promises[claim.article]?[claim.term] == claim.id
                 && isPromiseValidAck(claim)
             {
-                let ack = makeAck(claim, out.signing)
+                let ack = facts.makeAck(claim, out.signing)
                 count(ack, &out)
                 if claim.member != member { acks.append(ack) }
             }
@@ -74,13 +72,14 @@ extension NewsroomState {
                 drop(.notAMember)
                 continue
             }
-            guard let claim = stillPendingClaim(ack.claim, of: ack.article), ack.acknowledges(claim)
+            guard let claim = lockTable.stillPendingClaim(ack.claim, of: ack.article),
+                ack.acknowledges(claim)
             else {
                 drop(.strayAck)
                 continue
             }
             let held = lockTable.tally(of: ack.claim, for: ack.article)?.acks[ack.member]
-            guard isNewerAck(ack, besides: held) else { continue }
+            guard facts.voters.isNewerAck(ack, besides: held) else { continue }
             count(ack, &out)
             relay(ack, from: source, &out)
         }
@@ -93,32 +92,16 @@ extension NewsroomState {
             .acks([ack]), to: relayLinks(of: ack.member, towards: ack.claim.member, from: source))
     }
 
-    /// Returns whether an ack is its member's first, or is from a later configuration than the
-    /// stored one. If two acks of one claim could replace each other, they would be relayed
-    /// forever.
-    func isNewerAck(_ ack: Ack, besides held: Ack?) -> Bool {
-        guard let held else { return true }
-        return facts.voters.configurationIndex(of: held) < facts.voters.configurationIndex(of: ack)
-    }
-
     mutating func promise(_ claim: Claim, _ out: inout Outbox) {
         lockTable.promise(claim)
         out.write([.promise(claim.article, claim.term, claim.id)])
-    }
-
-    func makeAck(_ claim: Claim, _ signing: any Signing) -> Ack {
-        let voters = facts.voters.current
-        return signing.signAck(
-            article: claim.article, term: claim.term, claim: claim.id,
-            rosterDigest: voters?.id.digest ?? facts.rosterDigest,
-            rosterSize: voters?.configuration.voters.count ?? roster.members.count)
     }
 
     /// Counts an ack, and certifies this member's claim if that completes a majority.
     mutating func count(_ ack: Ack, _ out: inout Outbox) {
         let tally = lockTable.tally(pending: ack)
         guard ack.claim.member == member, let tally,
-            let mine = stillPendingClaim(ack.claim, of: ack.article)
+            let mine = lockTable.stillPendingClaim(ack.claim, of: ack.article)
         else { return }
         certify(mine, by: tally, &out)
     }
@@ -159,5 +142,13 @@ extension FactSet {
         voters.current == nil
             ? certificate.establishes(claim, among: roster.members.keys)
             : voters.certifies(certificate, claim)
+    }
+
+    func makeAck(_ claim: Claim, _ signing: any Signing) -> Ack {
+        let current = voters.current
+        return signing.signAck(
+            article: claim.article, term: claim.term, claim: claim.id,
+            rosterDigest: current?.id.digest ?? rosterDigest,
+            rosterSize: current?.configuration.voters.count ?? roster.members.count)
     }
 }

@@ -24,7 +24,7 @@ extension NewsroomState {
     ) -> RefusalReason? {
         let isAutomatic = details.agent != nil || isAgent(member)
         // Only a person decides to leave a colleague's unsaved changes behind.
-        if isAutomatic, lock.isUnsaved, !isAgentClaim(lock), !isReachable(lock.member) {
+        if isAutomatic, lock.isUnsaved, !isAgentClaim(lock), !detector.isReachable(lock.member) {
             return .unsaved
         }
         // No confirmation is needed for an orphan, an agent's lock or the editor's own lock.
@@ -57,12 +57,5 @@ extension NewsroomState {
     private func mayBeActive(_ holder: MemberID) -> Bool {
         guard detector.peers[holder]?.status == .here else { return false }
         return activity(of: holder)?.isIdle != true
-    }
-
-    /// Returns the details with `agent` defaulting to the session's agent.
-    func attributed(_ details: ClaimDetails) -> ClaimDetails {
-        var details = details
-        details.agent = details.agent ?? details.session.flatMap { workplace.sessions[$0]?.agent }
-        return details
     }
 }

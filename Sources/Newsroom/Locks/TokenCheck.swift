@@ -93,7 +93,7 @@ extension NewsroomState {
     public func check(
         _ article: ArticleID, token: LamportStamp, revision copy: Text? = nil
     ) throws(AmbiguousToken) -> Verdict {
-        let known = knownClaims(of: article)
+        let known = lockTable.knownClaims(of: article)
         let matching = known.filter { $0.lamport == token }
         guard matching.count < 2 else { throw AmbiguousToken(claims: matching) }
         if let claim = matching.first { return check(article, claim, revision: copy) }
@@ -103,15 +103,6 @@ extension NewsroomState {
                 lock, lock.flatMap { unverifiedReason(about: $0.claim) } ?? .unheardClaim)
         }
         return lock.map { .stale($0) } ?? .free
-    }
-
-    /// Returns each member's newest claim of an article and the claims promised here, sorted.
-    private func knownClaims(of article: ArticleID) -> [StampID] {
-        // order-free: sorted below
-        let newest = lockTable.contests[article]?.contenders.values.map(\.claim.id) ?? []
-        // order-free: sorted below
-        let promised = lockTable.promises[article].map { Array($0.values) } ?? []
-        return Set(newest + promised).sorted()
     }
 
     /// Returns whether this node knows a claim's outcome: it has the claimant's writes from that

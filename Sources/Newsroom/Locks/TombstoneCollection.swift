@@ -25,7 +25,7 @@ extension NewsroomState {
         // order-free: the result is a set
         var dead = Set(
             lockTable.releases.filter {
-                moment - $0.value > NewsroomLimits.horizon && !isGift($0.key)
+                moment - $0.value > NewsroomLimits.horizon && !lockTable.isGift($0.key, to: member)
             }.map(\.key))
         if isCrowded {
             lockTable.collect(at: moment)
@@ -78,20 +78,12 @@ extension NewsroomState {
             let mine = contenders[member]?.claim
         else { return false }
         // order-free: all of them
-        return !isGift(article) && contenders.values.allSatisfy { !$0.claim.isHeld }
+        return !lockTable.isGift(article, to: member)
+            && contenders.values.allSatisfy { !$0.claim.isHeld }
             && mine.supersedes.allSatisfy { named in
                 named.member == member
                     || QuorumPolicy.isEnded(named, contenders) { heard[$0] ?? .zero }
             }
-    }
-
-    /// Returns whether another member's release still offers the article to this member. If the
-    /// claim that accepted the offer were deleted, this member would claim the article again.
-    private func isGift(_ article: ArticleID) -> Bool {
-        // order-free: any of them
-        lockTable.contests[article]?.contenders.contains { giver, contender in
-            giver != member && contender.claim.offer?.member == member
-        } ?? false
     }
 
     var syncedStamps: [MemberID: LamportStamp] {
@@ -114,14 +106,8 @@ extension NewsroomState {
     /// The highest term that any member may have forgotten for any article.
     var forgottenTerm: Term {
         // order-free: a maximum
-        let others = replica.namespaces.values.compactMap(\.current).map(Self.forgotten)
+        let others = replica.namespaces.values.compactMap(\.current?.forgotten)
         return Term(clamping: max(lockTable.forgotten, others.max() ?? .zero).value)
-    }
-
-    private static func forgotten(
-        by log: InstanceLog<EntryKey, NewsroomPayload>
-    ) -> LamportStamp {
-        log.entries[.presence]?.payload.presence?.forgotten ?? .zero
     }
 
     /// Returns whether another member may have held this article and deleted its tombstone without
@@ -139,7 +125,7 @@ extension NewsroomState {
         // order-free: any of them
         return replica.namespaces.contains { other, namespace in
             other != member && !voters.contains(other)
-                && namespace.current.map(Self.forgotten) ?? .zero >= mine.id.lamport
+                && namespace.current?.forgotten ?? .zero >= mine.id.lamport
         }
     }
 }
@@ -160,4 +146,11 @@ package struct RetentionPolicy: Hashable, Sendable {
         (keeping.releases, keeping.promises) = (0, 0)
         return keeping
     }()
+}
+
+extension InstanceLog<EntryKey, NewsroomPayload> {
+    /// The highest stamp or term of any claim that the instance's member has deleted.
+    fileprivate var forgotten: LamportStamp {
+        entries[.presence]?.payload.presence?.forgotten ?? .zero
+    }
 }

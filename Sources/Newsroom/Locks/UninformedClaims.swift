@@ -28,8 +28,4 @@ extension NewsroomState {
         }
         return !winner.isTakeover && !isAnswer && !wasTaken
     }
-
-    func isHere(_ other: MemberID) -> Bool {
-        other == member || !detector.hearsNobody && detector.peers[other]?.status == .here
-    }
 }

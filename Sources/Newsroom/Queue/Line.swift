@@ -41,7 +41,9 @@ extension NewsroomState {
     /// withdrawn its wait request. If that request has not arrived yet, the offer is trusted.
     private func isOfferValid(_ offer: Offer, _ article: ArticleID) -> Bool {
         // Just after a restart, a member can be heard before its entries are synced.
-        guard roster.includes(offer.member), !isAbsent(offer.member) || isHere(offer.member) else {
+        guard roster.includes(offer.member),
+            !isAbsent(offer.member) || detector.isHere(offer.member)
+        else {
             return false
         }
         guard let stamp = offer.wish, let entry = replica.entry(offer.member, .wish(article)) else {

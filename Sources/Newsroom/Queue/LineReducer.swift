@@ -109,7 +109,10 @@ extension NewsroomState {
             return out.answer(.absent(heir))
         }
         let offer = Offer(to: heir, wish: waitQueue.lines[article]?[heir]?.lamport)
-        guard offer.wish != nil || openGifts(to: heir) < NewsroomLimits.openGifts else {
+        guard
+            offer.wish != nil
+                || lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
+        else {
             return out.answer(.enoughGifts(to: heir))
         }
         guard hasYielded || !lock.isUnsaved else {
@@ -183,18 +186,6 @@ extension NewsroomState {
         refuse(.gifts, of: giver)
     }
 
-    /// Returns the number of unrequested articles that this member gave to `heir` and that nobody
-    /// else has claimed since.
-    private func openGifts(to heir: MemberID) -> Int {
-        // order-free: a count
-        lockTable.contests.values.count { contest in
-            guard contest.contenders[member]?.claim.offer?.isGift(to: heir) == true,
-                let last = contest.deciding?.claim
-            else { return false }
-            return last.member == (last.isHeld ? heir : member)
-        }
-    }
-
     /// Whether this member may claim an article when its turn comes. A node that has just started
     /// or woken up does not know the current holder yet.
     var mayTakeTurns: Bool { detector.isVerified && !isCutOff }
@@ -221,7 +212,7 @@ extension NewsroomState {
             return refuse(.gifts, of: vacancy.claim?.member ?? member)
         }
         guard waitQueue.takeTurn(for: article, at: moment) else { return }
-        var details = attributed(
+        var details = workplace.attributed(
             ClaimDetails(
                 desk: wait?.wish.desk, title: wait?.wish.title, note: wait?.wish.note,
                 session: wait?.session))

@@ -140,4 +140,9 @@ struct RevisionLedger: Hashable, Sendable {
         if saves[save.article]?.isEmpty == true { saves[save.article] = nil }
         countByReporter[save.reporter, default: 0] -= 1
     }
+
+    /// Returns the forks that a member's editor has not seen, by article.
+    func unseenForks(for member: MemberID) -> [RevisionFork] {
+        saves.keys.sorted().flatMap { unseenForks(of: $0, for: member) }
+    }
 }

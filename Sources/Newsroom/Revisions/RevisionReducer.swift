@@ -67,11 +67,6 @@ extension NewsroomState {
             ? .possiblyNewer(last: last) : .unknown(last: last)
     }
 
-    /// The forks that this member's editor has not seen, by article.
-    var unseenForks: [RevisionFork] {
-        revisions.saves.keys.sorted().flatMap { revisions.unseenForks(of: $0, for: member) }
-    }
-
     // MARK: The working copy
 
     /// Records the revision that the holder reports it is working from, unless that is outdated.

@@ -56,22 +56,10 @@ extension NewsroomState {
     /// their clocks.
     private func isExpired(_ new: [Fact], _ stranger: MemberID) -> Bool {
         guard membershipState != .joining else { return false }
-        let isExpired = invites(redeemedIn: new, by: stranger).contains { fact in
+        let isExpired = facts.invites(redeemedIn: new, by: stranger).contains { fact in
             if case .invite(let invite) = fact.body { invite.expires < now.wall } else { false }
         }
         return isExpired && !facts.isAdmitted(stranger, by: new)
-    }
-
-    /// Returns the invites whose keys countersigned a stranger's redemptions.
-    private func invites(redeemedIn new: [Fact], by stranger: MemberID?) -> [Fact] {
-        new.compactMap { fact in
-            guard case .member(let redemption) = fact.body, fact.author == stranger,
-                let known = facts.facts[redemption.invite]
-                    ?? new.first(where: { $0.id == redemption.invite }),
-                case .invite(let invite) = known.body, invite.inviteKey == redemption.inviteKey
-            else { return nil }
-            return known
-        }
     }
 
     /// Refuses a stranger. If it presented an invite of this newsroom, sends the reason why the
@@ -80,7 +68,7 @@ extension NewsroomState {
         drop(.refusedLink)
         let stranger = linkTable.links[id]?.member
         if let stranger, roster.removed[stranger] != nil { return refuse(id, .removed, &out) }
-        let brought = invites(redeemedIn: new, by: stranger)
+        let brought = facts.invites(redeemedIn: new, by: stranger)
         guard let invite = brought.first(where: { facts.facts[$0.id] != nil }) else {
             // Facts that the stranger sent earlier are filtered out when they are decoded again.
             let loss = stranger.flatMap { facts.exclusionReason(of: $0) }
@@ -100,5 +88,19 @@ extension NewsroomState {
         linkTable.end(id, because: refusal, roster, at: now)
         detector.followLinks()
         out.add(.close(id))
+    }
+}
+
+extension FactSet {
+    /// Returns the invites whose keys countersigned a stranger's redemptions.
+    fileprivate func invites(redeemedIn new: [Fact], by stranger: MemberID?) -> [Fact] {
+        new.compactMap { fact in
+            guard case .member(let redemption) = fact.body, fact.author == stranger,
+                let known = facts[redemption.invite]
+                    ?? new.first(where: { $0.id == redemption.invite }),
+                case .invite(let invite) = known.body, invite.inviteKey == redemption.inviteKey
+            else { return nil }
+            return known
+        }
     }
 }

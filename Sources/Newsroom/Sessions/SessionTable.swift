@@ -173,4 +173,21 @@ public struct SessionTable: Hashable, Sendable {
         // order-free: sorted
         sessions.filter { $0.value.losses.contains(claim) }.map(\.key).sorted()
     }
+
+    func sessions(with article: ArticleID) -> [SessionID] {
+        claimOwners[article]?.sessions ?? []
+    }
+
+    /// Returns whether a session has this member's article open. Always true for a script without a
+    /// session.
+    func hasOpen(_ article: ArticleID, _ session: SessionID?) -> Bool {
+        session.map(sessions(with: article).contains) ?? true
+    }
+
+    /// Returns the details with `agent` defaulting to the session's agent.
+    func attributed(_ details: ClaimDetails) -> ClaimDetails {
+        var details = details
+        details.agent = details.agent ?? details.session.flatMap { sessions[$0]?.agent }
+        return details
+    }
 }

@@ -25,7 +25,7 @@ extension NewsroomState {
         case (nil, nil): return
         case (let before?, nil):
             // A loss is announced by its notice, which is persisted first.
-            if before.claim.member != member || !wasLost(before.claim) {
+            if before.claim.member != member || inbox.loss(of: before.claim, at: now.wall) == nil {
                 out.add(.notify(end(of: before.claim)))
             }
         case (nil, let after?):
@@ -40,7 +40,7 @@ extension NewsroomState {
 
     /// Returns the announcement that explains why an article no longer has a holder.
     private func end(of lock: Claim) -> Announcement {
-        if pendingClaim(lock.article, of: lock.member)?.since == lock.since {
+        if lockTable.pendingClaim(lock.article, of: lock.member)?.since == lock.since {
             return .uncertified(lock)
         }
         let heir = lockTable.contests[lock.article]?.deciding?.claim.offer?.member
@@ -75,7 +75,7 @@ extension NewsroomState {
         _ before: AnnouncedLock, _ after: Claim, isOrphaned: Bool, _ out: inout Outbox
     ) {
         if before.claim.member == member, before.claim.id != after.id,
-            let notice = loss(of: before.claim)
+            let notice = inbox.loss(of: before.claim, at: now.wall)
         {
             // The loss notice has already named the new holder, unless that has changed since.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
@@ -93,21 +93,12 @@ extension NewsroomState {
                 out.add(.notify(.amended(after)))
             }
         } else if after.supersedes.contains(before.claim.id) && !before.isOrphaned
-            && !wasReleased(before.claim, before: after)
+            && !replica.wasReleased(before.claim, before: after)
         {
             out.add(.notify(.taken(after, from: before.claim)))
         } else {
             out.add(.notify(.claimed(after)))
         }
-    }
-
-    /// Returns whether `claim` was released before `next` was made. A later release is a
-    /// withdrawal.
-    private func wasReleased(_ claim: Claim, before next: Claim) -> Bool {
-        guard let entry = replica.entry(claim.member, .claim(claim.article)),
-            case .claim(let last) = entry.payload.body
-        else { return false }
-        return last.id == claim.id && !last.isHeld && entry.lamport < next.id.lamport
     }
 
     /// Announces new and withdrawn pending claims. A retried claim is not announced again.
@@ -119,16 +110,19 @@ extension NewsroomState {
         let holder = lockTable.lock(of: article)?.member
         for claimant in Set(before.keys).union(after.keys).sorted() {
             if let claim = after[claimant] {
-                let isNew = before[claimant].map { claimant == member && wasLost($0) } ?? true
+                let loss = before[claimant].flatMap {
+                    claimant == member ? inbox.loss(of: $0, at: now.wall) : nil
+                }
+                let isNew = before[claimant] == nil || loss != nil
                 if isNew { out.add(.notify(.pending(claim))) }
             } else if let claim = before[claimant], claimant != holder {
                 // A loss is announced by its notice, which is persisted first.
-                if claimant != member || !wasLost(claim) { out.add(.notify(.withdrawn(claim))) }
+                if claimant != member || inbox.loss(of: claim, at: now.wall) == nil {
+                    out.add(.notify(.withdrawn(claim)))
+                }
             }
         }
     }
-
-    private func wasLost(_ claim: Claim) -> Bool { loss(of: claim) != nil }
 
     private mutating func announceMembers(_ out: inout Outbox) {
         guard !out.touchedMembers.isEmpty else { return }
@@ -140,5 +134,16 @@ extension NewsroomState {
                 out.add(.notify(.memberGone(other)))
             }
         }
+    }
+}
+
+extension NewsroomReplica {
+    /// Returns whether `claim` was released before `next` was made. A later release is a
+    /// withdrawal.
+    fileprivate func wasReleased(_ claim: Claim, before next: Claim) -> Bool {
+        guard let entry = self.entry(claim.member, .claim(claim.article)),
+            case .claim(let last) = entry.payload.body
+        else { return false }
+        return last.id == claim.id && !last.isHeld && entry.lamport < next.id.lamport
     }
 }

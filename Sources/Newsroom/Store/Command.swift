@@ -187,7 +187,7 @@ extension NewsroomState {
         }
         if let article = required.article, let details = command.claimDetails {
             if isSuperseded(details, of: article) { return out.answer(.superseded) }
-            renewOwnClaim(of: article, attributed(details), &out)
+            renewOwnClaim(of: article, workplace.attributed(details), &out)
         }
         let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
         execute(command, &out)
@@ -203,7 +203,8 @@ extension NewsroomState {
             command.requirements.article.map { [$0] } ?? [], command.claimDetails
         )
         if case .claimAll(let all, let common, _) = command { (articles, details) = (all, common) }
-        guard let details = details.map(attributed), details.agent == nil, details.resumes == nil
+        guard let details = details.map(workplace.attributed), details.agent == nil,
+            details.resumes == nil
         else { return [] }
         return articles.filter {
             details.session == nil || lockTable.claim(of: $0, by: member)?.isHeld != true
@@ -213,13 +214,13 @@ extension NewsroomState {
     private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):
-            claim(article, attributed(details), offline: offline, &out)
+            claim(article, workplace.attributed(details), offline: offline, &out)
         case .take(let article, let details, let offline, let insistence):
-            take(article, attributed(details), offline: offline, insistence, &out)
+            take(article, workplace.attributed(details), offline: offline, insistence, &out)
         case .release(let article, let revision, let note):
             release(article, revision, note: note, &out)
         case .claimAll(let articles, let details, let offline):
-            claimAll(articles, attributed(details), offline: offline, &out)
+            claimAll(articles, workplace.attributed(details), offline: offline, &out)
         case .releaseAll(let articles, let note): releaseAll(articles, note: note, &out)
         case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
         case .setAway(let note):
@@ -230,7 +231,7 @@ extension NewsroomState {
             out.answer(.noted)
         case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
-            wait(for: article, attributed(details), isLasting: isLasting, &out)
+            wait(for: article, workplace.attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): unwait(article, &out)
         case .give(let article, let heir, let note): give(article, to: heir, note: note, &out)
         case .ask(let article, let question): ask(article, question, &out)

@@ -79,20 +79,10 @@ extension NewsroomState {
         // order-free: sorted
         for author in Set(entries.map(\.member)).sorted() {
             let news = entries.filter { $0.member == author }
-            let path = source == nil || news.allSatisfy(hasOvertakenDatagram) ? nil : source
+            let path =
+                source == nil || news.allSatisfy(detector.hasOvertakenDatagram) ? nil : source
             out.send(.entries(news), to: relayLinks(of: author, from: path).filter { $0 != source })
         }
-    }
-
-    /// Returns whether an entry that arrived over a link is probably just ahead of its multicast
-    /// copy, or of the beacon that announces it. Such an entry does not show that any node is
-    /// behind, and relaying it would only add load to a busy newsroom.
-    func hasOvertakenDatagram(_ entry: NewsroomEntry) -> Bool {
-        guard detector.peers[entry.member]?.feed.isHeardByMulticast == true,
-            let beacon = detector.currentBeacon(of: entry.member)
-        else { return false }
-        return beacon.instance == entry.instance && beacon.version < entry.version
-            && entry.payload.statement.fitsDatagram
     }
 
     /// This member's newest claim on each article, held or released.
@@ -101,5 +91,18 @@ extension NewsroomState {
             guard case .claim(let claim) = entry.payload.body else { return nil }
             return claim
         } ?? []
+    }
+}
+
+extension FailureDetector {
+    /// Returns whether an entry that arrived over a link is probably just ahead of its multicast
+    /// copy, or of the beacon that announces it. Such an entry does not show that any node is
+    /// behind, and relaying it would only add load to a busy newsroom.
+    func hasOvertakenDatagram(_ entry: NewsroomEntry) -> Bool {
+        guard peers[entry.member]?.feed.isHeardByMulticast == true,
+            let beacon = currentBeacon(of: entry.member)
+        else { return false }
+        return beacon.instance == entry.instance && beacon.version < entry.version
+            && entry.payload.statement.fitsDatagram
     }
 }

@@ -57,7 +57,9 @@ extension NewsroomState {
                 linkTable.note(delta, of: log, on: source)
             }
         }
-        if !fresh.allSatisfy(hasOvertakenDatagram) { linkTable.resetDigestRateLimit(on: source) }
+        if !fresh.allSatisfy(detector.hasOvertakenDatagram) {
+            linkTable.resetDigestRateLimit(on: source)
+        }
         countUnknown(fresh)
         noteSynced(with: source, &out)
         settle(out.touched, &out)

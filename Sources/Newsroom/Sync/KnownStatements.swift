@@ -25,7 +25,7 @@ extension NewsroomState {
         case .beacon(let beacon): detector.isStale(beacon)
         case .ack(let ack):
             lockTable.tally(of: ack.claim, for: ack.article).map {
-                !isNewerAck(ack, besides: $0.acks[ack.member])
+                !facts.voters.isNewerAck(ack, besides: $0.acks[ack.member])
             } ?? true
         case .fact(let id): facts.facts[id] != nil
         }

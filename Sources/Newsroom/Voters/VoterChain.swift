@@ -153,4 +153,18 @@ public struct VoterChain: Hashable, Sendable {
         return configuration.hasMajority(in: voters)
             && (voters.contains(claim.member) || !configuration.includes(claim.member))
     }
+
+    /// Returns whether an ack is its member's first, or is from a later configuration than the
+    /// stored one. If two acks of one claim could replace each other, they would be relayed
+    /// forever.
+    func isNewerAck(_ ack: Ack, besides held: Ack?) -> Bool {
+        guard let held else { return true }
+        return configurationIndex(of: held) < configurationIndex(of: ack)
+    }
+
+    /// Returns the configuration under which a member acknowledges claims; nil if it does not.
+    func votingConfiguration(of member: MemberID) -> Configuration? {
+        guard includes(member), !isSealed(by: member) else { return nil }
+        return current?.configuration
+    }
 }

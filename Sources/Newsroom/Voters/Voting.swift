@@ -2,13 +2,6 @@ internal import Replication
 
 /// This member's part in changing the voters (`VoterChain`) under the policy `quorum`.
 extension NewsroomState {
-    /// The configuration under which this member currently acknowledges claims, or nil if it does
-    /// not.
-    var votingConfiguration: Configuration? {
-        guard facts.voters.includes(member), !facts.voters.isSealed(by: member) else { return nil }
-        return facts.voters.current?.configuration
-    }
-
     /// Starts a ballot if the voters need to change or the last ballot is undecided, provided that
     /// a majority of the voters is present.
     mutating func beginBallotIfDue(_ out: inout Outbox) {
@@ -59,7 +52,7 @@ extension NewsroomState {
 
     private mutating func seal(_ ballot: StampID, _ out: inout Outbox) {
         guard let current = facts.voters.current else { return }
-        ballots.note(pause: attemptPause(round: ballots.round), at: moment)
+        ballots.note(pause: random.attemptPause(round: ballots.round), at: moment)
         let open = openClaims
         guard open.size <= NewsroomLimits.openClaimBytes else { return }
         if !facts.voters.isSealed(by: member), !facts.voters.isChangeDue {

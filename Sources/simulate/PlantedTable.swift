@@ -16,7 +16,8 @@ private let lastFound: [PlantedBug: UInt64] = [
 func printPlantedTable(only name: String?) -> Bool {
     let bugs = PlantedBug.allCases.filter { name == nil || name == "fast" || $0.rawValue == name }
     guard !bugs.isEmpty else {
-        print("unknown planted bug \(name ?? ""); run `simulate --planted` to see all of them")
+        Output.error(
+            "unknown planted bug \(name ?? ""); run `simulate --planted` to see all of them")
         return false
     }
     var isEveryOneFound = true

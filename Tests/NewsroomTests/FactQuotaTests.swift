@@ -1,5 +1,7 @@
+import Redux
 import Replication
 import Testing
+import Wire
 
 @testable import Newsroom
 
@@ -87,5 +89,22 @@ import Testing
         for id in 100..<140 as Range<UInt8> { try longer.redeem(id, of: 40, by: id, at: 0) }
         #expect(take(longer.facts, into: &set).count == NewsroomLimits.rivalRedemptions)
         #expect(set.roster.includes(FactBook.key(5)))
+    }
+
+    @Test func `an editor who exceeds the quota is told the editors' limit`() {
+        let editor = Founding.shared.identities[1]
+        let time = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)
+        let store = Founding.shared.startedStore(of: editor, at: time)
+        let limit = NewsroomLimits.factsOfEditor
+        // The ids rise, so the last fact is the one over the quota.
+        for (index, grant) in grants(0...limit, by: 3).enumerated() {
+            let own = Fact(
+                id: grant.id, author: editor.member, lamport: grant.lamport, body: grant.body,
+                statement: grant.statement)
+            let request = RequestID(UInt64(index))
+            let effects = store.settle(.command(request, .adopt(own)), at: time)
+            #expect(
+                effects.contains(.answer(request, index < limit ? .adopted : .full(limit: limit))))
+        }
     }
 }

@@ -111,6 +111,25 @@ import Wire
         #expect(table.lastJoinRejection?.refusal == .inviteExpired)
     }
 
+    @Test(
+        "A refusal has the peer's clock lead, unless the difference overflows",
+        arguments: [(Int64(3_000), Span?.some(.seconds(2))), (.min, nil)])
+    func aRefusalHasTheClockLead(wall: Int64, lead: Span?) {
+        var table = LinkTable()
+        table.open(
+            LinkID(1), Link(member: member(1), endpoint: endpoint(1), isDialled: true, since: start)
+        )
+        table.hear(
+            Hello(
+                tag: .zero, instance: Instance(start: .zero, nonce: 0), lamport: .zero,
+                factsDigest: .zero, port: 7_947, digestHint: 0,
+                wall: WallTime(millisecondsSinceEpoch: wall)), on: LinkID(1))
+        let now = Time(monotonic: start, wall: WallTime(millisecondsSinceEpoch: 1_000))
+        table.note(.inviteExpired, on: LinkID(1), at: now)
+        #expect(table.lastJoinRejection?.refusal == .inviteExpired)
+        #expect(table.lastJoinRejection?.clockLead == lead)
+    }
+
     @Test("However many strangers come, a member finds room")
     func strangersTakeNoMembersRoom() {
         let time = Time(monotonic: start, wall: .unknown)

@@ -29,8 +29,7 @@ extension NewsroomState {
 extension Beacon {
     /// Returns how far the wall clock of this beacon, sent `ago`, is ahead of this machine's.
     func clockLead(over local: WallTime, ago: Span) -> Span? {
-        let now = local.millisecondsSinceEpoch - ago.milliseconds
-        let (lead, overflow) = wall.millisecondsSinceEpoch.subtractingReportingOverflow(now)
-        return overflow ? nil : .milliseconds(lead)
+        let sent = WallTime(millisecondsSinceEpoch: local.millisecondsSinceEpoch - ago.milliseconds)
+        return wall.lead(over: sent)
     }
 }

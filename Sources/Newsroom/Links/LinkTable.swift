@@ -73,9 +73,7 @@ public struct LinkTable: Hashable, Sendable {
         let since = lastJoinRejection?.refusal == refusal ? lastJoinRejection?.since : nil
         lastJoinRejection = JoinRejection(
             refusal: refusal, endpoint: link.endpoint,
-            clockLead: link.hello?.wall.map {
-                .milliseconds($0.millisecondsSinceEpoch - now.wall.millisecondsSinceEpoch)
-            },
+            clockLead: link.hello?.wall?.lead(over: now.wall),
             since: since ?? now.monotonic)
     }
 

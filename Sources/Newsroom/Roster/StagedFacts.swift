@@ -23,7 +23,7 @@ extension NewsroomState {
         var trial = facts
         _ = trial.mergeWithinQuotas(
             new, for: member, surplus: out.common.surplusFacts, hash: out.signing.hash)
-        guard trial.holds(new) else { return out.answer(.factQuotaReached) }
+        if let refusal = trial.quotaRefusal(of: new) { return out.answer(refusal) }
         let unknown = new.filter { facts.facts[$0.id] == nil }
         guard out.common.needsStaging(new, facts) else {
             adopt(unknown, from: nil, &out)
@@ -38,8 +38,7 @@ extension NewsroomState {
         guard let pending = staged, pending.write <= write else { return }
         adopt(pending.facts, from: nil, &out)
         // Facts that arrived in the meantime may have used up the quota.
-        let reply: Reply = facts.holds(pending.facts) ? .adopted : .factQuotaReached
-        endStaging(pending, with: reply, &out)
+        endStaging(pending, with: facts.quotaRefusal(of: pending.facts) ?? .adopted, &out)
     }
 
     /// Abandons the staged facts if their write failed.
@@ -65,8 +64,12 @@ extension NewsroomState {
 
 extension FactSet {
     func holds(_ all: [Fact]) -> Bool { all.allSatisfy { facts[$0.id] != nil } }
-}
 
-extension Reply {
-    fileprivate static let factQuotaReached = Reply.full(limit: NewsroomLimits.factsOfAdmin)
+    /// Returns the reply for a change of which a fact was not kept, with the quota of that fact's
+    /// author; nil if all were kept.
+    fileprivate func quotaRefusal(of change: [Fact]) -> Reply? {
+        guard let dropped = change.first(where: { facts[$0.id] == nil }) else { return nil }
+        let isEditor = roster.members[dropped.author]?.role == .editor
+        return .full(limit: isEditor ? NewsroomLimits.factsOfEditor : NewsroomLimits.factsOfAdmin)
+    }
 }

@@ -88,6 +88,14 @@ public struct WallTime: Hashable, Comparable, Sendable, Codable {
     func isWithin(_ span: Span, after earlier: WallTime) -> Bool {
         millisecondsSinceEpoch &- earlier.millisecondsSinceEpoch <= span.milliseconds
     }
+
+    /// Returns how far this reading is ahead of another; nil if the difference overflows. A peer can
+    /// send any value.
+    func lead(over other: WallTime) -> Span? {
+        let (lead, overflow) = millisecondsSinceEpoch.subtractingReportingOverflow(
+            other.millisecondsSinceEpoch)
+        return overflow ? nil : .milliseconds(lead)
+    }
 }
 
 /// The readings of both clocks when an action was created.

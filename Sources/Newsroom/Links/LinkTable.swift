@@ -73,9 +73,7 @@ public struct LinkTable: Hashable, Sendable {
         let since = lastJoinRejection?.refusal == refusal ? lastJoinRejection?.since : nil
         lastJoinRejection = JoinRejection(
             refusal: refusal, endpoint: link.endpoint,
-            clockLead: link.hello?.wall.map {
-                .milliseconds($0.millisecondsSinceEpoch - now.wall.millisecondsSinceEpoch)
-            },
+            clockLead: link.hello?.wall?.lead(over: now.wall),
             since: since ?? now.monotonic)
     }
 
@@ -291,5 +289,9 @@ public struct LinkTable: Hashable, Sendable {
             chosen.append(endpoint)
         }
         return (chosen, nil)
+    }
+
+    func links(towards member: MemberID, or others: [LinkID]) -> [LinkID] {
+        direct(to: member).map { [$0] } ?? others
     }
 }

@@ -4,11 +4,11 @@ extension NewsroomState {
     mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
-        if let refusal = obstacle(toClaiming: article, details, offline: offline, out.rules) {
+        if let refusal = obstacle(toClaiming: article, details, offline: offline, out.common) {
             return out.answer(refusal)
         }
         if answerOwnPending(article, details, &out) { return }
-        switch availability(of: article, for: details, offline: offline, out.rules) {
+        switch availability(of: article, for: details, offline: offline, out.common) {
         case .free(let names): createClaim(article, details, naming: names, &out)
         case .mine(let lock): join(lock, details, &out)
         case .held, .kept: preconditionFailure("a held or reserved article is refused above")
@@ -17,7 +17,7 @@ extension NewsroomState {
 
     /// Returns the refusal that an ordinary claim would get; nil if the claim can be made.
     func obstacle(
-        toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: LockRules
+        toClaiming article: ArticleID, _ details: ClaimDetails, offline: Bool, _ rules: CommonRules
     ) -> Reply? {
         guard ownPending(article) == nil else { return nil }
         if !(offline && isCutOff), let rival = pendingRival(of: article) {
@@ -127,7 +127,7 @@ extension NewsroomState {
         workplace.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
-        claim.handover = last.flatMap(handover(after:))
+        claim.handover = last?.nextHandover(to: member)
         if details.takesBack == true, all.isTakeover { claim.takesBack = true }
         handovers.trackers[article] = nil
         let entry = write(.claim(claim), .claim(article), stamp: claim.id.lamport, &out)
@@ -136,6 +136,18 @@ extension NewsroomState {
         noteWorkingCopy(details.revision, of: article)
         answerNewClaim(claim, &out)
         commitClaim(claim, entry, &out)
+    }
+
+    /// Answers the request for a newly created claim. Under `advisory` it is held immediately.
+    /// Under `quorum` it is pending, but a sole voter defers the reply until its promise is durable.
+    private mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
+        if !needsMajority {
+            out.answer(.held(claim))
+        } else if facts.voters.current?.configuration.voters != [member] {
+            out.answer(.pending(claim))
+        } else if let request = out.request {
+            lockTable.hold(request, for: claim.article)
+        }
     }
 
     /// Returns the next claim of an article, with a new stamp and a term above every known or
@@ -174,7 +186,9 @@ extension NewsroomState {
         publish(
             [entry],
             recording: [.ownClaim(claim, written: now.wall)] + [owners].compactMap(\.self), &out)
-        if case .acknowledge = out.rules.judge(self, claim, votingConfiguration) {
+        if case .acknowledge = out.rules.judge(
+            self, claim, facts.voters.votingConfiguration(of: member))
+        {
             promise(claim, &out)
         }
     }
@@ -206,8 +220,8 @@ extension NewsroomState {
             let mine = contest.contenders[member]?.claim, mine.isHeld
         else { return }
         // A pending claim's target may turn out to be an orphan with unsaved changes.
-        if !mine.isTakeover, out.rules.protectsUnsaved, let lock = contest.lock?.claim,
-            lock.member != member, lock.isUnsaved, contest.pending.contains(mine)
+        if !mine.isTakeover, let lock = contest.lock?.claim, lock.member != member,
+            out.common.needsTakeover(lock), contest.pending.contains(mine)
         {
             return lose(mine, to: lock, .outvoted, &out)
         }

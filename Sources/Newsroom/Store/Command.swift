@@ -146,9 +146,38 @@ extension Command {
     }
 }
 
+/// The entry point of commands: `begin` orders them, `perform` checks their requirements, and
+/// `execute` dispatches them.
 extension NewsroomState {
+    /// Executes a command, or defers it until the stamps it may need are durably reserved.
+    ///
+    /// This node's output waits for that reservation. If the command ran earlier and the
+    /// reservation failed, it would be reported as failed although it had taken effect.
+    mutating func begin(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
+        if let token = command.claimDetails?.above, !raiseClock(to: token) {
+            let limit = clock.now.advanced(by: NewsroomLimits.clockAdvance)
+            return out.add(.answer(request, .tokenTooHigh(limit: limit)))
+        }
+        // Commands are executed in the order in which they arrive.
+        let isNext = !gate.defersCommands && out.deferred.isEmpty
+        let awaitsFacts = staged != nil && command.signsFacts
+        guard isNext && !awaitsFacts && out.common.hasRoomForStamps(clock, stampsOfACommand) else {
+            if let ceiling = clock.reserve(for: stampsOfACommand) {
+                out.write([.ceiling(ceiling)])
+            }
+            return out.deferred.append((request, command))
+        }
+        perform(command, request, &out)
+    }
+
+    /// The stamps to reserve for a command. Ending a session or removing a member may rewrite each
+    /// of this member's entries twice.
+    private var stampsOfACommand: UInt64 {
+        64 + 2 * UInt64(replica.namespaces[member]?.current?.count ?? 0)
+    }
+
     /// Executes a command, or answers with the requirement that it does not meet.
-    mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
+    private mutating func perform(_ command: Command, _ request: RequestID, _ out: inout Outbox) {
         out.request = request
         defer { out.request = nil }
         let required = command.requirements
@@ -158,7 +187,7 @@ extension NewsroomState {
         }
         if let article = required.article, let details = command.claimDetails {
             if isSuperseded(details, of: article) { return out.answer(.superseded) }
-            renewOwnClaim(of: article, attributed(details), &out)
+            renewOwnClaim(of: article, workplace.attributed(details), &out)
         }
         let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
         execute(command, &out)
@@ -174,7 +203,8 @@ extension NewsroomState {
             command.requirements.article.map { [$0] } ?? [], command.claimDetails
         )
         if case .claimAll(let all, let common, _) = command { (articles, details) = (all, common) }
-        guard let details = details.map(attributed), details.agent == nil, details.resumes == nil
+        guard let details = details.map(workplace.attributed), details.agent == nil,
+            details.resumes == nil
         else { return [] }
         return articles.filter {
             details.session == nil || lockTable.claim(of: $0, by: member)?.isHeld != true
@@ -184,13 +214,13 @@ extension NewsroomState {
     private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):
-            claim(article, attributed(details), offline: offline, &out)
+            claim(article, workplace.attributed(details), offline: offline, &out)
         case .take(let article, let details, let offline, let insistence):
-            take(article, attributed(details), offline: offline, insistence, &out)
+            take(article, workplace.attributed(details), offline: offline, insistence, &out)
         case .release(let article, let revision, let note):
             release(article, revision, note: note, &out)
         case .claimAll(let articles, let details, let offline):
-            claimAll(articles, attributed(details), offline: offline, &out)
+            claimAll(articles, workplace.attributed(details), offline: offline, &out)
         case .releaseAll(let articles, let note): releaseAll(articles, note: note, &out)
         case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
         case .setAway(let note):
@@ -201,7 +231,7 @@ extension NewsroomState {
             out.answer(.noted)
         case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
-            wait(for: article, attributed(details), isLasting: isLasting, &out)
+            wait(for: article, workplace.attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): unwait(article, &out)
         case .give(let article, let heir, let note): give(article, to: heir, note: note, &out)
         case .ask(let article, let question): ask(article, question, &out)

@@ -1,5 +1,7 @@
 /// The limits of the local API that the server, the client and the CLI must agree on.
 public enum Limits {
+    /// The longest lease of a claim, in seconds. A forgotten lease must not last for a working day.
+    public static let leaseSeconds = 3_600
     /// Maximum UTF-8 bytes in an article id, so that a claim fits in one multicast packet.
     /// See Architecture.md, Transport.
     public static let articleBytes = 256

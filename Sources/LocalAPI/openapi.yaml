@@ -108,7 +108,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Claims a free or orphaned article. If this member already holds it, the lock stays and is also added to the given session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { lease: { $ref: '#/components/schemas/LockRequest/properties/lease' }, context: { $ref: '#/components/schemas/LockRequest/properties/context' }, resume: { $ref: '#/components/schemas/LockRequest/properties/resume' }, desk: { $ref: '#/components/schemas/LockRequest/properties/desk' }, title: { $ref: '#/components/schemas/LockRequest/properties/title' }, note: { $ref: '#/components/schemas/LockRequest/properties/note' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, offline: { $ref: '#/components/schemas/LockRequest/properties/offline' }, above: { $ref: '#/components/schemas/LockRequest/properties/above' }, confirmed: { $ref: '#/components/schemas/LockRequest/properties/confirmed' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`held`' }
@@ -120,7 +120,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
@@ -653,7 +653,7 @@ components:
         desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, wait: the section; at most 64 bytes' }
         title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
         note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a note for colleagues, shown in the line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
-        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; saved, changes: the reporting session' }
+        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: an exclusive session releases only its own claim or place in line; saved, changes: the reporting session' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
@@ -674,6 +674,7 @@ components:
         base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision on which the text is based; defaults to the revision that the holder last reported' }
         context: { description: 'claim: any JSON of at most 1,024 bytes, which every member sees in the lock' }
         resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
+        lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
         cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }
         sequence: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'changes, saved: a number that increases with each report of a session; a state with a lower number is ignored' }
@@ -728,6 +729,7 @@ components:
       properties:
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: The name of the agent that uses the session; omit it if a person uses the session }
+        exclusive: { type: [boolean, 'null'], description: 'Whether the session shares its claims with no other program on this machine; if omitted, an existing session keeps its setting' }
     LockAnswer:
       type: object
       required: [outcome, text, lock]
@@ -741,7 +743,7 @@ components:
         next: { $ref: '#/components/schemas/Holder', description: 'released, given: the next holder; answered: the member who asked; refused: the member for whom the article is reserved' }
         refusal:
           type: string
-          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
+          examples: [heldByOther, pendingOther, keptForOther, cutOff, needsConfirmation, agentMustForce, exclusive, notHeld, heldBySelf, notInLine, absent, notAsked, askedByMany, declined, expired, superseded, unsaved, nothingToUndo]
           description: 'refused: the reason'
         warning: { type: string, description: 'held, pending: a human-readable warning that the caller''s revision is not the last one saved, or that a colleague holds a similar id' }
         question: { type: string, description: 'asked: the id of the request; the notice of its answer has the same id' }

@@ -25,7 +25,7 @@ import Testing
                 RefusalReason.self,
                 [
                     RefusalWord.heldByOther, .pendingOther, .cutOff, .needsConfirmation,
-                    .agentMustForce, .unsaved,
+                    .agentMustForce, .unsaved, .exclusive,
                 ]))
         #expect(
             says(Changes.State.self, [ChangeState.unchanged, .saved, .possiblyUnsaved, .unsaved]))

@@ -93,7 +93,9 @@ struct MulticastTests {
                 name: "\(reach)\(number)", index: number, isLoopback: false, canMulticast: true,
                 reach: reach)
         }
-        let order = ["uplink6", "shared5", "shared7", "linkLocal4", "pointToPoint3", "nobody2"]
+        let order = [
+            "uplink6", "routable5", "routable7", "linkLocal4", "pointToPoint3", "noCarrier2",
+        ]
         #expect(NetworkInterface.usable(of: all, wanted: []).map(\.name) == order)
         #expect(NetworkInterface.usable(of: all, wanted: ["bridged1"]).map(\.name) == ["bridged1"])
     }

@@ -78,6 +78,9 @@ extension RefusalWord {
     public static var superseded: Self { named() }
     /// The holder has unsaved changes, so only a take-over gets the article.
     public static var unsaved: Self { named() }
+    /// Another program on this machine holds or waits for the article, and one of the two sessions
+    /// is exclusive.
+    public static var exclusive: Self { named() }
     /// The caller has not lost the article in the last ten minutes.
     public static var nothingToUndo: Self { named() }
 }

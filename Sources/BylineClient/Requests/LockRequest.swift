@@ -87,6 +87,9 @@ public struct LockRequest: Codable, Hashable, Sendable {
     public var context: JSONValue?
     /// The session's earlier claim. The new claim is refused if anyone has held the article since.
     public var resume: String?
+    /// For a claim in a session: the seconds after which it ends. Until then it lasts even if the
+    /// session has no connection. Another claim in that session replaces or removes the lease.
+    public var lease: Int?
     /// The state of the program's text, in a report of changes or after a save.
     public var changes: ChangeState?
     /// Answers a yield: the changes cannot be saved now.

@@ -6,6 +6,9 @@ public struct SessionRequest: Codable, Hashable, Sendable {
     public let session: String?
     /// The name of the agent that uses the session; nil for a person.
     public let agent: String?
+    /// Whether the session shares its claims with no other program on this machine. Nil keeps the
+    /// setting of an existing session, and means false for a new one.
+    public var exclusive: Bool?
 
     /// Creates a request.
     public init(session: String? = nil, agent: String? = nil) {
@@ -49,7 +52,14 @@ extension DaemonClient {
     public func session(
         _ id: String? = nil, agent: String? = nil
     ) async throws(ClientError) -> EventStream<Event> {
-        try await stream("/v1/sessions", SessionRequest(session: id, agent: agent))
+        try await session(with: SessionRequest(session: id, agent: agent))
+    }
+
+    /// Opens a session with all options of `POST /v1/sessions`.
+    public func session(
+        with request: SessionRequest
+    ) async throws(ClientError) -> EventStream<Event> {
+        try await stream("/v1/sessions", request)
     }
 
     /// Reports the activity of the session's user (`POST /v1/sessions/{session}/activity`).

@@ -37,6 +37,23 @@ package struct Snapshot: Sendable {
         }
     }
 
+    /// Applies any event of a stream, including its first.
+    package mutating func follow(_ event: Event) {
+        switch event.name {
+        case .snapshot: self = Snapshot(event)
+        case .refreshed: refresh(with: event)
+        case .line, .asked:
+            apply(event)
+            note(event.lock)
+        default: apply(event)
+        }
+    }
+
+    /// Takes a lock from a response, which may be ahead of the events.
+    package mutating func note(_ lock: Lock?) {
+        if let lock { setLock(lock, of: lock.article) }
+    }
+
     private mutating func setLock(_ lock: Lock?, of article: String) {
         let isPending = lock?.state == .pending
         if let lock {

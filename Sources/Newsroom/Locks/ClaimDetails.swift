@@ -28,6 +28,8 @@ public struct ClaimDetails: Hashable, Sendable, Codable {
     public var context: [UInt8]?
     /// The session's earlier claim. The request is refused if another tenure has begun since.
     public var resumes: StampID?
+    /// The time after which the session's claim ends, whether or not the session is connected.
+    public var lease: Span?
     /// True if a take-over does not let the holder save first.
     public var skipsYield: Bool?
     /// True if a take-over undoes a recent loss.

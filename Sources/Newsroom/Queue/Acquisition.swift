@@ -58,7 +58,8 @@ public struct Acquisition: Hashable, Sendable {
     /// Returns the next step for the state and the last reply; nil if nothing has changed.
     public mutating func next(after reply: Reply? = nil, in state: NewsroomState) -> Step? {
         switch reply {
-        case .forbidden, .cloned, .noSession, .full: return reply.map { .end($0) }
+        case .forbidden, .cloned, .noSession, .full, .refused(_, .exclusive), .awaitedHere:
+            return reply.map { .end($0) }
         default: break
         }
         let wait = state.waitQueue.waits[article]

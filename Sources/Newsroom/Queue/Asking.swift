@@ -23,11 +23,14 @@ extension NewsroomState {
         let stamp = clock.tick()
         let ask = Ask(lamport: stamp, message: question.message, within: question.within)
         let deadline = now.wall.deadline(after: ask.lifetime)
+        let session = question.session.flatMap { workplace.sessions[$0] }
         var wait =
             waitQueue.waits[article]
             ?? Wait(
-                wish: WaitEntry(article: article, lamport: stamp, member: member),
-                session: question.session, isLasting: true, deadline: deadline)
+                wish: WaitEntry(
+                    article: article, lamport: stamp, member: member, agent: session?.agent),
+                session: question.session, isLasting: session?.isExclusive != true,
+                deadline: deadline)
         (wait.wish.ask, wait.askDeadline) = (ask, deadline)
         wait.extend(to: deadline)
         storeWait(wait, stamp: stamp, &out)
@@ -155,10 +158,12 @@ extension NewsroomState {
     }
 
     /// Answers overdue asks automatically. A holder who may be active keeps the article, by the
-    /// same rule that protects against a take-over. An idle holder hands it over.
+    /// same rule that protects against a take-over. An idle holder hands it over, but a
+    /// person never does so to an agent.
     mutating func answerOverdueAsks(_ out: inout Outbox) {
         guard !waitQueue.asked.isEmpty, detector.isVerified, isConnectedOrAlone, isCurrentInstance
         else { return }
+        grantAsksToPeople(&out)
         for (wish, question) in waitQueue.overdue(at: moment) {
             guard detector.peers[wish.member].map({ $0.status != .gone }) ?? false,
                 !isAbsent(wish.member), hasAllWrites(of: wish.member),
@@ -169,7 +174,8 @@ extension NewsroomState {
                 // The asker should have withdrawn by now. It is still asking, so restart the timer.
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
-            } else if workplace.lastActivity > question.since
+            } else if isAgentRequest(wish) && !isAgentClaim(lock)
+                || workplace.lastActivity > question.since
                 || moment - workplace.lastActivity < NewsroomLimits.activeFor
             {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }

@@ -31,7 +31,7 @@ extension NewsroomState {
             waitQueue.waits[article]?.wish
             ?? WaitEntry(
                 article: article, lamport: clock.tick(), member: member, desk: details.desk,
-                title: details.title, note: details.note)
+                title: details.title, note: details.note, agent: details.agent)
         let wait = Wait(
             wish: wish, session: details.session, isLasting: isLasting,
             deadline: details.waitDeadline, askDeadline: waitQueue.waits[article]?.askDeadline)
@@ -215,7 +215,7 @@ extension NewsroomState {
         var details = workplace.attributed(
             ClaimDetails(
                 desk: wait?.wish.desk, title: wait?.wish.title, note: wait?.wish.note,
-                session: wait?.session))
+                session: wait?.session, agent: wait?.wish.agent))
         if wait?.isLasting == true { details.session = nil }
         createClaim(article, details, naming: names, &out)
         countGift(article)

@@ -14,13 +14,15 @@ public struct WaitEntry: Hashable, Sendable, Codable {
     public let title: Text?
     /// A note for colleagues, shown while waiting and with the resulting claim.
     public let note: Text?
+    /// The agent that waits on the member's machine; nil for its editor.
+    public let agent: Text?
     /// The ask to the holder, until it is answered.
     public internal(set) var ask: Ask?
 
     /// Creates a wait request.
     public init(
         article: ArticleID, lamport: LamportStamp, member: MemberID, desk: Text? = nil,
-        title: Text? = nil, note: Text? = nil, ask: Ask? = nil
+        title: Text? = nil, note: Text? = nil, agent: Text? = nil, ask: Ask? = nil
     ) {
         self.article = article
         self.lamport = lamport
@@ -28,6 +30,7 @@ public struct WaitEntry: Hashable, Sendable, Codable {
         self.desk = desk
         self.title = title
         self.note = note
+        self.agent = agent
         self.ask = ask
     }
 }

@@ -164,6 +164,14 @@ public struct WaitQueue: Hashable, Sendable {
         asked[wish.article]?[wish.member] = ReceivedAsk(ask: ask, since: moment)
     }
 
+    /// Returns the wait requests whose asks have been open for some time, in no particular order.
+    func asks(olderThan age: Span, at moment: Moment) -> [WaitEntry] {
+        // order-free: callers use the result as a set
+        asked.flatMap { article, asks in
+            asks.filter { moment - $0.value.since >= age }.compactMap { lines[article]?[$0.key] }
+        }
+    }
+
     /// Returns the overdue asks with their wait requests, sorted by article and asker.
     func overdue(at moment: Moment) -> [(wish: WaitEntry, question: ReceivedAsk)] {
         var overdue: [(wish: WaitEntry, question: ReceivedAsk)] = []

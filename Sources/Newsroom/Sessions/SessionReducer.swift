@@ -2,8 +2,10 @@ internal import Replication
 
 /// Opens and closes sessions, and releases their claims when they end.
 extension NewsroomState {
-    mutating func openSession(_ id: SessionID, agent: Text?, _ out: inout Outbox) {
-        guard workplace.open(id, agent: agent) else {
+    mutating func openSession(
+        _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
+    ) {
+        guard workplace.open(id, agent: agent, isExclusive: isExclusive) else {
             return out.answer(.full(limit: NewsroomLimits.sessions))
         }
         out.answer(.session(articles(of: id)))
@@ -13,6 +15,14 @@ extension NewsroomState {
     mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
         guard workplace.sessions[id] != nil else { return out.answer(.noSession) }
         out.answer(.session(releaseAll(of: id, &out)))
+    }
+
+    /// Ends the leases that have expired, and the sessions whose programs have not returned.
+    mutating func expireSessions(_ out: inout Outbox) {
+        for (id, article) in workplace.takeExpiredLeases(at: moment) {
+            _ = close(article, in: id, &out)
+        }
+        for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
     }
 
     /// Ends a session, and returns the articles that this member no longer holds or waits for.

@@ -88,12 +88,13 @@ public struct SessionTable: Hashable, Sendable {
     func isOpen(_ id: SessionID?) -> Bool { id.map { sessions[$0]?.isOpen == true } ?? true }
 
     /// Adds a connection to a new or existing session. Returns false at the session limit.
-    mutating func open(_ id: SessionID, agent: Text?) -> Bool {
+    mutating func open(_ id: SessionID, agent: Text?, isExclusive: Bool?) -> Bool {
         guard sessions[id] != nil || sessions.count < NewsroomLimits.sessions else { return false }
         var session = sessions[id] ?? Session()
         session.connections += 1
         session.disconnectedAt = nil
         session.agent = agent ?? session.agent
+        session.isExclusive = isExclusive ?? session.isExclusive ?? false
         sessions[id] = session
         return true
     }
@@ -113,7 +114,26 @@ public struct SessionTable: Hashable, Sendable {
         // order-free: sorted
         sessions.filter {
             $0.value.disconnectedAt.map { moment - $0 >= NewsroomLimits.sessionGrace } ?? false
+                && $0.value.leases.isEmpty
         }.map(\.key).sorted()
+    }
+
+    func isExclusive(_ id: SessionID) -> Bool { sessions[id]?.isExclusive == true }
+
+    /// Sets the end of a session's claim, or removes it.
+    mutating func setLease(of article: ArticleID, in id: SessionID, until end: Moment?) {
+        guard claimOwners[article]?.sessions.contains(id) == true else { return }
+        sessions[id]?.leases[article] = end
+    }
+
+    /// Removes and returns the leases that have ended.
+    mutating func takeExpiredLeases(at moment: Moment) -> [(SessionID, ArticleID)] {
+        // order-free: sorted
+        let expired = sessions.flatMap { id, session in
+            session.leases.filter { $0.value <= moment }.map { (id, $0.key) }
+        }.sorted { $0 < $1 }
+        for (id, article) in expired { sessions[id]?.leases[article] = nil }
+        return expired
     }
 
     mutating func end(_ id: SessionID) { sessions[id] = nil }
@@ -154,7 +174,9 @@ public struct SessionTable: Hashable, Sendable {
     }
 
     mutating func disown(_ article: ArticleID) -> [SessionID] {
-        claimOwners.removeValue(forKey: article)?.sessions ?? []
+        let owners = claimOwners.removeValue(forKey: article)?.sessions ?? []
+        for id in owners { sessions[id]?.leases[article] = nil }
+        return owners
     }
 
     mutating func disownAll() { claimOwners = [:] }

@@ -17,7 +17,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Take an article over from its holder.
     case take(ArticleID, ClaimDetails, offline: Bool, TakeoverMode = .asking)
     /// Release an article, with the last revision and a note for the next holder.
-    case release(ArticleID, revision: Text? = nil, note: Text? = nil)
+    case release(ArticleID, revision: Text? = nil, note: Text? = nil, session: SessionID? = nil)
     /// Claim all of these articles, or none.
     case claimAll([ArticleID], ClaimDetails, offline: Bool)
     /// Release all of these articles, or none.
@@ -59,7 +59,7 @@ public enum Command: Hashable, Sendable, Codable {
     /// Broadcast an action, given as its type and payload, to every member's applications.
     case emit(Text, [UInt8])
     /// Open a session for a person's program or an agent, or add a connection to an open session.
-    case openSession(SessionID, agent: Text? = nil)
+    case openSession(SessionID, agent: Text? = nil, isExclusive: Bool? = nil)
     /// Report the activity of a session's user.
     case report(SessionID, ActivityReport)
     /// End a session, regardless of its connections, and release its claims.
@@ -113,7 +113,7 @@ extension Command {
         case .releaseAll: Requirements(role: .member, machine: .speaker, isWork: true)
         case .saved(let article, _), .reportChanges(let article, _):
             Requirements(article: article, role: .member, machine: .speaker)
-        case .release(let article, _, _), .unwait(let article), .give(let article, _, _),
+        case .release(let article, _, _, _), .unwait(let article), .give(let article, _, _),
             .answer(let article, _, _, _):
             Requirements(article: article, role: .member, machine: .speaker, isWork: true)
         // Leaving would also remove the other machine that uses this key.
@@ -123,6 +123,11 @@ extension Command {
         case .invite, .withdraw, .grant, .remove, .rekey: Requirements(role: .admin, isWork: true)
         case .adopt, .openSession, .report, .endSession, .see: Requirements(role: .anyone)
         }
+    }
+
+    /// The session that makes the request, even if the command does not require it to be open.
+    var caller: SessionID? {
+        if case .release(_, _, _, let session) = self { session } else { requirements.session }
     }
 
     /// The claim details of a command that may claim an article.
@@ -182,9 +187,10 @@ extension NewsroomState {
         defer { out.request = nil }
         let required = command.requirements
         if let refusal = refusal(for: required) { return out.answer(refusal) }
-        if required.isWork, required.session.flatMap({ workplace.sessions[$0]?.agent }) == nil {
+        if required.isWork, command.caller.flatMap({ workplace.sessions[$0]?.agent }) == nil {
             workplace.recordActivity(at: moment)
         }
+        if let refusal = resolveExclusivity(for: command, &out) { return out.answer(refusal) }
         if let article = required.article, let details = command.claimDetails {
             if isSuperseded(details, of: article) { return out.answer(.superseded) }
             renewOwnClaim(of: article, workplace.attributed(details), &out)
@@ -215,9 +221,13 @@ extension NewsroomState {
         switch command {
         case .claim(let article, let details, let offline):
             claim(article, workplace.attributed(details), offline: offline, &out)
+            if let session = details.session {
+                workplace.setLease(
+                    of: article, in: session, until: details.lease.map { moment + $0 })
+            }
         case .take(let article, let details, let offline, let insistence):
             take(article, workplace.attributed(details), offline: offline, insistence, &out)
-        case .release(let article, let revision, let note):
+        case .release(let article, let revision, let note, _):
             release(article, revision, note: note, &out)
         case .claimAll(let articles, let details, let offline):
             claimAll(articles, workplace.attributed(details), offline: offline, &out)
@@ -246,7 +256,8 @@ extension NewsroomState {
         case .leave: leave(&out)
         case .rename(let names): rename(to: names, &out)
         case .emit(let type, let payload): emit(type, payload, &out)
-        case .openSession(let id, let agent): openSession(id, agent: agent, &out)
+        case .openSession(let id, let agent, let isExclusive):
+            openSession(id, agent: agent, isExclusive: isExclusive, &out)
         case .report(let id, let activity):
             let isHeeded = workplace.applyReport(activity, of: id, at: moment)
             out.answer(isHeeded ? .noted : .noSession)

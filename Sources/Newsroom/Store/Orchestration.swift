@@ -101,7 +101,7 @@ extension NewsroomState {
         rotateKeyIfDue(&out)
         beginBallotIfDue(&out)
         // Release the claims of abandoned sessions before pending claims are retried.
-        for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
+        expireSessions(&out)
         withdrawFoldersIfUnwatched(&out)
         retryPendingClaims(&out)
         remind(&out)

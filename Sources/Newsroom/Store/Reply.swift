@@ -30,6 +30,8 @@ public enum Reply: Hashable, Sendable {
     case kept(for: MemberID)
     /// This member left the line.
     case leftLine
+    /// An exclusive session cannot have the article, because another program here waits for it.
+    case awaitedHere
     /// This member was not in line; nothing changed.
     case notWaiting
     /// The recipient of the article is not here; nothing changed.
@@ -94,4 +96,6 @@ public enum RefusalReason: String, Hashable, Sendable, CaseIterable {
     case agentMustForce
     /// The holder has unsaved changes, so only a take-over gets the article.
     case unsaved
+    /// Another program on this machine has the claim, and one of the two sessions is exclusive.
+    case exclusive
 }

@@ -21,7 +21,8 @@ extension LocalNewsroom {
                 perform(
                     .release(
                         try id(article), revision: try revision(request.revision),
-                        note: try note(request.note)), respond)
+                        note: try note(request.note), session: try sessionID(request.session)),
+                    respond)
             },
             Route(.check, check),
             Route(.wait, wait, streaming: keepWaiting),

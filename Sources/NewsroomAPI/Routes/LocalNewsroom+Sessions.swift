@@ -12,7 +12,10 @@ extension LocalNewsroom {
             Route(streaming: .post, "/v1/sessions") { call in
                 let request = try call.decode(SessionRequest.self)
                 let id = try sessionID(request.session) ?? .random
-                let cursor = try await open(id, agent: request.agent) { articles, state in
+                let cursor = try await open(
+                    id, agent: request.agent, isExclusive: request.exclusive
+                ) {
+                    articles, state in
                     events(of: id, with: articles, state)
                 }
                 return Feed(cursor) { close(id) }
@@ -27,13 +30,14 @@ extension LocalNewsroom {
     /// Adds a connection to a session. `body` receives the session's articles before any other
     /// action runs, so no event is duplicated or missed.
     func open<Value: Sendable>(
-        _ id: SessionID, agent: String?,
+        _ id: SessionID, agent: String?, isExclusive: Bool? = nil,
         _ body: @escaping @Sendable ([ArticleID], NewsroomState) -> Value
     ) async throws(APIError) -> Value {
         let agent = try text("agent", agent, NewsroomLimits.agentBytes)
         let opened: Value?
         do {
-            opened = try await ask(.openSession(id, agent: agent)) { reply, state in
+            opened = try await ask(.openSession(id, agent: agent, isExclusive: isExclusive)) {
+                reply, state in
                 guard case .session(let articles) = reply else { return nil }
                 return body(articles, state)
             }

@@ -216,7 +216,18 @@ public struct LocalNewsroom: Sendable {
         details.isExplicit = request.confirmed
         details.context = try context(request.context)
         details.resumes = try claimID(request.resume, field: "resume")
+        details.lease = try lease(request)
         return details
+    }
+
+    private func lease(_ request: LockRequest) throws(APIError) -> Span? {
+        guard let seconds = request.lease else { return nil }
+        guard (1...Limits.leaseSeconds).contains(seconds) else {
+            throw .badRequest(
+                "a lease must last 1 to \(Limits.leaseSeconds) seconds",
+                field: "lease")
+        }
+        return .seconds(Int64(seconds))
     }
 
     private func context(_ value: JSONValue?) throws(APIError) -> [UInt8]? {

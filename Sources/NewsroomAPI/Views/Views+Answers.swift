@@ -27,7 +27,11 @@ extension Views {
         case .refused(let claim, let reason): return refused(command, for: claim, reason)
         case .waiting(_, let place): return waiting(for: command, article, at: place)
         case .leftLine:
-            let isAsked = if case .unwait = command { true } else { false }
+            let isAsked =
+                switch command {
+                case .unwait, .release: true
+                default: false
+                }
             return LockAnswer(
                 isAsked ? .left : .refused, "you left the line for \(article)",
                 lock: lock(for: command), refusal: isAsked ? nil : .notInLine)
@@ -44,7 +48,7 @@ extension Views {
             return LockAnswer(.answered, "you answered \(asker)", lock: lock(claim), next: asker)
         case .free: return LockAnswer(.free, free(article, command), lock: nil)
         case .mine, .kept, .notWaiting, .absent, .noMember, .enoughGifts, .notAsked, .askedByMany,
-            .superseded, .nothingToUndo:
+            .superseded, .nothingToUndo, .awaitedHere:
             return refused(command, article, reply)
         case .noSession: throw .noSession(command.requirements.session?.description ?? "")
         case .forbidden:
@@ -199,6 +203,11 @@ extension Views {
         let text: String
         switch (reason, command) {
         case (.cutOff, _): text = offlineRefusal(of: claim)
+        case (.exclusive, _):
+            text =
+                claim.agent.map {
+                    "your agent \($0) holds \(article); wait until it has finished, or take it over"
+                } ?? "another program on this machine holds \(article); close it there first"
         case (.unsaved, _): text = blockage(by: claim)
         case (.pendingOther, _):
             text =
@@ -239,6 +248,10 @@ extension Views {
                 .superseded,
                 "your claim of \(article) has ended, and the article may have changed since; "
                     + "keep a copy of your text, and reload the article")
+        case .awaitedHere:
+            return refusal(
+                .exclusive,
+                "another program on this machine is in line for \(article); try again later")
         case .nothingToUndo:
             return refusal(
                 .nothingToUndo,

@@ -190,12 +190,23 @@ extension Views {
     // MARK: Asks
 
     private func question(_ wish: WaitEntry) -> Event {
-        let asker = holder(wish.member)
-        let seconds = state.timeLeft(for: wish).map { Int(($0.milliseconds + 999) / 1_000) }
+        let asker = holder(wish.member, agent: wish.agent?.description)
+        let isYielded = state.yieldsToPerson(wish)
+        let time = isYielded ? NewsroomLimits.yieldDeadline : state.timeLeft(for: wish)
+        let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
         let within = seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
+        let request = "for \(wish.article)\(quoted(wish.ask?.message))"
+        let isFromPerson =
+            state.lock(of: wish.article).map { !state.isAgentClaim($0.claim) } ?? true
         let text =
-            "\(asker) asks you for \(wish.article)\(quoted(wish.ask?.message)); if you "
-            + "stay idle and don't answer\(within), the lock passes to them"
+            if isYielded {
+                "\(asker) asks your agent \(request); the lock passes to them\(within)"
+            } else if state.isAgentRequest(wish), isFromPerson {
+                "\(asker) asks you \(request); you keep it unless you give it"
+            } else {
+                "\(asker) asks you \(request); if you stay idle and don't answer\(within), the "
+                    + "lock passes to them"
+            }
         return Event(.asked, text, of: "\(wish.article)") {
             $0.by = asker
             $0.message = wish.ask?.message?.description

@@ -60,7 +60,8 @@ struct Views {
     func line(of article: ArticleID) -> [Waiter] {
         state.line(of: article).map { wish in
             Waiter(
-                who: holder(wish.member), note: wish.note?.description, asks: wish.ask != nil)
+                who: holder(wish.member, agent: wish.agent?.description),
+                note: wish.note?.description, asks: wish.ask != nil)
         }
     }
 

@@ -89,7 +89,7 @@ final class Sessions: Checker {
         _ command: Command, _ reply: Reply, _ host: Host, isNew: (Claim) -> Bool
     ) {
         switch (command, reply) {
-        case (.openSession(let id, _), .session):
+        case (.openSession(let id, _, _), .session):
             runs[host.index]?.connections[id, default: 0] += 1
         case (.endSession(let id), .session):
             runs[host.index]?.connections[id] = nil

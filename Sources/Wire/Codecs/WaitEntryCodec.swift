@@ -23,6 +23,7 @@ public enum WaitEntryCodec {
             $0.desk = wish.desk?.description ?? ""
             $0.title = wish.title?.description ?? ""
             $0.note = wish.note?.description ?? ""
+            $0.agent = wish.agent?.description ?? ""
             $0.asked = wish.ask?.lamport.value ?? 0
             $0.message = wish.ask?.message?.description ?? ""
             $0.within = UInt32(clamping: wish.ask?.within.milliseconds ?? 0)
@@ -40,6 +41,7 @@ public enum WaitEntryCodec {
             desk: try .optional(field: field.desk, limit: VocabularyLimits.deskBytes),
             title: try .optional(field: field.title, limit: NewsroomLimits.titleBytes),
             note: try .optional(field: field.note, limit: NewsroomLimits.noteBytes),
+            agent: try .optional(field: field.agent, limit: NewsroomLimits.agentBytes),
             ask: try ask(of: field))
     }
 

@@ -8,8 +8,35 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// What Byline's daemons say to each other. Every signed thing is a Statement: the signature is
-/// over its very bytes, which are kept and relayed as they came, so unknown fields survive.
+/// The protocol between Byline's daemons. Sources/Documentation/Architecture.md has its rules.
+///
+/// Everything that a member signs is a Statement. The signature covers the exact encoded bytes,
+/// which nodes store and relay unchanged, so fields of later versions are preserved.
+///
+/// Conventions:
+/// - A member is identified by its member key, an Ed25519 public key of 32 bytes.
+/// - A stamp (`lamport`) is a value of a Lamport clock, at most 2^53 - 1.
+/// - A time is an int64 of milliseconds since 1970, by the wall clock of the machine that set it.
+///   Wall clocks never decide who holds a lock.
+/// - An optional string or bytes field is empty if it has no value.
+/// - "Sorted" means in ascending order.
+/// - "+" concatenates bytes. Quoted labels are ASCII, and numbers are big-endian with 8 bytes unless
+///   stated otherwise.
+///
+/// An Envelope is sent in one of two ways:
+/// - Over a link, which is a TLS 1.3 connection on which each side proves its member key. A frame is
+///   a 4-byte big-endian length followed by an Envelope of at most 256 KiB.
+/// - In a UDP multicast datagram of at most 1,200 bytes. It consists of a cleartext header, the
+///   Envelope encrypted with ChaCha20-Poly1305, and the 16-byte authentication tag. The header is
+///   the associated data, and has these fields:
+///      1 byte   the version, 1
+///      4 bytes  the generation of the NewsroomKey
+///      8 bytes  the first 8 bytes of SHA-256("byline member tag" + newsroom id + member key)
+///     16 bytes  the sender's Instance: start, then nonce
+///     12 bytes  the nonce: the first 12 bytes of the Envelope's HMAC-SHA256
+///   Both keys have 32 bytes, and are derived from the NewsroomKey's secret with HKDF-SHA256 and no
+///   salt. `info` is a label + newsroom id + member key + instance start + instance nonce. The label
+///   is "byline multicast" for the encryption key, and "byline nonce" for the HMAC key.
 
 #if canImport(FoundationEssentials)
 internal import FoundationEssentials
@@ -28,13 +55,18 @@ fileprivate nonisolated struct _GeneratedWithProtocGenSwiftVersion: SwiftProtobu
   typealias Version = _2
 }
 
+/// The kind of an Answer.
 nonisolated enum Byline_V1_AnswerWord: SwiftProtobuf.Enum, Swift.CaseIterable {
   typealias RawValue = Int
   case unspecified // = 0
+
+  /// The holder declined.
   case declined // = 1
 
-  /// said by the daemon of a holder who is at work
+  /// The holder is active but did not answer. Its daemon sends this.
   case busy // = 2
+
+  /// The holder expects to finish after a delay.
   case later // = 3
   case UNRECOGNIZED(Int)
 
@@ -72,6 +104,7 @@ nonisolated enum Byline_V1_AnswerWord: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
+/// How a newsroom decides between claims.
 nonisolated enum Byline_V1_Policy: SwiftProtobuf.Enum, Swift.CaseIterable {
   typealias RawValue = Int
   case unspecified // = 0
@@ -110,6 +143,7 @@ nonisolated enum Byline_V1_Policy: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
+/// A member's role. Admins invite, remove and promote members.
 nonisolated enum Byline_V1_Role: SwiftProtobuf.Enum, Swift.CaseIterable {
   typealias RawValue = Int
   case unspecified // = 0
@@ -148,16 +182,16 @@ nonisolated enum Byline_V1_Role: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
-/// A signed statement as it travels and is stored.
+/// A signed statement, as it is sent and stored.
 nonisolated struct Byline_V1_Signed: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// a Statement
+  /// An encoded Statement.
   var content: Data = Data()
 
-  /// Ed25519 over `content`, 64 bytes, by the statement's member
+  /// The Ed25519 signature of `content` by the statement's member; 64 bytes.
   var signature: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -165,19 +199,20 @@ nonisolated struct Byline_V1_Signed: Sendable {
   init() {}
 }
 
+/// The content that a member signs.
 nonisolated struct Byline_V1_Statement: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// The first 16 bytes of the genesis statement's SHA-256, or all 32 in a statement of format 1;
-  /// empty in the genesis itself.
+  /// The newsroom id: the first 16 bytes of the genesis fact's id, or all 32 bytes in a statement of
+  /// format 1. Empty in the genesis itself.
   var newsroom: Data {
     get {_storage._newsroom}
     set {_uniqueStorage()._newsroom = newValue}
   }
 
-  /// Ed25519 public key, 32 bytes
+  /// The author.
   var member: Data {
     get {_storage._member}
     set {_uniqueStorage()._member = newValue}
@@ -235,15 +270,16 @@ nonisolated struct Byline_V1_Statement: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
+/// One run of a member's daemon. Instances are ordered by `start`, then by `nonce`.
 nonisolated struct Byline_V1_Instance: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Lamport stamp
+  /// The stamp at which the run started. The member never used it before.
   var start: UInt64 = 0
 
-  /// random
+  /// Random. It distinguishes runs with equal `start` after a disk was restored.
   var nonce: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -251,11 +287,14 @@ nonisolated struct Byline_V1_Instance: Sendable {
   init() {}
 }
 
+/// One write to the author's namespace, which is a replicated map from keys to values. The newest
+/// instance wins, and within it the highest version of each key.
 nonisolated struct Byline_V1_Entry: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The run that made the write.
   var instance: Byline_V1_Instance {
     get {_instance ?? Byline_V1_Instance()}
     set {_instance = newValue}
@@ -265,17 +304,23 @@ nonisolated struct Byline_V1_Entry: Sendable {
   /// Clears the value of `instance`. Subsequent reads from it will return its default value.
   mutating func clearInstance() {self._instance = nil}
 
+  /// The write's number within the instance, from 1.
   var version: UInt64 = 0
 
+  /// The write's stamp. No stamp in the body may be higher.
   var lamport: UInt64 = 0
 
-  /// One byte of kind: 'p' presence; 'c' claim, then the article's UTF-8; 'a' application action,
-  /// then its place in the author's window, from 0 to 999, as 2 bytes, big endian; 'w' wish, then
-  /// the article's UTF-8; 'n' answer, then the asker's key and the article's UTF-8; 'd' devices;
-  /// 's' status.
+  /// The key, of 1 to 300 bytes. Its first byte is an ASCII letter that must match the body:
+  ///   'p'  Presence
+  ///   'c'  Claim, followed by the article id in UTF-8
+  ///   'a'  Action, followed by its slot in the author's window (0 to 999) in 2 big-endian bytes
+  ///   'w'  Wish, followed by the article id
+  ///   'n'  Answer, followed by the asker's member key and the article id
+  ///   'd'  Devices
+  ///   's'  Status
   var key: Data = Data()
 
-  /// unset where this version does not know the kind
+  /// Unset if the body is of a later version. Such an entry is still stored and relayed.
   var body: Byline_V1_Entry.OneOf_Body? = nil
 
   var presence: Byline_V1_Presence {
@@ -334,16 +379,16 @@ nonisolated struct Byline_V1_Entry: Sendable {
     set {body = .status(newValue)}
   }
 
-  /// What counts of the run after this write: whoever holds as many entries with that sum, and none
-  /// newer, holds all of them.
+  /// The number of the instance's live entries after this write. A node that holds this many entries
+  /// with the sum `live_sum`, and none newer, holds all of them.
   var live: UInt64 = 0
 
-  /// the sum of their versions
+  /// The sum of the live entries' versions, modulo 2^64.
   var liveSum: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// unset where this version does not know the kind
+  /// Unset if the body is of a later version. Such an entry is still stored and relayed.
   nonisolated enum OneOf_Body: Equatable, Sendable {
     case presence(Byline_V1_Presence)
     case claim(Byline_V1_Claim)
@@ -360,13 +405,13 @@ nonisolated struct Byline_V1_Entry: Sendable {
   fileprivate var _instance: Byline_V1_Instance? = nil
 }
 
-/// The members that the author's editor is, too; it counts where both say so.
+/// The other machines of the author's editor. Two machines are linked if each lists the other.
 nonisolated struct Byline_V1_Devices: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// rising
+  /// Sorted.
   var members: [Data] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -374,20 +419,22 @@ nonisolated struct Byline_V1_Devices: Sendable {
   init() {}
 }
 
+/// The status that a member publishes about itself.
 nonisolated struct Byline_V1_Status: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// empty: the editor is not away
+  /// Empty if the editor is not away.
   var awayNote: String = String()
 
-  /// milliseconds since 1970, for people
+  /// The time at which the note was set.
   var awaySince: Int64 = 0
 
+  /// The author's open requests.
   var yieldRequests: [Byline_V1_YieldRequest] = []
 
-  /// the names of the folders that the author watches
+  /// The names of the folders that the author watches.
   var folders: [String] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -401,6 +448,7 @@ nonisolated struct Byline_V1_YieldRequest: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The holder's claim.
   var claim: Byline_V1_ClaimId {
     get {_claim ?? Byline_V1_ClaimId()}
     set {_claim = newValue}
@@ -410,6 +458,7 @@ nonisolated struct Byline_V1_YieldRequest: Sendable {
   /// Clears the value of `claim`. Subsequent reads from it will return its default value.
   mutating func clearClaim() {self._claim = nil}
 
+  /// The request's stamp, which distinguishes successive requests.
   var lamport: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -419,19 +468,23 @@ nonisolated struct Byline_V1_YieldRequest: Sendable {
   fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
+/// Describes a running daemon. It is written last in an instance's first batch of entries, and again
+/// whenever released claims are deleted.
 nonisolated struct Byline_V1_Presence: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The version that completes the first batch.
   var base: UInt64 = 0
 
+  /// Entries at or below this version are no longer live.
   var floor: UInt64 = 0
 
-  /// no forgotten claim's stamp or term is above it
+  /// The highest stamp or term of any claim that the author has deleted.
   var forgotten: UInt64 = 0
 
-  /// the daemon's version, such as "0.2.0"; empty from 0.1.0
+  /// The daemon's version, such as "0.2.0". Empty from 0.1.0.
   var software: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -439,6 +492,7 @@ nonisolated struct Byline_V1_Presence: Sendable {
   init() {}
 }
 
+/// A stamp and the member that issued it. It identifies a claim or a ballot.
 nonisolated struct Byline_V1_ClaimId: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -453,6 +507,7 @@ nonisolated struct Byline_V1_ClaimId: Sendable {
   init() {}
 }
 
+/// A member's request to hold an article. Architecture.md has the rules that decide between claims.
 nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -463,27 +518,31 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._article = newValue}
   }
 
+  /// Above every term that the author knew for the article.
   var term: UInt64 {
     get {_storage._term}
     set {_uniqueStorage()._term = newValue}
   }
 
+  /// The claim's stamp, which is also its fencing token.
   var lamport: UInt64 {
     get {_storage._lamport}
     set {_uniqueStorage()._lamport = newValue}
   }
 
+  /// The claims that this one replaces; at most 8.
   var supersedes: [Byline_V1_ClaimId] {
     get {_storage._supersedes}
     set {_uniqueStorage()._supersedes = newValue}
   }
 
+  /// The claim has ended. It is kept so that its term is remembered.
   var released: Bool {
     get {_storage._released}
     set {_uniqueStorage()._released = newValue}
   }
 
-  /// policy quorum
+  /// The acks of a majority (policy quorum).
   var certificate: Byline_V1_Certificate {
     get {_storage._certificate ?? Byline_V1_Certificate()}
     set {_uniqueStorage()._certificate = newValue}
@@ -493,31 +552,32 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `certificate`. Subsequent reads from it will return its default value.
   mutating func clearCertificate() {_uniqueStorage()._certificate = nil}
 
-  /// empty: none
+  /// Optional.
   var desk: String {
     get {_storage._desk}
     set {_uniqueStorage()._desk = newValue}
   }
 
-  /// empty: none
+  /// Optional.
   var title: String {
     get {_storage._title}
     set {_uniqueStorage()._title = newValue}
   }
 
-  /// empty: none
+  /// Optional.
   var note: String {
     get {_storage._note}
     set {_uniqueStorage()._note = newValue}
   }
 
-  /// milliseconds since 1970, for people
+  /// The time at which the author got the article.
   var since: Int64 {
     get {_storage._since}
     set {_uniqueStorage()._since = newValue}
   }
 
-  /// of the claim that `certificate` is of, if it is of an earlier one
+  /// If set, `certificate` belongs to the author's earlier claim with this term and the stamp
+  /// `past_lamport`. A pending claim carries it until it has its own certificate.
   var pastTerm: UInt64 {
     get {_storage._pastTerm}
     set {_uniqueStorage()._pastTerm = newValue}
@@ -528,31 +588,31 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
     set {_uniqueStorage()._pastLamport = newValue}
   }
 
-  /// of a released one: the member to whom the article is left
+  /// In a released claim, the member for whom the article is reserved.
   var offeredTo: Data {
     get {_storage._offeredTo}
     set {_uniqueStorage()._offeredTo = newValue}
   }
 
-  /// the stamp of the wish that this meets; 0 if it was given unasked
+  /// The stamp of that member's Wish; 0 if the article was given unasked.
   var offeredWish: UInt64 {
     get {_storage._offeredWish}
     set {_uniqueStorage()._offeredWish = newValue}
   }
 
-  /// why the article was taken over; empty: none
+  /// The reason for a take-over. Optional.
   var reason: String {
     get {_storage._reason}
     set {_uniqueStorage()._reason = newValue}
   }
 
-  /// the program that claims; empty: a person
+  /// The name of the program that claims; empty for a person.
   var agent: String {
     get {_storage._agent}
     set {_uniqueStorage()._agent = newValue}
   }
 
-  /// the last known save of the article
+  /// The last known save of the article.
   var revision: Byline_V1_Revision {
     get {_storage._revision ?? Byline_V1_Revision()}
     set {_uniqueStorage()._revision = newValue}
@@ -562,25 +622,25 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `revision`. Subsequent reads from it will return its default value.
   mutating func clearRevision() {_uniqueStorage()._revision = nil}
 
-  /// of what somebody held who may have been at work
+  /// The article was taken from a holder who may have been active.
   var takeover: Bool {
     get {_storage._takeover}
     set {_uniqueStorage()._takeover = newValue}
   }
 
-  /// a majority has acknowledged it (policy advisory)
+  /// A majority has acknowledged the claim (policy advisory).
   var established: Bool {
     get {_storage._established}
     set {_uniqueStorage()._established = newValue}
   }
 
-  /// JSON that the claimant's application attached; empty: none
+  /// JSON that the author's application attached. Optional.
   var context: Data {
     get {_storage._context}
     set {_uniqueStorage()._context = newValue}
   }
 
-  /// of a released one that its editor did not give up
+  /// Set in a released claim that its editor lost rather than released.
   var loss: Byline_V1_Loss {
     get {_storage._loss ?? Byline_V1_Loss()}
     set {_uniqueStorage()._loss = newValue}
@@ -590,7 +650,7 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `loss`. Subsequent reads from it will return its default value.
   mutating func clearLoss() {_uniqueStorage()._loss = nil}
 
-  /// unset: unknown
+  /// Unset if the state of the text is unknown.
   var changes: Byline_V1_Changes {
     get {_storage._changes ?? Byline_V1_Changes()}
     set {_uniqueStorage()._changes = newValue}
@@ -600,13 +660,13 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `changes`. Subsequent reads from it will return its default value.
   mutating func clearChanges() {_uniqueStorage()._changes = nil}
 
-  /// yield requests up to this stamp have ended without a save
+  /// Yield requests up to this stamp have ended without a save.
   var yielded: UInt64 {
     get {_storage._yielded}
     set {_uniqueStorage()._yielded = newValue}
   }
 
-  /// how the tenure before this one ended
+  /// How the previous tenure ended.
   var handover: Byline_V1_Handover {
     get {_storage._handover ?? Byline_V1_Handover()}
     set {_uniqueStorage()._handover = newValue}
@@ -616,13 +676,13 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   /// Clears the value of `handover`. Subsequent reads from it will return its default value.
   mutating func clearHandover() {_uniqueStorage()._handover = nil}
 
-  /// of a released one: for the next holder
+  /// In a released claim, a note for the next holder.
   var handoverNote: String {
     get {_storage._handoverNote}
     set {_uniqueStorage()._handoverNote = newValue}
   }
 
-  /// the take-over undoes a loss
+  /// The take-over undoes the author's loss of the article.
   var takesBack: Bool {
     get {_storage._takesBack}
     set {_uniqueStorage()._takesBack = newValue}
@@ -635,22 +695,23 @@ nonisolated struct Byline_V1_Claim: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// What the holder's programs have reported about the article's text.
+/// The state of an article's text, as reported by the holder's programs.
 nonisolated struct Byline_V1_Changes: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// "unchanged", "saved", "possiblyUnsaved" or "unsaved"
+  /// "unchanged", "saved", "possiblyUnsaved" or "unsaved".
   var state: String = String()
 
-  /// milliseconds since 1970, for people
+  /// The time at which the state began.
   var since: Int64 = 0
 
-  /// of "saved"; empty: the save has no name
+  /// With "saved", the revision; empty if the save has no name.
   var revision: String = String()
 
-  /// who has unsaved changes; only the holder's daemon reads these
+  /// Whether a program without a session (`by_script`) or with one (`by_session`) has unsaved
+  /// changes. Only the holder's daemon reads these two fields.
   var byScript: Bool = false
 
   var bySession: Bool = false
@@ -660,11 +721,13 @@ nonisolated struct Byline_V1_Changes: Sendable {
   init() {}
 }
 
+/// How the tenure before a claim ended.
 nonisolated struct Byline_V1_Handover: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The previous holder's claim.
   var from: Byline_V1_ClaimId {
     get {_from ?? Byline_V1_ClaimId()}
     set {_from = newValue}
@@ -674,7 +737,7 @@ nonisolated struct Byline_V1_Handover: Sendable {
   /// Clears the value of `from`. Subsequent reads from it will return its default value.
   mutating func clearFrom() {self._from = nil}
 
-  /// unset: unknown
+  /// The state of that holder's text; unset if it is unknown.
   var changes: Byline_V1_Changes {
     get {_changes ?? Byline_V1_Changes()}
     set {_changes = newValue}
@@ -684,7 +747,7 @@ nonisolated struct Byline_V1_Handover: Sendable {
   /// Clears the value of `changes`. Subsequent reads from it will return its default value.
   mutating func clearChanges() {self._changes = nil}
 
-  /// empty: none
+  /// That holder's note. Optional.
   var note: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -695,18 +758,19 @@ nonisolated struct Byline_V1_Handover: Sendable {
   fileprivate var _changes: Byline_V1_Changes? = nil
 }
 
+/// How a claim was lost.
 nonisolated struct Byline_V1_Loss: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// a loss reason of the API, such as "takenOver"
+  /// A loss reason of the local API, such as "takenOver".
   var reason: String = String()
 
-  /// milliseconds since 1970
+  /// The time at which the author learned of the loss.
   var at: Int64 = 0
 
-  /// `since` of the claim that won; 0 if none did
+  /// The `since` of the winning claim; 0 if no claim won.
   var winnerSince: Int64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -714,20 +778,23 @@ nonisolated struct Byline_V1_Loss: Sendable {
   init() {}
 }
 
-/// Acks without what the claim says already, so that claim and certificate fit one datagram.
+/// The acks of a majority for one claim. It omits the fields that the claim already has, so that
+/// both fit in one datagram. To verify a vote, rebuild its Ack statement and check the signature.
 nonisolated struct Byline_V1_Certificate: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// As in every Ack of the certificate.
   var rosterDigest: Data = Data()
 
+  /// As in every Ack of the certificate.
   var rosterSize: UInt32 = 0
 
-  /// 96 bytes an ack: its member's key, then its signature
+  /// 96 bytes for each ack: the voter's member key, then its signature.
   var votes: Data = Data()
 
-  /// the 32-byte id that acks of format 1 signed; else empty
+  /// The 32-byte newsroom id, if the acks are of format 1.
   var format1Newsroom: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -735,28 +802,31 @@ nonisolated struct Byline_V1_Certificate: Sendable {
   init() {}
 }
 
+/// A save of an article. Saves are ordered by term, then by stamp.
 nonisolated struct Byline_V1_Revision: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The name that the CMS chose, such as a number or a hash.
   var name: String = String()
 
-  /// who saved it
+  /// The member who saved it.
   var member: Data = Data()
 
-  /// milliseconds since 1970, for people
+  /// The time of the save.
   var at: Int64 = 0
 
-  /// Saves are ordered by term, then stamp. Both are 0 from daemons before 0.3.0.
+  /// The term of the saver's claim. 0 from daemons before 0.3.0.
   var term: UInt64 = 0
 
+  /// The save's stamp. 0 from daemons before 0.3.0.
   var lamport: UInt64 = 0
 
-  /// the revision that the text was made from; empty: none is known
+  /// The revision on which the text was based; empty if none is known.
   var base: String = String()
 
-  /// the stamp of that save; 0 if the saver had no record of it
+  /// The stamp of that revision; 0 if the saver had no record of it.
   var baseLamport: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -764,7 +834,8 @@ nonisolated struct Byline_V1_Revision: Sendable {
   init() {}
 }
 
-/// A place in the line for an article; empty once it was given up.
+/// A request to wait in line for an article. The line is ordered by stamp, then by member. An empty
+/// Wish replaces a request that was fulfilled or withdrawn.
 nonisolated struct Byline_V1_Wish: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -772,32 +843,37 @@ nonisolated struct Byline_V1_Wish: Sendable {
 
   var article: String = String()
 
+  /// The request's stamp; never 0.
   var lamport: UInt64 = 0
 
-  /// empty: none
+  /// Optional.
   var desk: String = String()
 
-  /// empty: none
+  /// Optional.
   var title: String = String()
 
-  /// empty: none
+  /// Optional.
   var note: String = String()
 
-  /// the stamp of its question to the holder; 0 if it asks nothing
+  /// The stamp at which the author asked the holder, at least `lamport`; 0 if it only waits.
   var asked: UInt64 = 0
 
-  /// of the question; empty: none
+  /// With `asked`, a message for the holder. Optional.
   var message: String = String()
 
-  /// milliseconds that the holder may take
+  /// With `asked`, the holder's time to answer, in milliseconds.
   var within: UInt32 = 0
+
+  /// The name of the agent that waits; empty if the member's editor does.
+  var agent: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 }
 
-/// A holder's word to whoever asks for its article; a gift is a release.
+/// A holder's answer to a member who asks for its article. To give the article, the holder instead
+/// releases its claim with `offered_to`.
 nonisolated struct Byline_V1_Answer: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -805,17 +881,18 @@ nonisolated struct Byline_V1_Answer: Sendable {
 
   var article: String = String()
 
+  /// The member who asked.
   var asker: Data = Data()
 
-  /// the question's stamp
+  /// The `asked` stamp of that member's Wish.
   var asked: UInt64 = 0
 
   var word: Byline_V1_AnswerWord = .unspecified
 
-  /// with ANSWER_WORD_LATER, in how many seconds
+  /// With ANSWER_WORD_LATER, the expected delay in seconds.
   var later: UInt32 = 0
 
-  /// empty: none
+  /// Optional.
   var message: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -823,19 +900,22 @@ nonisolated struct Byline_V1_Answer: Sendable {
   init() {}
 }
 
-/// An application action; empty once its author dropped it, being too old.
+/// An application's action, broadcast to all members. An empty Action replaces one that has expired.
 nonisolated struct Byline_V1_Action: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The action's stamp; never 0.
   var lamport: UInt64 = 0
 
+  /// Such as "cms/flagged".
   var type: String = String()
 
+  /// The action's content, as JSON.
   var payload: Data = Data()
 
-  /// milliseconds since 1970, for people
+  /// The time at which it was emitted.
   var emitted: Int64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -843,6 +923,7 @@ nonisolated struct Byline_V1_Action: Sendable {
   init() {}
 }
 
+/// A heartbeat. Each member sends one a second, or less often in newsrooms above 64 members.
 nonisolated struct Byline_V1_Beacon: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -857,43 +938,51 @@ nonisolated struct Byline_V1_Beacon: @unchecked Sendable {
   /// Clears the value of `instance`. Subsequent reads from it will return its default value.
   mutating func clearInstance() {_uniqueStorage()._instance = nil}
 
+  /// The beacon's number within the instance, from 1. It detects replays.
   var counter: UInt64 {
     get {_storage._counter}
     set {_uniqueStorage()._counter = newValue}
   }
 
+  /// The sender's Lamport clock.
   var lamport: UInt64 {
     get {_storage._lamport}
     set {_uniqueStorage()._lamport = newValue}
   }
 
+  /// The version of the sender's newest entry.
   var version: UInt64 {
     get {_storage._version}
     set {_uniqueStorage()._version = newValue}
   }
 
+  /// A hash of the sender's facts and of its Progress with every member. Nodes with equal hints have
+  /// nothing to exchange. The hint only triggers a sync.
   var digestHint: UInt64 {
     get {_storage._digestHint}
     set {_uniqueStorage()._digestHint = newValue}
   }
 
+  /// The TCP port on which the sender accepts links.
   var port: UInt32 {
     get {_storage._port}
     set {_uniqueStorage()._port = newValue}
   }
 
+  /// The sender is stopping or going to sleep.
   var goodbye: Bool {
     get {_storage._goodbye}
     set {_uniqueStorage()._goodbye = newValue}
   }
 
-  /// the first 8 bytes of the signatures of beacons just heard
+  /// For beacons that the sender has just received, the first 8 bytes of each signature as a
+  /// big-endian number. They prove that this beacon was signed after those.
   var echoes: [UInt64] {
     get {_storage._echoes}
     set {_uniqueStorage()._echoes = newValue}
   }
 
-  /// unset while no other run of this key is known
+  /// Unset unless the sender knows of another daemon with its key.
   var twin: Byline_V1_Twin {
     get {_storage._twin ?? Byline_V1_Twin()}
     set {_uniqueStorage()._twin = newValue}
@@ -903,7 +992,7 @@ nonisolated struct Byline_V1_Beacon: @unchecked Sendable {
   /// Clears the value of `twin`. Subsequent reads from it will return its default value.
   mutating func clearTwin() {_uniqueStorage()._twin = nil}
 
-  /// milliseconds since 1970, for people
+  /// The sender's current time.
   var wall: Int64 {
     get {_storage._wall}
     set {_uniqueStorage()._wall = newValue}
@@ -925,13 +1014,13 @@ nonisolated struct Byline_V1_Beacon: @unchecked Sendable {
   fileprivate var _storage = _StorageClass.defaultInstance
 }
 
-/// Another daemon that runs with the same key.
+/// Reports another daemon that uses the sender's key.
 nonisolated struct Byline_V1_Twin: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// its newest
+  /// The other daemon's newest known instance.
   var run: Byline_V1_Instance {
     get {_run ?? Byline_V1_Instance()}
     set {_run = newValue}
@@ -941,7 +1030,7 @@ nonisolated struct Byline_V1_Twin: Sendable {
   /// Clears the value of `run`. Subsequent reads from it will return its default value.
   mutating func clearRun() {self._run = nil}
 
-  /// the sender's own: of two the lower one's word counts
+  /// The sender's rank. The daemon with the lower rank acts for the member.
   var rank: Byline_V1_Instance {
     get {_rank ?? Byline_V1_Instance()}
     set {_rank = newValue}
@@ -951,10 +1040,10 @@ nonisolated struct Byline_V1_Twin: Sendable {
   /// Clears the value of `rank`. Subsequent reads from it will return its default value.
   mutating func clearRank() {self._rank = nil}
 
-  /// it has shown that it runs beside the sender
+  /// The other daemon has proved that it runs at the same time as the sender.
   var alive: Bool = false
 
-  /// where it was heard; empty where relays alone bring its beacons
+  /// The other daemon's host; empty if its beacons arrive only through relays.
   var host: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -965,7 +1054,7 @@ nonisolated struct Byline_V1_Twin: Sendable {
   fileprivate var _rank: Byline_V1_Instance? = nil
 }
 
-/// What a member's people do.
+/// The user activity on a member's machine.
 nonisolated struct Byline_V1_Activity: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -973,10 +1062,10 @@ nonisolated struct Byline_V1_Activity: Sendable {
 
   var idle: Bool = false
 
-  /// seconds since somebody did something, in whole minutes
+  /// The seconds since the last activity, in multiples of 60.
   var ago: UInt32 = 0
 
-  /// articles, rising
+  /// The articles that are open there, sorted.
   var viewing: [String] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -984,8 +1073,9 @@ nonisolated struct Byline_V1_Activity: Sendable {
   init() {}
 }
 
-/// Readers of a certificate rebuild its statement, which therefore has one encoding only: fields in
-/// the order of their numbers, each once and as short as can be, and no unknown ones.
+/// A voter's acknowledgement of a pending claim (policy quorum). Readers of a Certificate rebuild
+/// the statement from its parts, so an ack must have the canonical encoding: fields in the order of
+/// their numbers, each once and in its shortest form, and no unknown fields.
 nonisolated struct Byline_V1_Ack: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -993,6 +1083,7 @@ nonisolated struct Byline_V1_Ack: Sendable {
 
   var article: String = String()
 
+  /// The claim's term.
   var term: UInt64 = 0
 
   var claim: Byline_V1_ClaimId {
@@ -1004,8 +1095,11 @@ nonisolated struct Byline_V1_Ack: Sendable {
   /// Clears the value of `claim`. Subsequent reads from it will return its default value.
   mutating func clearClaim() {self._claim = nil}
 
+  /// The id of the voters' Configuration, or of the genesis for the first one. Without a known
+  /// configuration, the SHA-256 of the sorted member keys.
   var rosterDigest: Data = Data()
 
+  /// The number of voters or members in it.
   var rosterSize: UInt32 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1015,14 +1109,17 @@ nonisolated struct Byline_V1_Ack: Sendable {
   fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
+/// A statement about the newsroom's members or voters. Every node derives the roster from the set of
+/// all facts. A fact's id is the SHA-256 of its Signed.content.
 nonisolated struct Byline_V1_Fact: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The author's stamp.
   var lamport: UInt64 = 0
 
-  /// unset where this version does not know the kind
+  /// Unset if the body is of a later version. Such a fact is still stored and relayed.
   var body: Byline_V1_Fact.OneOf_Body? = nil
 
   var genesis: Byline_V1_Genesis {
@@ -1073,6 +1170,7 @@ nonisolated struct Byline_V1_Fact: Sendable {
     set {body = .newsroomKey(newValue)}
   }
 
+  /// The author's new names.
   var rename: Byline_V1_Names {
     get {
       if case .rename(let v)? = body {return v}
@@ -1123,7 +1221,7 @@ nonisolated struct Byline_V1_Fact: Sendable {
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
-  /// unset where this version does not know the kind
+  /// Unset if the body is of a later version. Such a fact is still stored and relayed.
   nonisolated enum OneOf_Body: Equatable, Sendable {
     case genesis(Byline_V1_Genesis)
     case invite(Byline_V1_Invite)
@@ -1131,6 +1229,7 @@ nonisolated struct Byline_V1_Fact: Sendable {
     case removal(Byline_V1_Removal)
     case grant(Byline_V1_Grant)
     case newsroomKey(Byline_V1_KeyRotation)
+    /// The author's new names.
     case rename(Byline_V1_Names)
     case admission(Byline_V1_Admission)
     case withdrawal(Byline_V1_Withdrawal)
@@ -1143,6 +1242,7 @@ nonisolated struct Byline_V1_Fact: Sendable {
   init() {}
 }
 
+/// The names by which a member is shown.
 nonisolated struct Byline_V1_Names: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1152,7 +1252,7 @@ nonisolated struct Byline_V1_Names: Sendable {
 
   var device: String = String()
 
-  /// the editor is a program
+  /// The editor is a program.
   var agent: Bool = false
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1160,15 +1260,18 @@ nonisolated struct Byline_V1_Names: Sendable {
   init() {}
 }
 
+/// The first fact of a newsroom. Its author is the founder, who is the first admin and voter.
 nonisolated struct Byline_V1_Genesis: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The newsroom's name.
   var name: String = String()
 
   var policy: Byline_V1_Policy = .unspecified
 
+  /// The Ed25519 public key of the recovery code.
   var recoveryKey: Data = Data()
 
   var founder: Byline_V1_Names {
@@ -1180,10 +1283,10 @@ nonisolated struct Byline_V1_Genesis: Sendable {
   /// Clears the value of `founder`. Subsequent reads from it will return its default value.
   mutating func clearFounder() {self._founder = nil}
 
-  /// 16 random bytes: two newsrooms of one founder and name differ
+  /// 16 random bytes, so that no two newsrooms have the same id.
   var nonce: Data = Data()
 
-  /// the founder's X25519 public key, for KeyBox
+  /// The founder's X25519 public key, for KeyBox.
   var sealingKey: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1193,28 +1296,32 @@ nonisolated struct Byline_V1_Genesis: Sendable {
   fileprivate var _founder: Byline_V1_Names? = nil
 }
 
+/// An admin's statement that the holder of an invite code may join.
 nonisolated struct Byline_V1_Invite: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Ed25519 public key
+  /// The Ed25519 public key of the invite code.
   var inviteKey: Data = Data()
 
+  /// The joiner's role.
   var role: Byline_V1_Role = .unspecified
 
-  /// milliseconds since 1970
+  /// The time at which the invite expires.
   var expires: Int64 = 0
 
+  /// The number of members who may join with it; at least 1.
   var uses: UInt32 = 0
 
-  /// ids of removals that the author knew, rising
+  /// The ids of the newest removals that the author knew, sorted. A newcomer rejects a set of facts
+  /// that lacks any of them.
   var removals: [Data] = []
 
-  /// by the invite's key, over "byline inviter" + newsroom + author
+  /// The invite key's signature of "byline inviter" + newsroom id + the author's member key.
   var signature: Data = Data()
 
-  /// unset where the joiner takes nobody's place
+  /// Set if the joiner replaces a member whose key was revoked.
   var succession: Byline_V1_Succession {
     get {_succession ?? Byline_V1_Succession()}
     set {_succession = newValue}
@@ -1231,19 +1338,19 @@ nonisolated struct Byline_V1_Invite: Sendable {
   fileprivate var _succession: Byline_V1_Succession? = nil
 }
 
-/// What an editor had who goes on under a fresh key.
+/// The articles and devices that pass to an editor who rejoins under a new key.
 nonisolated struct Byline_V1_Succession: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the old key
+  /// The old key.
   var member: Data = Data()
 
-  /// that it held
+  /// The articles that the old key held.
   var articles: [String] = []
 
-  /// the editor's other machines
+  /// The editor's other machines.
   var devices: [Data] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1251,18 +1358,20 @@ nonisolated struct Byline_V1_Succession: Sendable {
   init() {}
 }
 
+/// A newcomer's statement that it joins with an invite. The newcomer is the fact's author.
 nonisolated struct Byline_V1_Redemption: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the invite fact's id
+  /// The id of the Invite fact.
   var invite: Data = Data()
 
-  /// Ed25519 public key
+  /// The Ed25519 public key of the invite code.
   var inviteKey: Data = Data()
 
-  /// by the invite's key, over "byline redemption" + newsroom + invite + member
+  /// The invite key's signature of "byline redemption" + newsroom id + `invite` + the author's
+  /// member key.
   var inviteSignature: Data = Data()
 
   var names: Byline_V1_Names {
@@ -1274,10 +1383,10 @@ nonisolated struct Byline_V1_Redemption: Sendable {
   /// Clears the value of `names`. Subsequent reads from it will return its default value.
   mutating func clearNames() {self._names = nil}
 
-  /// milliseconds since 1970
+  /// The time of joining.
   var redeemed: Int64 = 0
 
-  /// the joiner's X25519 public key, for KeyBox
+  /// The newcomer's X25519 public key, for KeyBox.
   var sealingKey: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1287,13 +1396,14 @@ nonisolated struct Byline_V1_Redemption: Sendable {
   fileprivate var _names: Byline_V1_Names? = nil
 }
 
-/// An admin's countersignature.
+/// An admin's confirmation of a Redemption. The newcomer then stays a member even if other keys
+/// redeem the same invite.
 nonisolated struct Byline_V1_Admission: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the newcomer's fact's id
+  /// The id of the Redemption fact.
   var redemption: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1301,12 +1411,13 @@ nonisolated struct Byline_V1_Admission: Sendable {
   init() {}
 }
 
+/// An admin's withdrawal of an invite. Members who were already admitted stay.
 nonisolated struct Byline_V1_Withdrawal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the invite fact's id
+  /// The id of the Invite fact.
   var invite: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1314,6 +1425,7 @@ nonisolated struct Byline_V1_Withdrawal: Sendable {
   init() {}
 }
 
+/// Removes a member permanently.
 nonisolated struct Byline_V1_Removal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1321,10 +1433,11 @@ nonisolated struct Byline_V1_Removal: Sendable {
 
   var member: Data = Data()
 
-  /// ids of facts, rising
+  /// The ids of the facts that stay valid, sorted: the member's invites and their redemptions, and
+  /// its admissions, grants, removals and last rename. Its other facts are void.
   var remains: [Data] = []
 
-  /// for everybody; empty for none
+  /// Shown to all members. Optional.
   var reason: String = String()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1332,22 +1445,24 @@ nonisolated struct Byline_V1_Removal: Sendable {
   init() {}
 }
 
-/// Who votes under the policy quorum, once a majority of the voters before has accepted it.
+/// The next set of voters (policy quorum). It takes effect once a majority of the previous voters
+/// has accepted it. They agree on it by Paxos: Seal is the promise, and Acceptance the vote.
 nonisolated struct Byline_V1_Configuration: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the id of the fact that it follows: a configuration, or the genesis
+  /// The id of the previous Configuration fact, or of the genesis.
   var previous: Data = Data()
 
-  /// rising
+  /// Sorted.
   var voters: [Data] = []
 
-  /// rising
+  /// The open claims of earlier configurations, sorted. They bind every voter.
   var `open`: [Byline_V1_OpenClaim] = []
 
-  /// no claim that was certified before has a stamp or a term above it
+  /// No claim certified by an earlier configuration has a stamp or term above this. Claims certified
+  /// by this one have both above it.
   var floor: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1355,7 +1470,8 @@ nonisolated struct Byline_V1_Configuration: Sendable {
   init() {}
 }
 
-/// A claim that may be certified and was not ended.
+/// A claim that may be certified and is not known to have ended. Lists of them are sorted by
+/// article, then by claim.
 nonisolated struct Byline_V1_OpenClaim: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1379,16 +1495,17 @@ nonisolated struct Byline_V1_OpenClaim: Sendable {
   fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
-/// A voter's promise to acknowledge nothing until the next configuration is decided.
+/// A voter's promise to acknowledge no more claims under a configuration, and to ignore lower
+/// ballots for the next one.
 nonisolated struct Byline_V1_Seal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the fact's id
+  /// The id of the sealed configuration.
   var configuration: Data = Data()
 
-  /// the stamp and the key of whoever began it
+  /// The proposer's stamp and member key.
   var ballot: Byline_V1_ClaimId {
     get {_ballot ?? Byline_V1_ClaimId()}
     set {_ballot = newValue}
@@ -1398,10 +1515,10 @@ nonisolated struct Byline_V1_Seal: Sendable {
   /// Clears the value of `ballot`. Subsequent reads from it will return its default value.
   mutating func clearBallot() {self._ballot = nil}
 
-  /// rising
+  /// The open claims that bind the voter, sorted.
   var `open`: [Byline_V1_OpenClaim] = []
 
-  /// what the voter accepted last, if anything
+  /// The voter's latest acceptance, if any.
   var accepted: Byline_V1_Acceptance {
     get {_accepted ?? Byline_V1_Acceptance()}
     set {_accepted = newValue}
@@ -1419,12 +1536,13 @@ nonisolated struct Byline_V1_Seal: Sendable {
   fileprivate var _accepted: Byline_V1_Acceptance? = nil
 }
 
+/// A voter's acceptance of the next configuration. The proposer's own acceptance is the proposal.
 nonisolated struct Byline_V1_Acceptance: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// the one that is to end
+  /// The id of the configuration that is replaced.
   var configuration: Data = Data()
 
   var ballot: Byline_V1_ClaimId {
@@ -1436,7 +1554,7 @@ nonisolated struct Byline_V1_Acceptance: Sendable {
   /// Clears the value of `ballot`. Subsequent reads from it will return its default value.
   mutating func clearBallot() {self._ballot = nil}
 
-  /// the one that is to follow
+  /// The id of the accepted Configuration fact.
   var next: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1446,6 +1564,7 @@ nonisolated struct Byline_V1_Acceptance: Sendable {
   fileprivate var _ballot: Byline_V1_ClaimId? = nil
 }
 
+/// Makes a member an admin. Its author is an admin or the recovery key.
 nonisolated struct Byline_V1_Grant: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1458,21 +1577,23 @@ nonisolated struct Byline_V1_Grant: Sendable {
   init() {}
 }
 
+/// An admin's statement that the newsroom has a new key, which is sealed to each remaining member.
 nonisolated struct Byline_V1_KeyRotation: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// from 2
+  /// At least 2. Generation 1 is created with the newsroom, and has no fact.
   var generation: UInt32 = 0
 
-  /// SHA-256 of the secret
+  /// The SHA-256 of the secret.
   var commitment: Data = Data()
 
-  /// SHA-256 of the removed keys that the author knew, rising
+  /// The SHA-256 of the sorted keys that the author knew to be out of the newsroom: removed keys,
+  /// and keys whose invite admitted others instead.
   var removed: Data = Data()
 
-  /// by rising member
+  /// Sorted by member.
   var boxes: [Byline_V1_KeyBox] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1480,6 +1601,7 @@ nonisolated struct Byline_V1_KeyRotation: Sendable {
   init() {}
 }
 
+/// The newsroom's secret, encrypted to one member's sealing key.
 nonisolated struct Byline_V1_KeyBox: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1487,7 +1609,9 @@ nonisolated struct Byline_V1_KeyBox: Sendable {
 
   var member: Data = Data()
 
-  /// HPKE (RFC 9180): encapsulated key and ciphertext
+  /// The encapsulated key followed by the ciphertext, 80 bytes in total. It uses HPKE (RFC 9180) in
+  /// base mode with X25519, HKDF-SHA256 and ChaCha20-Poly1305. `info` is "byline newsroom key" +
+  /// newsroom id + the author's member key + generation (4 bytes) + `member`.
   var sealed: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1495,7 +1619,8 @@ nonisolated struct Byline_V1_KeyBox: Sendable {
   init() {}
 }
 
-/// What is inside a sealed datagram, and inside a link's frame.
+/// The payload of a datagram or of a link's frame. Datagrams carry `entries`, `beacons`, `acks`,
+/// `plain_acks` and `ack_refusal`. Links carry every kind.
 nonisolated struct Byline_V1_Envelope: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1656,6 +1781,7 @@ nonisolated struct Byline_V1_Envelope: Sendable {
   init() {}
 }
 
+/// New entries, sent as they are written.
 nonisolated struct Byline_V1_Entries: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1668,6 +1794,7 @@ nonisolated struct Byline_V1_Entries: Sendable {
   init() {}
 }
 
+/// The sender's own or relayed beacons.
 nonisolated struct Byline_V1_Beacons: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1675,7 +1802,7 @@ nonisolated struct Byline_V1_Beacons: Sendable {
 
   var beacons: [Byline_V1_Signed] = []
 
-  /// milliseconds since the sender heard them; 0 as they come
+  /// The milliseconds since the sender received them; 0 if they are sent at once.
   var ago: UInt32 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1683,6 +1810,7 @@ nonisolated struct Byline_V1_Beacons: Sendable {
   init() {}
 }
 
+/// The sender's own or relayed Ack statements.
 nonisolated struct Byline_V1_Acks: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1695,13 +1823,13 @@ nonisolated struct Byline_V1_Acks: Sendable {
   init() {}
 }
 
-/// A member's word to claimants that their claims decide (policy advisory). Not signed, never relayed.
+/// A member's acknowledgements of deciding claims (policy advisory). Unsigned, and never relayed.
 nonisolated struct Byline_V1_PlainAcks: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// who acknowledges
+  /// The acknowledging member.
   var member: Data = Data()
 
   var acks: [Byline_V1_PlainAck] = []
@@ -1734,7 +1862,8 @@ nonisolated struct Byline_V1_PlainAck: Sendable {
   fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
-/// Why a pending claim gets no ack. Not signed: it only ever makes its claimant claim afresh.
+/// A voter's refusal to acknowledge a pending claim. It is unsigned, because a forgery only makes
+/// the claimant claim again.
 nonisolated struct Byline_V1_AckRefusal: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1751,22 +1880,22 @@ nonisolated struct Byline_V1_AckRefusal: Sendable {
   /// Clears the value of `claim`. Subsequent reads from it will return its default value.
   mutating func clearClaim() {self._claim = nil}
 
-  /// who refuses
+  /// The refusing voter.
   var member: Data = Data()
 
-  /// claims of the article that it holds
+  /// The voter's copies of the article's claims.
   var entries: [Byline_V1_Signed] = []
 
-  /// what may be certified and is not named
+  /// Possibly certified claims that the claim does not supersede.
   var inTheWay: [Byline_V1_ClaimId] = []
 
-  /// only a new term and stamp help
+  /// The claim needs a higher term and stamp.
   var outranked: Bool = false
 
-  /// the highest promised; 0 before the first
+  /// The highest term that the voter has promised; 0 if none.
   var term: UInt64 = 0
 
-  /// the refuser's clock
+  /// The voter's Lamport clock.
   var lamport: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1776,6 +1905,7 @@ nonisolated struct Byline_V1_AckRefusal: Sendable {
   fileprivate var _claim: Byline_V1_ClaimId? = nil
 }
 
+/// The sender's facts. All of them are sent when two nodes' facts digests differ.
 nonisolated struct Byline_V1_Facts: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1788,6 +1918,7 @@ nonisolated struct Byline_V1_Facts: Sendable {
   init() {}
 }
 
+/// How much of one member's namespace a node holds.
 nonisolated struct Byline_V1_Progress: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1795,6 +1926,7 @@ nonisolated struct Byline_V1_Progress: Sendable {
 
   var member: Data = Data()
 
+  /// The newest instance that the node holds.
   var instance: Byline_V1_Instance {
     get {_instance ?? Byline_V1_Instance()}
     set {_instance = newValue}
@@ -1804,9 +1936,11 @@ nonisolated struct Byline_V1_Progress: Sendable {
   /// Clears the value of `instance`. Subsequent reads from it will return its default value.
   mutating func clearInstance() {self._instance = nil}
 
+  /// The node holds all live entries up to this version.
   var version: UInt64 = 0
 
-  /// the sum of a hash of each entry's signature; 0 where nothing is said of it
+  /// The sum of the held entries' marks, modulo 2^64; 0 if unspecified. A mark is the XOR of bytes 0
+  /// to 7 and 32 to 39 of the entry's signature, read as little-endian numbers.
   var content: UInt64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1816,12 +1950,14 @@ nonisolated struct Byline_V1_Progress: Sendable {
   fileprivate var _instance: Byline_V1_Instance? = nil
 }
 
+/// The first message that each side sends on a link.
 nonisolated struct Byline_V1_Hello: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// SHA-256 of "byline greeting" + newsroom + the sender's key + the receiver's
+  /// Proves that the sender knows the newsroom: the SHA-256 of "byline greeting" + newsroom id + the
+  /// sender's member key + the receiver's.
   var tag: Data = Data()
 
   var instance: Byline_V1_Instance {
@@ -1833,19 +1969,22 @@ nonisolated struct Byline_V1_Hello: Sendable {
   /// Clears the value of `instance`. Subsequent reads from it will return its default value.
   mutating func clearInstance() {self._instance = nil}
 
+  /// The sender's Lamport clock.
   var lamport: UInt64 = 0
 
+  /// The SHA-256 of the sorted ids of the sender's facts.
   var factsDigest: Data = Data()
 
+  /// The TCP port on which the sender accepts links.
   var port: UInt32 = 0
 
-  /// 0 for strangers
+  /// As in Beacon; 0 if the receiver is not a member.
   var digestHint: UInt64 = 0
 
-  /// milliseconds since 1970, by which an invite's expiry is judged
+  /// The sender's current time, for checking an invite's expiry.
   var wall: Int64 = 0
 
-  /// of a newcomer that knows no facts yet
+  /// Set by a newcomer that has no facts yet.
   var proof: Byline_V1_InviteProof {
     get {_proof ?? Byline_V1_InviteProof()}
     set {_proof = newValue}
@@ -1855,7 +1994,7 @@ nonisolated struct Byline_V1_Hello: Sendable {
   /// Clears the value of `proof`. Subsequent reads from it will return its default value.
   mutating func clearProof() {self._proof = nil}
 
-  /// the sender understands facts of format 1: version 0.2.0 and later
+  /// The sender understands facts of format 1, as 0.2.0 and later do.
   var readsFormat1: Bool = false
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1866,15 +2005,16 @@ nonisolated struct Byline_V1_Hello: Sendable {
   fileprivate var _proof: Byline_V1_InviteProof? = nil
 }
 
+/// Proves that the sender of a Hello holds an invite code.
 nonisolated struct Byline_V1_InviteProof: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// Ed25519 public key
+  /// The Ed25519 public key of the invite code.
   var inviteKey: Data = Data()
 
-  /// by that key, over "byline invite" + the greeting's tag
+  /// That key's signature of "byline invite" + Hello.tag.
   var signature: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1882,6 +2022,7 @@ nonisolated struct Byline_V1_InviteProof: Sendable {
   init() {}
 }
 
+/// Reports what the sender holds, and so requests the entries and facts that it lacks.
 nonisolated struct Byline_V1_DigestRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1889,6 +2030,7 @@ nonisolated struct Byline_V1_DigestRequest: Sendable {
 
   var digest: [Byline_V1_Progress] = []
 
+  /// As in Hello.
   var factsDigest: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1896,11 +2038,13 @@ nonisolated struct Byline_V1_DigestRequest: Sendable {
   init() {}
 }
 
+/// The live entries of one instance with versions above `from`, up to `up_to`.
 nonisolated struct Byline_V1_Delta: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The author of the entries.
   var member: Data = Data()
 
   var instance: Byline_V1_Instance {
@@ -1912,11 +2056,12 @@ nonisolated struct Byline_V1_Delta: Sendable {
   /// Clears the value of `instance`. Subsequent reads from it will return its default value.
   mutating func clearInstance() {self._instance = nil}
 
+  /// The version that the receiver reported holding.
   var from: UInt64 = 0
 
   var upTo: UInt64 = 0
 
-  /// by rising version
+  /// Sorted by version.
   var entries: [Byline_V1_Signed] = []
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1926,6 +2071,7 @@ nonisolated struct Byline_V1_Delta: Sendable {
   fileprivate var _instance: Byline_V1_Instance? = nil
 }
 
+/// The response to a DigestRequest.
 nonisolated struct Byline_V1_Deltas: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1938,6 +2084,8 @@ nonisolated struct Byline_V1_Deltas: Sendable {
   init() {}
 }
 
+/// Requests the newest beacon of each member. It is a direct probe if it names the receiver, and an
+/// indirect probe otherwise.
 nonisolated struct Byline_V1_BeaconRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1945,7 +2093,7 @@ nonisolated struct Byline_V1_BeaconRequest: Sendable {
 
   var members: [Data] = []
 
-  /// and for a while those that follow
+  /// Also requests their next beacons, for a limited time.
   var follows: Bool = false
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1953,14 +2101,16 @@ nonisolated struct Byline_V1_BeaconRequest: Sendable {
   init() {}
 }
 
+/// The secret from which the datagram keys are derived. It is sent only to members, over a link.
 nonisolated struct Byline_V1_NewsroomKey: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// From 1.
   var generation: UInt32 = 0
 
-  /// 32 bytes
+  /// 32 bytes.
   var secret: Data = Data()
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1968,11 +2118,22 @@ nonisolated struct Byline_V1_NewsroomKey: Sendable {
   init() {}
 }
 
+/// The sender is closing the link.
 nonisolated struct Byline_V1_Refused: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The reason:
+  ///   1  the receiver belongs to another newsroom
+  ///   2  the receiver is not a member, and presented no invite
+  ///   3  the receiver's invite has expired
+  ///   4  the receiver's invite was used up
+  ///   5  the sender has reached its link limit, or already has a link to the receiver
+  ///   6  the receiver's key, or the key that invited it, was removed
+  ///   7  the receiver's invite was withdrawn, or its author is no longer an admin
+  ///   8  the sender does not know the receiver's invite
+  ///   9  the receiver lacks facts that the sender's invite depends on
   var reason: UInt32 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1980,19 +2141,21 @@ nonisolated struct Byline_V1_Refused: Sendable {
   init() {}
 }
 
-/// Of a daemon's journal of lock changes, which numbers them as it learns of them. Whoever was away
-/// asks for marks, and for the changes whose marks it lacks.
+/// Requests the marks of a peer's journal. A journal numbers lock changes in the order in which its
+/// daemon learns of them, and that number is the change's place. To catch up, a node requests the
+/// marks after the last place that it compared, and then the changes whose marks it lacks.
 nonisolated struct Byline_V1_HistoryMarksRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// whose places are meant; 0 before it is known
+  /// The id of the journal that `after` refers to; 0 if it is not known yet.
   var journal: UInt64 = 0
 
+  /// The last place that was compared; 0 before the first.
   var after: UInt64 = 0
 
-  /// milliseconds since 1970: what was learned of before is of no use
+  /// Changes that the peer learned of before this time are skipped.
   var since: Int64 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -2000,23 +2163,26 @@ nonisolated struct Byline_V1_HistoryMarksRequest: Sendable {
   init() {}
 }
 
+/// One page of marks.
 nonisolated struct Byline_V1_HistoryMarks: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
+  /// The journal's id. It changes if the journal is recreated.
   var journal: UInt64 = 0
 
-  /// rising
+  /// Sorted.
   var places: [UInt64] = []
 
-  /// one for each place: 8 bytes of SHA-256 of what the change says
+  /// For each place, the first 8 bytes of the SHA-256 of the entry's member key + one byte (1 if the
+  /// claim is certified, else 0) + its instance's start and nonce + its version.
   var marks: [UInt64] = []
 
-  /// how far the journal has now been shown
+  /// The last place that this page covers.
   var next: UInt64 = 0
 
-  /// which is to its end
+  /// This page reaches the end of the journal.
   var last: Bool = false
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -2024,6 +2190,7 @@ nonisolated struct Byline_V1_HistoryMarks: Sendable {
   init() {}
 }
 
+/// Requests the changes at these places of a journal.
 nonisolated struct Byline_V1_HistoryChangesRequest: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -2038,6 +2205,7 @@ nonisolated struct Byline_V1_HistoryChangesRequest: Sendable {
   init() {}
 }
 
+/// The requested changes, except those that are no longer stored or do not fit in the frame.
 nonisolated struct Byline_V1_HistoryChanges: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -2052,6 +2220,7 @@ nonisolated struct Byline_V1_HistoryChanges: Sendable {
   init() {}
 }
 
+/// One change in a journal.
 nonisolated struct Byline_V1_HistoryChange: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -2059,9 +2228,10 @@ nonisolated struct Byline_V1_HistoryChange: Sendable {
 
   var place: UInt64 = 0
 
-  /// milliseconds since 1970, by the sender's clock
+  /// The time at which the sender learned of it.
   var learned: Int64 = 0
 
+  /// The claim entry, as its author signed it.
   var entry: Byline_V1_Signed {
     get {_entry ?? Byline_V1_Signed()}
     set {_entry = newValue}
@@ -3180,7 +3350,7 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension Byline_V1_Wish: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Wish"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}lamport\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}asked\0\u{1}message\0\u{1}within\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}article\0\u{1}lamport\0\u{1}desk\0\u{1}title\0\u{1}note\0\u{1}asked\0\u{1}message\0\u{1}within\0\u{1}agent\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3196,6 +3366,7 @@ nonisolated extension Byline_V1_Wish: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.asked) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.message) }()
       case 8: try { try decoder.decodeSingularUInt32Field(value: &self.within) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.agent) }()
       default: break
       }
     }
@@ -3226,6 +3397,9 @@ nonisolated extension Byline_V1_Wish: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.within != 0 {
       try visitor.visitSingularUInt32Field(value: self.within, fieldNumber: 8)
     }
+    if !self.agent.isEmpty {
+      try visitor.visitSingularStringField(value: self.agent, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3238,6 +3412,7 @@ nonisolated extension Byline_V1_Wish: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.asked != rhs.asked {return false}
     if lhs.message != rhs.message {return false}
     if lhs.within != rhs.within {return false}
+    if lhs.agent != rhs.agent {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

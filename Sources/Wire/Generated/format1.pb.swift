@@ -8,8 +8,9 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// The one field of format 1 that byline.proto cannot read: a claim's certificate was a list of whole
-/// signed acks. These messages are only read, from the same bytes as their namesakes there.
+/// Reads the one field of format 1 that byline.proto cannot: in format 1, a claim's certificate was
+/// a list of complete signed acks. Decode the bytes of a Statement again as a Format1Statement to
+/// get them. Each message mirrors its namesake in byline.proto, and is never written.
 
 internal import SwiftProtobuf
 

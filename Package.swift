@@ -129,6 +129,14 @@ let package = Package(
         .target(
             name: "Folders", dependencies: ["BylineClient", "PrivateFiles", crypto],
             swiftSettings: strict),
+        .target(name: "JSONRPC", swiftSettings: strict),
+        .target(
+            name: "LanguageServer",
+            dependencies: ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+            swiftSettings: strict),
+        .target(
+            name: "Agents", dependencies: ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+            swiftSettings: strict),
         .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
         .target(
             name: "Node",
@@ -160,7 +168,8 @@ let package = Package(
         .executableTarget(
             name: "byline",
             dependencies: [
-                "BylineClient", "Folders", "StandardStreams", "Vocabulary", argumentParser,
+                "Agents", "BylineClient", "Folders", "JSONRPC", "LanguageServer", "StandardStreams",
+                "Vocabulary", argumentParser,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
             swiftSettings: strict),

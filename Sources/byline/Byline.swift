@@ -56,7 +56,8 @@ struct Byline: AsyncParsableCommand {
                 name: "Programs",
                 subcommands: [
                     EditCommand.self, ViewCommand.self, CheckCommand.self, UnsavedCommand.self,
-                    SavedCommand.self, EmitCommand.self, PromptCommand.self,
+                    SavedCommand.self, EmitCommand.self, PromptCommand.self, LSPCommand.self,
+                    MCPCommand.self, GuardCommand.self,
                 ]),
             CommandGroup(
                 name: "Administration",

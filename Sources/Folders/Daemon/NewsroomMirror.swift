@@ -1,4 +1,4 @@
-internal import BylineClient
+public import BylineClient
 internal import Synchronization
 
 /// The locks and members as the daemon's events show them.
@@ -31,9 +31,7 @@ final class NewsroomMirror: Sendable {
         }
 
         /// Takes a lock from an answer, which may be ahead of the events.
-        mutating func note(_ lock: Lock?) {
-            picture.refresh(with: Event(.refreshed, "") { $0.locks = lock.map { [$0] } })
-        }
+        mutating func note(_ lock: Lock?) { picture.note(lock) }
     }
 
     private let state = Mutex((view: View(), reports: [Report]()))
@@ -67,18 +65,12 @@ final class NewsroomMirror: Sendable {
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
         for member in event.presence ?? [] { view.folders[member.member] = member.folders }
-        switch event.name {
-        case .snapshot: (view.picture, view.awaySince) = (Snapshot(event), nil)
-        case .refreshed: view.picture.refresh(with: event)
-        case .line, .asked:
-            view.picture.apply(event)
-            view.note(event.lock)
-        default: view.picture.apply(event)
-        }
+        view.picture.follow(event)
+        if event.name == .snapshot { view.awaySince = nil }
     }
 }
 
 extension Lock {
     /// Whether an ordinary claim by somebody else would be refused.
-    var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
+    public var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
 }

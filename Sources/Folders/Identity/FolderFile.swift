@@ -10,6 +10,13 @@ public struct FolderFile: Hashable, Sendable {
     /// Its absolute path.
     public var path: String { folder.absolute(relativePath) }
 
+    /// Whether it is a document, and not a temporary file or a file in a hidden directory.
+    public var isDocument: Bool {
+        let (directory, name) = Path.split(relativePath)
+        return Self.isDocument(named: name)
+            && !directory.split(separator: "/").contains { $0.hasPrefix(".") }
+    }
+
     /// The file at a path, with symbolic links resolved; nil outside a folder.
     public static func at(_ path: String) throws(FolderError) -> FolderFile? {
         let resolved = Path.resolved(path)

@@ -1,4 +1,4 @@
-internal import BylineClient
+public import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 
@@ -45,7 +45,8 @@ extension Duration {
 }
 
 extension Timestamp {
-    static var now: Timestamp { Timestamp(Date()) }
+    /// The current time.
+    public static var now: Timestamp { Timestamp(Date()) }
 
     init(since1970 time: Duration) {
         self.init(milliseconds: Int64(exactly: (time / .milliseconds(1)).rounded(.down)) ?? 0)

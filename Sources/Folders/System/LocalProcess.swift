@@ -1,13 +1,13 @@
 internal import Glibc
 
 /// A running process of this user on this machine, as proc(5) shows it.
-struct LocalProcess: Hashable, Sendable {
+public struct LocalProcess: Hashable, Sendable {
     let pid: Int32
     /// When it started, in clock ticks since boot. It tells a reused pid from this process.
     private let startTicks: Int64
 
     /// Nil if there is no such process, or it is another user's, or it has another host name.
-    init?(pid: Int32) {
+    public init?(pid: Int32) {
         guard pid > 0, FileStamp("/proc/\(pid)")?.owner == geteuid(),
             Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts"),
             let status = Files.text(of: "/proc/\(pid)/stat"),
@@ -24,7 +24,35 @@ struct LocalProcess: Hashable, Sendable {
             .compactMap(LocalProcess.init)
     }
 
-    var isRunning: Bool { LocalProcess(pid: pid) == self }
+    /// The program that has started this process, not counting shells that only run a command line.
+    public static var caller: LocalProcess? {
+        var process = LocalProcess(pid: getppid())
+        while let shell = process, shell.isWrapper, let parent = shell.parent { process = parent }
+        return process
+    }
+
+    /// A text that no other process on this machine has, until the machine restarts.
+    public var key: String { "\(pid)-\(startTicks)" }
+
+    /// Its name, as ps(1) shows it.
+    public var name: String? { Files.text(of: "/proc/\(pid)/comm")?.trimmed }
+
+    private var parent: LocalProcess? {
+        Files.text(of: "/proc/\(pid)/status")?.split(separator: "\n").lazy
+            .compactMap { String($0).between("PPid:\t", "").flatMap(Int32.init) }.first
+            .flatMap(LocalProcess.init)
+    }
+
+    private var isWrapper: Bool {
+        let arguments = (Files.text(of: "/proc/\(pid)/cmdline") ?? "").split(separator: "\0")
+        let options = arguments.dropFirst().prefix { $0.hasPrefix("-") }
+        let isShell = ["sh", "dash", "bash", "zsh", "fish"].contains(executable)
+        return executable == "timeout"
+            || isShell && options.contains { !$0.hasPrefix("--") && $0.contains("c") }
+    }
+
+    /// Whether it has not ended.
+    public var isRunning: Bool { LocalProcess(pid: pid) == self }
 
     /// The file name of its executable, such as `soffice.bin` or `vim.basic`.
     var executable: String { Path.split(Files.target(of: "/proc/\(pid)/exe") ?? "").name }

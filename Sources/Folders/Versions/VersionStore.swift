@@ -30,6 +30,8 @@ public struct VersionStore: Sendable {
         case replaced
         /// It was written while somebody else held the file, or by another program.
         case conflicting
+        /// It is the text of an editor program that has not saved it to the file.
+        case unsaved
     }
 
     /// One kept version.
@@ -110,6 +112,27 @@ public struct VersionStore: Sendable {
     public func keep(_ file: FolderFile, because reason: Reason) throws(FolderError) {
         guard let stamp = FileStamp(file.path) else { return }
         try keep(capture(file.path, size: stamp.size), of: file.article, because: reason)
+    }
+
+    /// Keeps text that is in no file.
+    public func keep(unsaved bytes: [UInt8], of article: String) throws(FolderError) {
+        let digest = SHA256.hash(data: bytes).hexadecimal
+        let last = versions(of: article).last
+        guard last?.digest != digest else { return }
+        let directory = directory(of: article)
+        try Files.makeDirectory(directory)
+        let order = max(Timestamp.now.milliseconds, (last?.at.milliseconds ?? 0) + 1)
+        // It has no object, which a watcher in another process could prune before it is linked.
+        try Files.create(Path.join(directory, "\(order)-\(Reason.unsaved)-\(digest)"), mode: 0o400)
+        {
+            file in bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
+        }
+    }
+
+    /// Deletes what is too old or too much, unless a running watcher does that.
+    public func pruneUnlessWatched(at home: HomeLocation) {
+        guard let lock = try? WatcherLock(home: home) else { return }
+        withExtendedLifetime(lock) { prune(sparing: []) }
     }
 
     /// Reads a file, and copies it unless it is too large. The copy lasts if ``keep`` is called.

@@ -27,8 +27,11 @@ struct AgentOption: ParsableArguments {
             valueName: "name"))
     var agent: String?
 
-    var name: String? {
-        let name = agent ?? ProcessInfo.processInfo.environment["BYLINE_AGENT"] ?? ""
+    var name: String? { Self.name(agent) }
+
+    /// Returns the name from the option or, without it, from the environment.
+    static func name(_ option: String?) -> String? {
+        let name = option ?? ProcessInfo.processInfo.environment["BYLINE_AGENT"] ?? ""
         return name.isEmpty ? nil : name
     }
 }

@@ -43,6 +43,7 @@ struct VersionsCommand: ParsableCommand {
         case .opened: "you opened it"
         case .saved: "you saved it"
         case .replaced: "it was overwritten or deleted"
+        case .unsaved: "you had not saved it"
         case .conflicting: "it overwrote the holder's text"
         }
     }

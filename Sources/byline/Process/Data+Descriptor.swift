@@ -2,11 +2,12 @@ internal import FoundationEssentials
 internal import Glibc
 
 extension Data {
-    /// Reads a descriptor, such as a pipe, until the end of the file.
-    init(contentsOf descriptor: Int32) throws(Failure) {
+    /// Reads a descriptor, such as a pipe, until the end of the file or until it has more
+    /// than `limit` bytes.
+    init(contentsOf descriptor: Int32, limit: Int = .max) throws(Failure) {
         self.init()
         var part = [UInt8](repeating: 0, count: 65_536)
-        while true {
+        while self.count <= limit {
             let count = read(descriptor, &part, part.count)
             if count < 0, errno == EINTR { continue }
             guard count >= 0 else {

@@ -17,7 +17,7 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible {
     /// Effectively no limit.
     static let unlimited = DurationArgument(duration: .seconds(366 * 86_400))
 
-    private init(duration: Duration) { self.duration = duration }
+    init(duration: Duration) { self.duration = duration }
 
     init?(argument: String) {
         let seconds = Self.decimal(argument[...]).map { Duration.milliseconds(Int64($0 * 1_000)) }

@@ -23,6 +23,9 @@ enum Arrows {
         "Hooks": ["BylineClient", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
         "Folders": ["BylineClient", "PrivateFiles"],
+        "JSONRPC": [],
+        "LanguageServer": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+        "Agents": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
         "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
         "simulate": ["Newsroom", "Simulator", "StandardStreams"],
@@ -39,7 +42,10 @@ enum Arrows {
             "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
             "Storage", "Transport", "Wire",
         ],
-        "byline": ["BylineClient", "Folders", "StandardStreams", "Vocabulary"],
+        "byline": [
+            "Agents", "BylineClient", "Folders", "JSONRPC", "LanguageServer", "StandardStreams",
+            "Vocabulary",
+        ],
     ]
 
     /// What the command line is made of. Shells wait for it: with all of Foundation it would be

@@ -1,0 +1,91 @@
+internal import BylineClient
+internal import Folders
+
+/// The agent that has started this process.
+///
+/// An agent may use the MCP server and the guard together. Both put the agent's process into the
+/// context of their claims, by which each recognizes the other's claims as the same agent's.
+struct AgentIdentity: Sendable {
+    enum Program: String {
+        case mcp, `guard`
+    }
+
+    /// The name from `--agent` or `$BYLINE_AGENT`.
+    let explicitName: String?
+    private let process = LocalProcess.caller
+
+    init(name: String?) { explicitName = name }
+
+    /// A text that differs for every process; empty if the process is unknown.
+    var processKey: String { process?.key ?? "" }
+
+    /// Returns the name that colleagues see.
+    ///
+    /// - Parameter reported: the name that the agent's MCP client has sent.
+    func name(reported: String? = nil) -> String {
+        let names = [explicitName, reported, process?.name].compactMap { $0?.withoutControls }
+        var name = (names.first { !$0.allSatisfy(\.isWhitespace) } ?? "agent").normalFormC
+        while name.utf8.count > AgentLimits.nameBytes { name.removeLast() }
+        return name
+    }
+
+    /// Returns the context of a claim.
+    func context(_ program: Program, session: String) -> JSONValue {
+        var fields = ["program": "byline " + program.rawValue, "process": processKey]
+        // The MCP server releases the guard's claim in the guard's session.
+        if program == .guard { fields["session"] = session }
+        return .object(fields.mapValues(JSONValue.string))
+    }
+
+    /// Returns whether this agent holds a lock through `program`.
+    func holds(_ lock: Lock, through program: Program) -> Bool {
+        lock.holder.isSelf && process != nil && lock.contextField("process") == processKey
+            && lock.contextField("program") == "byline " + program.rawValue
+            && explicitName.map { _ in lock.holder.agent == name() } ?? true
+    }
+}
+
+extension Lock {
+    func contextField(_ name: String) -> String? {
+        guard case .object(let fields) = context, case .string(let text) = fields[name] else {
+            return nil
+        }
+        return text
+    }
+
+    /// The first person who has asked for the article.
+    var askingPerson: Holder? {
+        line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
+    }
+}
+
+extension DaemonClient {
+    /// Claims an article and, under `quorum`, waits briefly for the majority.
+    func claimAndSettle(
+        _ article: String, _ request: LockRequest
+    ) async throws(ClientError) -> LockAnswer {
+        let end = ContinuousClock.now + AgentLimits.acknowledgements
+        var answer = try await perform(.claim, article, request)
+        while answer.outcome == .pending, .now < end,
+            (try? await Task.sleep(for: .milliseconds(20))) != nil
+        {
+            answer = try await perform(.claim, article, request)
+        }
+        return answer
+    }
+
+    /// Gives an agent's article to the first person who has asked for it.
+    ///
+    /// - Returns: that person; nil if nobody has asked.
+    func grantRequest(for lock: Lock) async throws(ClientError) -> Holder? {
+        guard let person = lock.askingPerson else { return nil }
+        let request = LockRequest { ($0.answer, $0.to) = (.give, person.member) }
+        return try await perform(.answer, lock.article, request).outcome == .given ? person : nil
+    }
+
+    /// Returns the colleague's save that a file on this machine lacks.
+    func missingSave(in file: FolderFile?) async throws(ClientError) -> Revision? {
+        guard let file, let content = FileContent(of: file) else { return nil }
+        return content.missingSave(in: try await revisions(of: file.article))
+    }
+}

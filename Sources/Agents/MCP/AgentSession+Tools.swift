@@ -1,0 +1,262 @@
+internal import BylineClient
+internal import Folders
+
+/// What each tool does. None of them takes an article from its holder.
+extension AgentSession {
+    func perform(_ tool: Tool, _ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
+        switch tool {
+        case .who:
+            let members = try await client.presence(desk: arguments.text("desk"))
+            return ToolResult("listed", next: "Claim an article before you edit it.") {
+                $0.members = members.map(PresenceData.init)
+            }
+        case .locks:
+            let locks = try await client.locks(desk: arguments.text("desk"))
+            return ToolResult("listed", next: "Edit only the articles that are yours.") {
+                $0.locks = locks.map { LockData($0, isYours: isOwn($0)) }
+            }
+        case .history:
+            let query = HistoryQuery(article: arguments.article.isEmpty ? nil : arguments.article)
+            let tenures = try await client.history(query).tenures
+                .suffix(arguments.number("limit") ?? AgentLimits.tenures.default)
+            return ToolResult("listed", next: "Call locks to see who holds what now.") {
+                $0.tenures = tenures.map(TenureData.init)
+            }
+        case .why:
+            let why = try await client.explain(arguments.article)
+            var result = result(
+                "explained", arguments, why.lock,
+                next: """
+                    The explanation is about this machine as a whole. You may write only if the lock \
+                    is yours.
+                    """)
+            result.explanation = why.sentences
+            return result
+        case .claim: return try await claim(arguments)
+        case .wait, .ask: return try await wait(arguments, isAsking: tool == .ask)
+        case .release: return try await release(arguments)
+        case .check: return try await check(arguments)
+        case .saved: return try await saved(arguments)
+        }
+    }
+
+    private func result(
+        _ outcome: String, _ arguments: ToolArguments, _ lock: Lock?, next: StaticString
+    ) -> ToolResult {
+        ToolResult(outcome, next: next) {
+            $0.article = arguments.article
+            $0.lock = lock.map { LockData($0, isYours: isOwn($0)) }
+            $0.holder = lock.map { MemberData($0.holder) }
+        }
+    }
+
+    private func notHeld(_ arguments: ToolArguments, _ lock: Lock?) -> ToolResult {
+        result(
+            "notHeld", arguments, lock,
+            next: """
+                You do not hold this article, so do not write it. To edit it, claim it and read it \
+                again. If you have written it without the lock, tell your user.
+                """)
+    }
+
+    private func staleCopy(_ arguments: ToolArguments, _ lock: Lock?) -> ToolResult {
+        result(
+            "staleCopy", arguments, lock,
+            next: """
+                A colleague has saved a newer version than your copy. Do not write. Get that \
+                version and read it, or release the article and try again later.
+                """)
+    }
+
+    /// Returns the session in which the agent holds a lock; nil if it does not hold it.
+    private func session(of lock: Lock?) async -> String? {
+        guard let lock, isOwn(lock) else { return nil }
+        return held.contains(lock.article) ? await open() : lock.contextField("session")
+    }
+
+    // MARK: Getting an article
+
+    private func claim(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
+        let (article, session) = (arguments.article, await open())
+        // The agent's hook may have claimed it first.
+        if let lock = try await client.lock(of: article), identity.holds(lock, through: .guard) {
+            let request = LockRequest { $0.session = lock.contextField("session") }
+            _ = try await client.perform(.release, article, request)
+        }
+        let request = LockRequest {
+            ($0.session, $0.note) = (session, arguments.text("note"))
+            $0.context = identity.context(.mcp, session: session)
+        }
+        let answer = try await client.claimAndSettle(article, request)
+        note(article, isHeld: answer.outcome != .refused)
+        switch answer.outcome {
+        case .refused: return refusal(answer, arguments)
+        case .pending:
+            return result(
+                "pending", arguments, answer.lock,
+                next: "Too few members have acknowledged the claim. Do not edit yet: call wait.")
+        default: break
+        }
+        guard try await client.missingSave(in: arguments.file) == nil else {
+            return staleCopy(arguments, answer.lock)
+        }
+        var result = result(
+            "held", arguments, answer.lock,
+            next: """
+                Read the article now, because it may have changed. Call check before each write, \
+                saved after it, and release when you have finished.
+                """)
+        result.warning = answer.warning
+        return result
+    }
+
+    private func refusal(_ answer: LockAnswer, _ arguments: ToolArguments) -> ToolResult {
+        let next: StaticString =
+            switch answer.refusal {
+            case .exclusive?:
+                """
+                Do not edit it: your user or another agent on this machine is working on it. Call \
+                wait, or tell your user.
+                """
+            case .unsaved?, .cutOff?:
+                """
+                Do not edit it: the holder cannot be reached, and may have unsaved changes. Only a \
+                person can take it over, so tell your user.
+                """
+            default:
+                """
+                Do not edit it: the holder has it. Call wait to get it when it is released, call \
+                ask if it is urgent, or work on something else.
+                """
+            }
+        var result = result("refused", arguments, answer.lock, next: next)
+        result.reason = answer.refusal?.rawValue
+        result.holder = result.holder ?? answer.next.map(MemberData.init)
+        return result
+    }
+
+    private func wait(
+        _ arguments: ToolArguments, isAsking: Bool
+    ) async throws(ClientError) -> ToolResult {
+        let article = arguments.article
+        let end =
+            ContinuousClock.now
+            + .seconds(arguments.number("seconds") ?? AgentLimits.waitSeconds.default)
+        var question: String?
+        while true {
+            let session = await open()
+            let request = LockRequest { ($0.session, $0.note) = (session, arguments.text("note")) }
+            // Repeating the request keeps the place in line.
+            let answer = try await client.perform(.wait, article, request)
+            let isLate = .now >= end || Task.isCancelled
+            if answer.outcome == .held || answer.outcome == .pending && isLate
+                || answer.lock.map({ identity.holds($0, through: .guard) }) == true
+            {
+                return try await claim(arguments)
+            }
+            if answer.outcome == .refused, isLate || isAsking { return refusal(answer, arguments) }
+            if isAsking, question == nil, answer.outcome == .waiting, answer.lock != nil {
+                let request = LockRequest {
+                    ($0.session, $0.message) = (session, arguments.text("message"))
+                    $0.seconds = AgentLimits.askSeconds
+                }
+                let asked = try await client.perform(.ask, article, request)
+                if asked.outcome == .refused, [.unsaved, .cutOff].contains(asked.refusal) {
+                    return refusal(asked, arguments)
+                }
+                question = asked.question
+            }
+            if let question, let result = try await reply(to: question, arguments) { return result }
+            guard !isLate else { return waiting(arguments, answer.lock, place: answer.place) }
+            try? await Task.sleep(for: AgentLimits.poll)
+        }
+    }
+
+    private func waiting(_ arguments: ToolArguments, _ lock: Lock?, place: Int?) -> ToolResult {
+        var result = result(
+            "waiting", arguments, lock,
+            next: """
+                Do not edit it yet. You stay in line: call wait to continue waiting, or release to \
+                leave the line.
+                """)
+        result.place = place
+        return result
+    }
+
+    /// Returns the holder's answer, unless it has not arrived or is a gift.
+    private func reply(
+        to question: String, _ arguments: ToolArguments
+    ) async throws(ClientError) -> ToolResult? {
+        guard let reply = try await client.notices().first(where: { $0.notice == question }) else {
+            return nil
+        }
+        // The answer is for the agent, not for its user.
+        _ = try await client.see([question])
+        var result = waiting(arguments, reply.lock, place: nil)
+        if reply.answer != .later {
+            let session = await open()
+            _ = try await client.perform(
+                .release, arguments.article, LockRequest { $0.session = session })
+            result = self.result(
+                "declined", arguments, reply.lock,
+                next: "The holder keeps it. Do not edit it, and do not ask again: call wait.")
+        }
+        result.message = reply.message
+        return result
+    }
+
+    // MARK: Using an article
+
+    private func release(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
+        let article = arguments.article
+        var request = LockRequest { $0.note = arguments.text("note") }
+        request.session = await session(of: try client.lock(of: article))
+        // In an exclusive session, a release never affects another program's claim.
+        if request.session == nil { request.session = await open() }
+        let answer = try await client.perform(.release, article, request)
+        note(article, isHeld: false)
+        guard answer.outcome.isSuccess else { return notHeld(arguments, answer.lock) }
+        return result(
+            answer.outcome.rawValue, arguments, answer.lock,
+            next: "Claim it again before you make further changes.")
+    }
+
+    private func check(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
+        let lock = try await client.lock(of: arguments.article)
+        guard let lock, isOwn(lock) else { return notHeld(arguments, lock) }
+        let request = LockRequest {
+            ($0.claim, $0.revision) = (lock.claim, arguments.text("revision"))
+        }
+        let answer = try await client.check(arguments.article, request)
+        switch answer.outcome {
+        case .current where try await client.missingSave(in: arguments.file) == nil:
+            return result("current", arguments, lock, next: "Write it now, and then call saved.")
+        case .current, .staleCopy: return staleCopy(arguments, lock)
+        case .pending, .unverified:
+            return result(
+                answer.outcome.rawValue, arguments, lock,
+                next: """
+                    The daemon cannot confirm your lock. Do not write: check again in a few \
+                    seconds, or call why and tell your user.
+                    """)
+        default: return notHeld(arguments, answer.lock)
+        }
+    }
+
+    private func saved(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
+        let lock = try await client.lock(of: arguments.article)
+        guard let session = await session(of: lock) else { return notHeld(arguments, lock) }
+        // A file's revision is its hash, as for every other program.
+        let revision = arguments.file.flatMap(VersionStore.revision) ?? arguments.text("revision")
+        let request = LockRequest {
+            ($0.claim, $0.revision) = (lock?.claim, revision)
+            $0.session = held.contains(arguments.article) ? session : nil
+        }
+        let answer = try await client.saved(arguments.article, request)
+        guard answer.outcome == .saved else { return notHeld(arguments, answer.lock) }
+        var result = result(
+            "saved", arguments, answer.lock, next: "Release the article if you have finished.")
+        result.revision = revision
+        return result
+    }
+}

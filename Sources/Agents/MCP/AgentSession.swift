@@ -1,0 +1,86 @@
+internal import BylineClient
+internal import Folders
+
+/// One agent's exclusive session, and the articles that it holds there.
+actor AgentSession {
+    let client: DaemonClient
+    let identity: AgentIdentity
+    /// The name that the agent's client has sent.
+    private var reportedName: String?
+    private var link: SessionLink?
+    /// The articles that the agent believes it holds.
+    private(set) var held: Set<String> = []
+    /// The articles that it has lost, and has not been told of.
+    private var lost: Set<String> = []
+
+    init(client: DaemonClient, identity: AgentIdentity) {
+        (self.client, self.identity) = (client, identity)
+    }
+
+    /// Runs a tool. Every call also grants the requests of people, and reports losses.
+    func run(
+        _ tool: Tool, _ arguments: ToolArguments, clientName: String?
+    ) async throws(ClientError) -> ToolResult {
+        reportedName = reportedName ?? clientName
+        // A save is recorded before the article is handed over.
+        try await refresh(granting: tool != .saved)
+        var result = try await perform(tool, arguments)
+        if tool == .saved { try await refresh(granting: true) }
+        let lost = exchange(&lost, with: []).subtracting(held)
+        if !lost.isEmpty { result.lost = lost.sorted() }
+        return result
+    }
+
+    /// Releases all claims, and leaves all lines.
+    func end() async {
+        guard let id = link.take()?.id else { return }
+        lost.formUnion(exchange(&held, with: []))
+        _ = try? await client.endSession(id)
+    }
+
+    /// Returns the session's id, and opens the session at the first use.
+    func open() async -> String {
+        var request = SessionRequest(
+            session: SessionLink.randomID, agent: identity.name(reported: reportedName))
+        request.exclusive = true
+        let link = link ?? SessionLink(request, client: client)
+        self.link = link
+        // Without a daemon there is nothing to wait for: the next request reports that.
+        if link.connection == nil, await client.isListening() {
+            await link.waitUntilOpen(for: AgentLimits.acknowledgements)
+        }
+        return link.id
+    }
+
+    func note(_ article: String, isHeld: Bool) {
+        if isHeld { held.insert(article) } else { held.remove(article) }
+    }
+
+    /// Returns whether the agent holds a lock, in this session or through `byline guard`.
+    func isOwn(_ lock: Lock) -> Bool {
+        lock.holder.isSelf && held.contains(lock.article) || identity.holds(lock, through: .guard)
+    }
+
+    /// Asks the daemon which articles the session holds.
+    private func refresh(granting: Bool) async throws(ClientError) {
+        guard link != nil else { return }
+        let before = held
+        let articles = try await articles(in: open())
+        let locks = try await client.locks().filter {
+            $0.holder.isSelf && articles.contains($0.article)
+        }
+        var current = Set(locks.map(\.article))
+        for lock in locks where granting {
+            if try await client.grantRequest(for: lock) != nil { current.remove(lock.article) }
+        }
+        lost.formUnion(before.subtracting(current))
+        // A waiting call may have got an article meanwhile.
+        held = current.union(held.subtracting(before))
+    }
+
+    /// The first event of a session's stream lists what it holds or waits for.
+    private func articles(in session: String) async throws(ClientError) -> [String] {
+        let events = try await client.session(session)
+        return (try? await events.first { $0.name == .session })?.articles ?? []
+    }
+}

@@ -1,0 +1,143 @@
+internal import Dispatch
+internal import FoundationEssentials
+internal import Glibc
+internal import Synchronization
+
+/// A JSON-RPC 2.0 server's connection to its client, usually over standard input and output.
+///
+/// It answers malformed and oversized messages itself, so the server sees only valid calls.
+public final class Connection: Sendable {
+    /// A result without fields.
+    public struct Empty: Codable, Sendable {
+        /// Creates the empty object.
+        public init() {}
+    }
+
+    private struct Response<Value: Encodable>: Encodable {
+        let id: RequestID?
+        let outcome: Result<Value, RPCError>
+
+        private enum CodingKeys: CodingKey { case jsonrpc, id, result, error }
+
+        /// Writes `null` for a missing id or result, as the protocol requires.
+        func encode(to encoder: any Encoder) throws {
+            var fields = encoder.container(keyedBy: CodingKeys.self)
+            try fields.encode("2.0", forKey: .jsonrpc)
+            try fields.encode(id, forKey: .id)
+            switch outcome {
+            case .success(let value): try fields.encode(value, forKey: .result)
+            case .failure(let error): try fields.encode(error, forKey: .error)
+            }
+        }
+    }
+
+    private struct Notification<Value: Encodable>: Encodable {
+        let jsonrpc = "2.0"
+        let method: String
+        let params: Value
+    }
+
+    private let framing: Framing
+    private let input: Int32
+    private let output: Int32
+    private let reader: Mutex<FrameReader>
+    /// Reads and writes block, so each has a queue. A client that does not read stalls no lock.
+    private let reading = DispatchQueue(label: "byline.rpc.input")
+    private let writing = DispatchQueue(label: "byline.rpc.output")
+
+    /// Creates a connection.
+    ///
+    /// - Parameter limit: the size of the largest incoming message, in bytes.
+    public init(_ framing: Framing, limit: Int, input: Int32 = 0, output: Int32 = 1) {
+        (self.framing, self.input, self.output) = (framing, input, output)
+        reader = Mutex(FrameReader(framing, limit: limit))
+    }
+
+    /// Returns the next call; nil when the client has closed the connection or the task is
+    /// cancelled.
+    public func next() async -> Call? {
+        let (calls, continuation) = AsyncStream<Call>.makeStream()
+        reading.async {
+            if let call = self.readCall() { continuation.yield(call) }
+            continuation.finish()
+        }
+        return await calls.first { _ in true }
+    }
+
+    /// Sends a request's result.
+    public func respond(to id: RequestID, with result: some Encodable) {
+        send(Response(id: id, outcome: .success(result)))
+    }
+
+    /// Sends an error. The id is nil if the request's is unknown.
+    public func reject(_ id: RequestID?, with error: RPCError) {
+        send(Response<Empty>(id: id, outcome: .failure(error)))
+    }
+
+    /// Sends a notification.
+    public func notify(_ method: String, _ parameters: some Encodable) {
+        send(Notification(method: method, params: parameters))
+    }
+
+    /// Waits up to a second until all messages are written.
+    public func flush() {
+        let done = DispatchSemaphore(value: 0)
+        writing.async { done.signal() }
+        _ = done.wait(timeout: .now() + 1)
+    }
+
+    private func readCall() -> Call? {
+        while let json = readFrame() {
+            do {
+                if let call = try Call(json) { return call }
+            } catch {
+                reject(error.id, with: error.error)
+            }
+        }
+        return nil
+    }
+
+    private func readFrame() -> Data? {
+        while true {
+            do throws(RPCError) {
+                let frame = try reader.withLock { reader throws(RPCError) in try reader.next() }
+                if let frame { return frame }
+            } catch {
+                reject(nil, with: error)
+                continue
+            }
+            var count = 0
+            let bytes = [UInt8](unsafeUninitializedCapacity: 65_536) { bytes, length in
+                count = read(input, bytes.baseAddress, bytes.count)
+                length = max(count, 0)
+            }
+            guard count > 0 || count < 0 && Self.canRetry(input, POLLIN) else { return nil }
+            reader.withLock { $0.append(bytes) }
+        }
+    }
+
+    private func send(_ message: some Encodable) {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+        guard let json = try? encoder.encode(message) else { return }
+        let frame =
+            framing == .lines
+            ? json + [10] : Data("Content-Length: \(json.count)\r\n\r\n".utf8) + json
+        writing.async { [output] in
+            var rest = frame[...]
+            while !rest.isEmpty {
+                let count = rest.withUnsafeBytes { write(output, $0.baseAddress, $0.count) }
+                guard count > 0 || Self.canRetry(output, POLLOUT) else { return }
+                rest = rest.dropFirst(max(count, 0))
+            }
+        }
+    }
+
+    /// Returns whether a failed read or write can be repeated. Some clients pass non-blocking
+    /// descriptors, so this waits until the descriptor is ready.
+    private static func canRetry(_ descriptor: Int32, _ event: Int32) -> Bool {
+        guard errno == EAGAIN else { return errno == EINTR }
+        var wanted = pollfd(fd: descriptor, events: Int16(event), revents: 0)
+        return poll(&wanted, 1, -1) >= 0 || errno == EINTR
+    }
+}

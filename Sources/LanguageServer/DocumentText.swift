@@ -1,0 +1,94 @@
+internal import Folders
+
+/// An editor's buffer, and how it relates to the file on disk.
+struct DocumentText {
+    private let file: FolderFile
+    /// Nil if the server has missed a message, and so does not know the text.
+    private var buffer: TextBuffer?
+    /// The buffer when it last had no unsaved changes.
+    private var clean: TextBuffer?
+    /// The file when it was last read; nil if it did not exist.
+    private(set) var disk: FileContent?
+    private var diskText: TextBuffer?
+    /// The revision that the buffer was made from.
+    private(set) var base: String?
+    /// The base before the buffer last came to match the file, and when that was.
+    private var formerBase: (revision: String?, at: ContinuousClock.Instant)?
+    private(set) var isDirty = false
+
+    init(_ file: FolderFile, text: String?) {
+        self.file = file
+        buffer = text.map(TextBuffer.init)
+        clean = buffer
+        readDisk()
+        base = disk?.revision
+    }
+
+    /// Whether the file has changed since the buffer was loaded or saved.
+    var isBehindDisk: Bool { disk.map { $0.revision != base } ?? false }
+
+    /// The unsaved text, with the file's line endings; nil if there is none or it is unknown.
+    var unsavedBytes: [UInt8]? {
+        guard isDirty, let buffer else { return nil }
+        return buffer.utf8(withCRLF: buffer.usesCRLF || diskText?.usesCRLF == true)
+    }
+
+    /// Applies the editor's changes. If they are nil, they are unknown.
+    mutating func apply(_ changes: [ContentChange]?) {
+        if changes == nil { buffer = nil }
+        for change in changes ?? [] {
+            if let range = change.range {
+                buffer?.replace(range, with: change.text)
+            } else {
+                buffer = TextBuffer(change.text)
+            }
+        }
+        readDisk()
+        isDirty = !adoptDiskIfSame() && !matches(clean)
+    }
+
+    /// Notices a change of the file.
+    mutating func poll() {
+        if readDisk(), adoptDiskIfSame() { isDirty = false }
+    }
+
+    /// Handles a save, and returns the revisions before and after it.
+    mutating func didSave() -> (base: String?, revision: String?) {
+        readDisk()
+        var earlier = base
+        if let former = formerBase.take(),
+            former.at.duration(to: .now) < LanguageServerLimits.lateChange
+        {
+            earlier = former.revision
+        }
+        buffer = buffer ?? diskText
+        (clean, base, isDirty) = (buffer, disk?.revision, false)
+        return (earlier, base)
+    }
+
+    private func matches(_ other: TextBuffer?) -> Bool {
+        guard let buffer, let other else { return false }
+        return buffer.hasSameText(as: other)
+    }
+
+    /// Returns whether the buffer has the file's text, as after a reload.
+    private mutating func adoptDiskIfSame() -> Bool {
+        guard matches(diskText) else { return false }
+        if isBehindDisk { formerBase = (base, .now) }
+        (clean, base) = (buffer, disk?.revision)
+        return true
+    }
+
+    /// Reads the file if it has changed, and returns whether it has.
+    @discardableResult
+    private mutating func readDisk() -> Bool {
+        guard !FileContent.isCurrent(disk, for: file) else { return false }
+        disk = FileContent(of: file, keepingUpTo: LanguageServerLimits.messageBytes)
+        diskText = disk?.bytes.map { bytes in
+            let mark = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
+            return TextBuffer(String(decoding: bytes.dropFirst(mark), as: UTF8.self))
+        }
+        disk?.bytes = nil
+        return true
+    }
+}

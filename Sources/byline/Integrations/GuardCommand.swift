@@ -1,0 +1,82 @@
+internal import Agents
+internal import ArgumentParser
+internal import BylineClient
+internal import Folders
+internal import FoundationEssentials
+internal import Glibc
+
+struct GuardCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "guard",
+        abstract: "Claim a file for an agent that is about to edit it.",
+        discussion: """
+            Run this from a coding agent's pre-edit hook, or before a script writes a file. It exits \
+            with 0 if the agent may edit the file, or if the file is in no Byline folder. Otherwise \
+            it exits with 2, and prints the reason to standard error. The claim lasts for a limited \
+            time, and each call renews it.
+
+            EXAMPLES
+              byline guard story.md --agent linter && lint --fix story.md
+              byline guard --stdin                    as a hook; reads tool_input.file_path
+            """)
+
+    @Argument(help: "The file's path. It need not exist yet.", completion: .file())
+    var path: String?
+
+    @Flag(name: .long, help: "Read the path from a hook's JSON on standard input.")
+    var stdin = false
+
+    @Option(
+        name: .customLong("for"),
+        help: ArgumentHelp("How long the claim lasts; at most 1h.", valueName: "duration"))
+    var lease = DurationArgument(duration: AgentLimits.lease)
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "The agent's name.",
+            discussion: "Default: $BYLINE_AGENT, otherwise the name of the calling program.",
+            valueName: "name"))
+    var agent: String?
+
+    @OptionGroup var home: HomeOption
+
+    func validate() throws {
+        guard (path == nil) == stdin else { throw ValidationError("give either a path or --stdin") }
+        guard (1...Double(Limits.leaseSeconds)).contains(lease.seconds) else {
+            throw ValidationError("--for must be between 1s and 1h")
+        }
+    }
+
+    func run() async throws {
+        let refusal: String?
+        do {
+            refusal = try await claim()
+        } catch {
+            // Agents continue after any other status, so every doubt must block the edit.
+            let cause = (error as? Failure)?.message ?? "\(error)"
+            refusal = "the edit is blocked, because no lock can be confirmed: \(cause)"
+        }
+        guard let refusal else { return }
+        Output.error("byline: \(refusal)")
+        throw ExitCode(2)
+    }
+
+    private func claim() async throws -> String? {
+        let hook = stdin ? try FileGuard.HookInput(json: readStandardInput()) : nil
+        guard let path = path ?? hook?.path, let file = try FolderFile.at(path) else { return nil }
+        return try await home.ask { client in
+            try await FileGuard(
+                client: client, agent: AgentOption.name(agent), conversation: hook?.conversation
+            ).claim(file, for: lease.duration)
+        }
+    }
+
+    private func readStandardInput() throws -> Data {
+        let input = try Data(contentsOf: STDIN_FILENO, limit: AgentLimits.hookBytes)
+        guard input.count <= AgentLimits.hookBytes else {
+            throw Obstacle("the hook's input is larger than \(AgentLimits.hookBytes >> 20) MiB")
+        }
+        return input
+    }
+}

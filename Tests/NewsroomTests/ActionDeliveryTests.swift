@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// One store, and an author who need not be honest: what it does, as values.
+/// How one store delivers the actions of an author who may be dishonest.
 @Suite struct ActionDeliveryTests {
     private let store: Store<NewsroomReducer>
     private let author: Signer
@@ -55,7 +55,7 @@ import Wire
             version: Version(version), lamport: LamportStamp(clamping: stamp + 1))
     }
 
-    /// The stamps of the actions that are told when these entries come.
+    /// Returns the stamps of the actions that are delivered when these entries arrive.
     private func deliveries(_ entries: [NewsroomEntry]) -> [UInt64] {
         let endpoint = Endpoint(host: "10.0.0.2", port: 7_947)
         let time = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)

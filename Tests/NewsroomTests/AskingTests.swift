@@ -4,8 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// A holder who is asked for its article, and an asker who is answered; time is what the actions
-/// say.
+/// Asking a holder for its article, and answering the asker. The actions supply the time.
 @Suite struct AskingTests {
     private let article: ArticleID
     private let founding = Founding.shared
@@ -14,8 +13,8 @@ import Wire
         article = try ArticleID("front-page")
     }
 
-    /// A store of the member at `place` in a newsroom of two, of a home that holds what `fill` puts
-    /// there.
+    /// Returns the store of the member at `place` in a newsroom of two. `fill` sets up its stored
+    /// state.
     private func node(
         _ place: Int, at milliseconds: Int64 = 0, _ fill: (inout Boot) -> Void = { _ in }
     ) -> Store<NewsroomReducer> {
@@ -36,7 +35,7 @@ import Wire
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    /// Two stores between which each multicast passes at once.
+    /// Two stores that receive each other's multicasts immediately.
     private struct Pair {
         var holder: Store<NewsroomReducer>
         var asker: Store<NewsroomReducer>
@@ -56,7 +55,7 @@ import Wire
             let stores = [holder, asker]
             let time = Time(
                 monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
-            // What one hears meanwhile comes after what the other has still to do.
+            // Queue the resulting effects behind those that are still pending.
             pending += stores[place].dispatch(Action(at: time, event)).map { ($0, place) }
             guard !isCarryingOut else { return }
             isCarryingOut = true
@@ -93,8 +92,8 @@ import Wire
         }
     }
 
-    /// The holder holds, and the asker has asked at 3,000 ms: with 130 s to answer, at the end of
-    /// which the holder has done nothing for two minutes.
+    /// Returns a pair in which the asker asked at 3,000 ms. The holder has 130 s to answer, and has
+    /// been idle for two minutes by then.
     private func asked(
         _ message: Text? = nil, within: Span = .seconds(130),
         claiming details: ClaimDetails = ClaimDetails()
@@ -108,7 +107,7 @@ import Wire
         return pair
     }
 
-    /// A link over which each has told the other all that it has.
+    /// Opens a link and syncs both stores over it.
     private func link(_ pair: inout Pair, _ link: LinkID, at milliseconds: Int64) {
         for (place, other) in [(0, pair.asker), (1, pair.holder)] {
             let from = Endpoint(host: "10.0.0.\(1 - place)", port: 7947)

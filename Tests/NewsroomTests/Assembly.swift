@@ -2,16 +2,16 @@ import Replication
 
 @testable import Newsroom
 
-/// Voters, each with the facts that it has heard: they decide who votes next as values alone.
+/// Voters that decide the next configuration without a store. Each has the facts that it received.
 struct Assembly {
     private(set) var sets: [FactSet]
     private(set) var open: [[OpenClaim]]
     private var clocks: [UInt64]
     private var said = 0
-    /// Voters do not say what they accepted before, as Paxos asks.
+    /// Whether voters omit what they accepted earlier, which Paxos requires them to report.
     var isForgetful = false
 
-    /// Members from 1 on, of whom the first `voters` vote.
+    /// Creates members numbered from 1. The first `voters` of them vote.
     init(members: Int, voting voters: Int) throws {
         var book = try FactBook(.quorum)
         for member in 2...members {
@@ -40,7 +40,7 @@ struct Assembly {
         chain(member).current?.configuration.voters ?? []
     }
 
-    /// All that was said.
+    /// All facts that were signed.
     private(set) var log: [Fact] = []
 
     mutating func fact(_ body: FactBody, by author: Int, at stamp: UInt64? = nil) -> Fact {
@@ -69,7 +69,7 @@ struct Assembly {
 
     mutating func promise(_ claim: OpenClaim, by member: Int) { open[member - 1].append(claim) }
 
-    /// A voter begins a ballot.
+    /// Makes a voter begin a ballot.
     mutating func begin(_ member: Int) {
         let stamp = tick(member)
         seal(FactBook.stamp(UInt8(member), stamp), by: member, at: stamp)
@@ -92,7 +92,7 @@ struct Assembly {
             isWilling: true)
     }
 
-    /// A voter says what it has to say; false if that is nothing.
+    /// Makes a voter sign its next fact. Returns false if it has none to sign.
     @discardableResult
     mutating func speak(_ member: Int) -> Bool {
         guard let word = word(of: member), let current = chain(member).current else { return false }
@@ -109,7 +109,7 @@ struct Assembly {
         return true
     }
 
-    /// Everybody among these says all that it can, and hears all.
+    /// Lets these members sign and exchange facts until there are no more.
     mutating func confer(_ members: [Int]) {
         var isNews = true
         while isNews {
@@ -129,7 +129,7 @@ extension FactBook {
         StampID(lamport: LamportStamp(clamping: stamp), member: key(member))
     }
 
-    /// A hash in which every byte counts, for sets that are compared by it.
+    /// Returns a hash that depends on every byte, for comparing sets.
     static func mixed(_ bytes: [UInt8]) -> Bytes32 {
         let sum = bytes.reduce(UInt64(0xcbf2_9ce4_8422_2325)) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// How a member comes to hold what another one has much more of.
+/// How a member catches up with a peer that has many more entries.
 @Suite struct CatchingUpTests {
     private let founding = Founding.shared
     private let link = LinkID(1)
@@ -20,7 +20,7 @@ import Wire
             census: Census(count: 1, sum: version))
     }
 
-    /// No time passes: what waited for a pause would not be asked for.
+    /// No time passes, so a request that waited for a pause would never be sent.
     @Test func whatIsLackingIsAskedForAsLongAsItComes() {
         let store = founding.startedStore(of: founding.identities[0], at: time)
         let (other, author) = (founding.identities[1].member, founding.identities[2].member)

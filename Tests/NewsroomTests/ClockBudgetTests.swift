@@ -5,7 +5,7 @@ import Wire
 
 @testable import Newsroom
 
-/// One member's words move a clock by so much at once, and by so much a minute.
+/// One member's messages advance the clock by a limited amount, at once and per minute.
 @Suite struct ClockBudgetTests {
     private let store: Store<NewsroomReducer>
     private let ada = Founding.shared.identities[0]
@@ -22,7 +22,7 @@ import Wire
 
     private var clock: UInt64 { store.state.clock.now.value }
 
-    /// A member's claim as it comes by multicast.
+    /// Delivers a member's claim by multicast.
     private func hear(
         _ article: ArticleID, of other: Wire.Identity, version: UInt64, stamp: UInt64,
         term: UInt64 = 1, at seconds: Int64

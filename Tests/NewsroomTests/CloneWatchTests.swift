@@ -11,7 +11,7 @@ import Testing
         Instance(start: LamportStamp(clamping: stamp), nonce: 2)
     }
 
-    /// What the other machine says that has this rank, and knows of this one.
+    /// Returns a beacon of the other machine, which has this rank and knows of this machine.
     private func beacon(of run: Instance, rank: UInt64) -> Beacon {
         Beacon(
             member: MemberID(.zero), instance: run, counter: 1, lamport: run.start, version: .zero,
@@ -20,7 +20,7 @@ import Testing
             wall: .unknown, activity: nil, statement: SignedStatement(content: [], signature: []))
     }
 
-    /// A watch whose daemon has the rank 8, and has met a later run.
+    /// Returns a watch whose daemon has rank 8 and has seen a later instance.
     private func met() -> CloneWatch {
         var watch = CloneWatch()
         var clock = LamportClock(restartingFrom: LamportStamp(clamping: 7))
@@ -38,7 +38,7 @@ import Testing
             goneAfter: NewsroomLimits.goneAfter, at: start)
     }
 
-    @Test("The machine of the lower rank speaks: it goes on above the other's run")
+    @Test("The machine with the lower rank acts for the member, with a newer instance")
     func theLowerRankSpeaks() {
         for (rank, isYielding) in [(UInt64(1), true), (1_000, false)] {
             var watch = met()
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test("An old run has time to answer; then this daemon goes on above it, at most now and then")
+    @Test("An old instance has time to answer before it is superseded, at a limited rate")
     func anOldRunIsOutlived() {
         var watch = met()
         let answerTime = Span.seconds(2)
@@ -62,7 +62,7 @@ import Testing
         #expect(renews(at: start + answerTime + NewsroomLimits.renewalPause))
     }
 
-    @Test("Another machine is over only after a silence that makes a lock an orphan")
+    @Test("A clone is gone only after a silence that is long enough to orphan a lock")
     func anotherMachineIsGoneLate() {
         var watch = met()
         func isOver(after silence: Span) -> Bool {

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// A disk that refuses: what the store does about it, as values.
+/// How the store handles failed disk writes.
 @Suite struct DurabilityTests {
     private let store: Store<NewsroomReducer>
     private let article: ArticleID
@@ -50,7 +50,7 @@ import Wire
         #expect(!refused.contains { if case .multicast = $0 { true } else { false } })
         #expect(store.state.lockTable.contests.isEmpty && store.state.isDiskRefusing)
         #expect(dispatch(.tick, at: 500).records.isEmpty, "the disk is given a pause")
-        // There is room again, and nothing happens by itself.
+        // The disk has space again, but the refused command is not repeated.
         let again = dispatch(.tick, at: 1_100)
         guard case .write(let write, let records)? = again.last else {
             Issue.record("the disk is not asked again")
@@ -97,7 +97,7 @@ import Wire
     }
 }
 
-/// What is handed to a disk, and when.
+/// Which writes are submitted to the disk, and when.
 @Suite struct WriteQueueTests {
     private func alive(_ second: Int64) -> Record {
         .alive(WallTime(millisecondsSinceEpoch: second))

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Newsroom
 
-/// What is kept of facts, whoever says how many.
+/// Which facts are kept when an author signs too many.
 @Suite struct FactQuotaTests {
     private let book: FactBook
 

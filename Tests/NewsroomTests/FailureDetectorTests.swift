@@ -4,7 +4,7 @@ import Wire
 
 @testable import Newsroom
 
-@Suite("Who is here") struct FailureDetectorTests {
+@Suite("The failure detector") struct FailureDetectorTests {
     private let members = Founding.shared.identities.prefix(3).map(\.member)
     private let roster = Roster(
         newsroom: Founding.shared.newsroom,
@@ -16,7 +16,7 @@ import Wire
         Time(monotonic: start + .milliseconds(milliseconds), wall: .unknown)
     }
 
-    /// Hears members at a time, in milliseconds.
+    /// Receives the members' beacons at a time given in milliseconds.
     private func hear(
         _ others: MemberID..., at milliseconds: Int64, in detector: inout FailureDetector
     ) -> Changes {
@@ -36,7 +36,7 @@ import Wire
         detector.updateStatuses(roster, at: time(milliseconds).monotonic)
     }
 
-    @Test("A silent member is quiet, then gone, then absent for the grace time, until it is heard")
+    @Test("A silent member becomes quiet, then gone, then lapsed, until it is heard again")
     func silenceIsJudged() {
         var detector = FailureDetector(of: members[0], at: start)
         let silent = Changes(members: [members[1]])
@@ -55,7 +55,7 @@ import Wire
         #expect(back == Changes(members: [members[1]], lapsed: [members[1]]))
     }
 
-    @Test("Whoever hears nobody is cut off and judges nobody, until somebody is heard")
+    @Test("A node that hears nobody is cut off, and marks nobody gone until it hears a peer")
     func whoeverHearsNobodyJudgesNobody() {
         var detector = FailureDetector(of: members[0], at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
@@ -69,7 +69,7 @@ import Wire
         #expect(!detector.isVerified, "somebody may have claimed what is at stake")
     }
 
-    @Test("The last one in the office works on, unless its network changes")
+    @Test("The last member in the office keeps working, unless its network changes")
     func theLastOneWorksOn() {
         var detector = FailureDetector(of: members[0], at: start)
         _ = hear(members[1], members[2], at: 0, in: &detector)
@@ -84,7 +84,7 @@ import Wire
         #expect(detector.hearsNobody)
     }
 
-    @Test("A late beacon is asked for over its member's own link, then over any")
+    @Test("A late beacon is requested over its member's own link, then over any link")
     func lateBeaconsAreAskedFor() {
         var detector = FailureDetector(of: members[0], at: start)
         var random = SplitMix64(seed: 1)
@@ -110,7 +110,7 @@ import Wire
         #expect(requests(at: 1_502) == [], "they were asked for just now")
     }
 
-    @Test("Where a cloned machine is comes out also if each beacon's link copy is the first")
+    @Test("A clone's address is found even if every beacon arrives over a link first")
     func multicastTellsWhereABeaconComesFrom() throws {
         var detector = FailureDetector(of: members[0], at: start)
         let host = try Text("10.0.0.2", limit: NewsroomLimits.hostBytes)

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// Acks under the policy `advisory` once more terms were promised than are kept, as values.
+/// Acks under `advisory` after more terms were promised than are kept.
 @Suite struct ForgottenPromisesTests {
     private let founding = Founding.shared
     private let store: Store<NewsroomReducer>
@@ -23,7 +23,8 @@ import Wire
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    /// What a member's run says first, a claim and its presence, and what is written for it.
+    /// Delivers an instance's first entries, a claim and its presence, and returns the records
+    /// written.
     private func hear(_ index: Int, _ run: UInt64, claims term: UInt64?) -> [Record] {
         let instance = Instance(start: LamportStamp(clamping: run), nonce: run)
         let signer = Signer(identity: founding.identities[index], newsroom: founding.newsroom)
@@ -60,7 +61,8 @@ import Wire
             #expect(promises(hear(1, term * 10, claims: term)) == [Term(clamping: term)])
         }
         #expect(store.state.lockTable.promises[article]?[Term(clamping: 1)] == nil, "forgotten")
-        // Away beyond the horizon, its owner has dropped the claim; another begins with term 1.
+        // The owner was away beyond the horizon and dropped the claim. Another member starts at
+        // term 1.
         _ = hear(1, 1_000, claims: nil)
         #expect(promises(hear(2, 1_010, claims: 1)).isEmpty)
         #expect(store.state.lock(of: article)?.claim.term == Term(clamping: 1))

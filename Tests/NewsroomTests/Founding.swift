@@ -60,7 +60,7 @@ struct Founding: Sendable {
         all = facts
     }
 
-    /// The facts by which the first `count` identities are members, and vote if anybody does.
+    /// Returns the facts that make the first `count` identities members, and voters under `quorum`.
     func facts(_ count: Int) -> [Fact] {
         let members = Array(all.prefix(1 + 3 * (count - 1)))
         guard policy == .quorum, count > 1 else { return members }
@@ -71,20 +71,20 @@ struct Founding: Sendable {
                 lamport: LamportStamp(clamping: 1))
     }
 
-    /// What the greeting of one member says to another.
+    /// Returns the tag of one member's hello to another.
     func tag(from sender: MemberID, to receiver: MemberID) -> Bytes32 {
         let signer = Signer(identity: identities[0], newsroom: newsroom)
         return Hello.tag(of: newsroom, from: sender, to: receiver, hash: signer.hash)
     }
 
-    /// A member's store before its daemon has started.
+    /// Returns a member's store before its daemon has started.
     func store(of identity: Identity, at time: Time) -> Store<NewsroomReducer> {
         Store(
             NewsroomState(member: identity.member, newsroom: newsroom, at: time),
             reducer: NewsroomReducer(signing: Signer(identity: identity, newsroom: newsroom)))
     }
 
-    /// The store of a member among the first three, whose daemon has just started.
+    /// Returns the store of one of the first three members, just after its daemon has started.
     func startedStore(of identity: Identity, at time: Time) -> Store<NewsroomReducer> {
         let store = store(of: identity, at: time)
         var boot = Boot(member: identity.member, newsroom: newsroom, facts: facts(3))

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// What a machine says to whoever dials it, and to whom it dials.
+/// What a node sends on incoming and outgoing links during the handshake.
 @Suite struct GreetingTests {
     private let founding = Founding.shared
     private let store: Store<NewsroomReducer>

@@ -4,13 +4,13 @@ import Wire
 
 @testable import Newsroom
 
-/// The exchange of histories as a machine: what it is told, and what it has done about it.
+/// The history exchange as a state machine: its inputs and the effects that it returns.
 @Suite final class HistoryExchangeTests {
     private let members = Founding.shared.identities.map(\.member)
     private let link = LinkID(3)
     private let day: Int64 = 86_400_000
     private var exchange = HistoryExchange()
-    /// Milliseconds that have passed.
+    /// The elapsed time in milliseconds.
     private var now: Int64 = 1_000_000
     private var wall = WallTime(millisecondsSinceEpoch: 20_000 * 86_400_000)
     private var links: [LinkID: MemberID]
@@ -34,7 +34,7 @@ import Wire
         exchange.take(answer, at: time)
     }
 
-    /// Begins a comparison, and gives the first question.
+    /// Begins a comparison, and returns the first request.
     private func begin(
         at cursor: JournalCursor? = nil, date: WallTime? = nil
     ) throws -> JournalCursor {

@@ -25,7 +25,7 @@ private struct Pen {
             since: WallTime(millisecondsSinceEpoch: since))
     }
 
-    /// Notes a write of `claim`: at its own stamp, or at a later one.
+    /// Records a write of `claim`, at its own stamp or a later one.
     mutating func write(
         _ claim: Claim, _ status: Claim.Status = .held, at stamp: UInt64? = nil,
         inRunFrom start: UInt64 = 1, isCertified: Bool = false, saved: Text? = nil,
@@ -91,7 +91,7 @@ private func end(
         let second = pen.claim(2, stamp: 20, term: 2, naming: [first], since: 900)
         pen.write(first, learned: 101)
         pen.write(first, .released, at: 7, leftTo: Offer(to: heir, wish: nil), learned: 201)
-        // Nobody took it, so it was taken back.
+        // Nobody claimed the gift, so it was withdrawn.
         pen.write(first, .released, at: 9, learned: 501)
         pen.write(second, learned: 901)
         let wanted = PastTenure.End(

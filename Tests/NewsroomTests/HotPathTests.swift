@@ -5,7 +5,7 @@ import Synchronization
 import Testing
 import Wire
 
-/// Counts signatures on their way through.
+/// A signer that counts its signatures.
 private final class CountingSigner: Signing {
     private let signer: Signer
     private let count = Mutex(0)
@@ -59,7 +59,7 @@ private final class CountingSigner: Signing {
 }
 
 @Suite struct HotPathTests {
-    /// A started node of a newsroom of three, whose clock's ceiling is on disk.
+    /// Returns a started node in a newsroom of three, whose stamp ceiling is durable.
     private func startedNode() -> (Store<NewsroomReducer>, CountingSigner, (Event) -> [Effect]) {
         let founding = Founding.shared
         let identity = founding.identities[0]

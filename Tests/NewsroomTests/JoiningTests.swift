@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// How a machine that knows no more than a code, and the member that it meets, come together.
+/// The handshake between a newcomer that has only an invite code and a member.
 @Suite struct JoiningTests {
     private let founding = Founding.shared
     private let link = LinkID(1)
@@ -33,7 +33,7 @@ import Wire
             .sign(.removal(removal), lamport: LamportStamp(clamping: 40))
     }
 
-    /// Dispatches an event; gives what is said on the link.
+    /// Dispatches an event, and returns the messages sent on the link.
     @discardableResult
     private func said(
         by store: Store<NewsroomReducer>, on event: Event, after span: Span = .seconds(0)
@@ -56,7 +56,8 @@ import Wire
 
     // MARK: The member
 
-    /// What the founder, who knows these facts beside its newsroom of three, says to the newcomer.
+    /// Returns the founder's messages to the newcomer. The founder has a newsroom of three, and
+    /// these additional facts.
     private func welcome(knowing facts: [Fact]) -> [Newsroom.Message] {
         let founder = founding.identities[0]
         let store = founding.store(of: founder, at: time)
@@ -93,7 +94,7 @@ import Wire
 
     // MARK: The newcomer
 
-    /// The newcomer, to whom the founder has said that it knows the newsroom.
+    /// Returns the newcomer's store after it has received the founder's hello.
     private func greeted() throws -> Store<NewsroomReducer> {
         let founder = founding.identities[0]
         let signer = Signer(
@@ -159,7 +160,7 @@ import Wire
         let key = Event.message(link, .newsroomKey(founding.newsroomKey))
         #expect(said(by: store, on: key) == [.refused(.factsMissing)])
         #expect(store.state.keyring.newsroomKey == nil)
-        // Another member brings it.
+        // Another member delivers the removal.
         let other = founding.identities[2].member
         let second = LinkID(2)
         store.dispatch(

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// What a node has journaled: each change of a claim, once.
+/// A node journals each change of a claim once.
 @Suite struct JournalingTests {
     private let founding = Founding.shared
     private let store: Store<NewsroomReducer>
@@ -43,7 +43,7 @@ import Wire
         }
     }
 
-    /// The other member's claim, as the run that began at `start` writes it.
+    /// Delivers the other member's claim, as written by the instance that began at `start`.
     private func heard(
         _ status: Claim.Status, version: UInt64, run start: UInt64 = 1, at time: Int64
     ) -> [JournalEntry] {
@@ -60,7 +60,7 @@ import Wire
         let presence = other.sign(
             .presence(Presence(base: Version(2))), key: .presence, instance: instance,
             version: Version(2), lamport: LamportStamp(clamping: 11 + start))
-        // A run's first batch is the claims that it keeps, and then its presence.
+        // An instance's first batch is the claims that it keeps, followed by its presence.
         let entries = version == 1 ? [entry, presence] : [entry]
         let endpoint = Endpoint(host: "10.0.0.2", port: 7947)
         return journaled(

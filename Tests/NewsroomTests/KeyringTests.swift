@@ -12,7 +12,7 @@ import Testing
         KeyRotation(generation: generation, commitment: .zero, removed: .zero, boxes: [])
     }
 
-    @Test("The first key that comes is used, and then only the newest rotation's")
+    @Test("The first key received is used, and after that only the newest rotation's key")
     func onlyTheKeyThatIsCalledForIsUsed() {
         var keyring = Keyring()
         #expect(keyring.install(key(1), after: nil) == true)
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(
-        "A new key is ordered when it has been due for this admin's turn, and again if none comes")
+        "A new key is requested in this admin's turn, and again if none arrives")
     func aKeyIsOrderedInTurn() {
         var keyring = Keyring(newsroomKey: key(4))
         let start = Moment(milliseconds: 0)
@@ -41,7 +41,7 @@ import Testing
         #expect(order(at: retry) == 5)
     }
 
-    @Test("At the end of the numbers a key follows those that count, if any can")
+    @Test("At the highest generation, a new key follows the valid keys if it can")
     func generationsEnd() {
         for (counting, next) in [(UInt32(7), UInt32(8)), (.max, nil)] {
             var keyring = Keyring(newsroomKey: key(.max))

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// What need not be verified again, because it would change nothing.
+/// Statements that need no second verification, because they would change nothing.
 @Suite struct KnownStatementsTests {
     private let founding = Founding.quorum
     private let store: Store<NewsroomReducer>
@@ -12,7 +12,7 @@ import Wire
     private let instance = Instance(start: LamportStamp(clamping: 1), nonce: 1)
     private let time = Time(monotonic: Moment(milliseconds: 0), wall: .unknown)
 
-    /// A node of three that is linked to the second member.
+    /// Creates a node in a newsroom of three that is linked to the second member.
     init() {
         store = founding.store(of: founding.identities[0], at: time)
         var boot = Boot(
@@ -41,7 +41,8 @@ import Wire
             lamport: claim.id.lamport)
     }
 
-    /// Whether the statement is news until `message` has brought it, and then changes nothing.
+    /// Returns whether the statement is unknown until `message` delivers it, and changes nothing
+    /// afterwards.
     private func isNewsOnce(_ statement: UnverifiedStatement, in message: Message) -> Bool {
         let wasKnown = store.state.knows(statement)
         _ = dispatch(.message(link, message))
@@ -63,11 +64,12 @@ import Wire
         let presence = signer(1).sign(
             .presence(Presence(base: Version(2))), key: .presence, instance: instance,
             version: Version(2), lamport: LamportStamp(clamping: 10))
-        // A run's first batch is the claims that it keeps, and then its presence.
+        // An instance's first batch is the claims that it keeps, followed by its presence.
         #expect(
             isNewsOnce(.entry(entry), in: .entries([entry, presence])))
         #expect(isNewsOnce(.ack(ack), in: .acks([ack])))
-        // Without those that say who votes: of two configurations that follow one, either may stay.
+        // Omit the facts about voters: of two configurations with the same predecessor, either may
+        // be kept.
         let facts = Array(founding.facts(4).prefix(10))
         #expect(isNewsOnce(.fact(facts[9].id), in: .facts(facts)))
     }

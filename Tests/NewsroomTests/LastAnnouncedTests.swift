@@ -4,7 +4,7 @@ import Testing
 @testable import Newsroom
 
 @Suite struct LastAnnouncedTests {
-    @Test("Watchers are told what is new, and nothing twice")
+    @Test("Subscribers are notified of each change once")
     func newsOnce() throws {
         let (article, member) = (try ArticleID("front-page"), MemberID(.zero))
         var known = LastAnnounced()

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// The line for an article and what is left to whom, as values; time is what the actions say.
+/// An article's wait line and offers. The actions supply the time.
 @Suite struct LineTests {
     private let store: Store<NewsroomReducer>
     private let article: ArticleID
@@ -67,11 +67,11 @@ import Wire
         effects.compactMap { if case .notify(let what) = $0 { what } else { nil } }
     }
 
-    // MARK: What the others say
+    // MARK: Other members' entries
 
     private func member(_ place: Int) -> MemberID { founding.identities[place].member }
 
-    /// An entry of the member at `place`, the first of its run and then by version.
+    /// Returns an entry of the member at `place`. Versions count from the start of its instance.
     private func entry(
         _ place: Int, _ body: EntryBody, _ key: EntryKey, version: UInt64, stamp: UInt64
     ) -> NewsroomEntry {
@@ -113,7 +113,7 @@ import Wire
         return dispatch(.datagram(.entries(entries), from: from), at: milliseconds)
     }
 
-    /// Another member holds the article, and everybody has been met.
+    /// Makes another member hold the article, and all members known to be present.
     private func heldByAnother(at milliseconds: Int64) {
         hear((1..<LineTests.members).map(presence), at: milliseconds)
         hear(claim(1, stamp: 10, term: 1), at: milliseconds)
@@ -267,7 +267,7 @@ import Wire
             at: 1_000)
         #expect(claims(taken).last?.isHeld == true)
 
-        // Nobody answers for member 1 any more when this one gives it back.
+        // Member 1 is no longer heard when this member gives the article back.
         let from = Endpoint(host: "10.0.0.9", port: 7947)
         dispatch(.linkUp(LinkID(1), member(1), from, isDialled: true), at: 1_010)
         let hello = Hello(

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Newsroom
 
-@Suite("Which links stay, and what is dialled") struct LinkTableTests {
+@Suite("Which links are kept, and which addresses are dialled") struct LinkTableTests {
     private let founding = Founding.shared
     private let start = Moment(milliseconds: 0)
 
@@ -15,7 +15,7 @@ import Wire
         Endpoint(host: "10.0.0.\(index)", port: port)
     }
 
-    /// Opens a link to a member, which greets with its run.
+    /// Opens a link to a member, and receives a hello with its instance.
     private func open(
         _ id: UInt64, to other: MemberID, at endpoint: Endpoint, isDialled: Bool, run: UInt64 = 1,
         in table: inout LinkTable
@@ -30,7 +30,7 @@ import Wire
         table.greet(LinkID(id), at: start)
     }
 
-    @Test("Of two links between two members both sides end the same one")
+    @Test("If two members have two links, both sides close the same one")
     func bothSidesKeepTheSameLink() {
         let (lower, higher) = (min(member(0), member(1)), max(member(0), member(1)))
         for isFirstLowers in [false, true] {
@@ -64,7 +64,7 @@ import Wire
         #expect(table.direct(to: member(1)) == LinkID(2))
     }
 
-    @Test("A dialled link over the cap ends, unless it is to bring something; then another does")
+    @Test("A dialled link over the limit is closed, or another if it is needed for a sync")
     func fewDialledLinksStay() {
         var table = LinkTable()
         var random = SplitMix64(seed: 1)
@@ -80,7 +80,7 @@ import Wire
         #expect(table.caughtUp(on: id, using: &random) == nil, "that is asked once")
     }
 
-    @Test("Each member is dialled at one address, and whoever is linked at none")
+    @Test("Each member is dialled at one address, and a linked member is not dialled")
     func membersAreDialledOnce() {
         var table = LinkTable()
         var random = SplitMix64(seed: 1)
@@ -98,7 +98,7 @@ import Wire
         #expect(dial(at: start) == [endpoint(2), endpoint(3)].filter { !dialled.contains($0) })
     }
 
-    @Test("Why nobody lets a newcomer in is still known while it tries again")
+    @Test("The reason for a newcomer's refusal is kept while it retries")
     func aRefusalOutlivesTheNextGreeting() {
         var table = LinkTable()
         let roster = Roster(
@@ -130,7 +130,7 @@ import Wire
         #expect(table.lastJoinRejection?.clockLead == lead)
     }
 
-    @Test("However many strangers come, a member finds room")
+    @Test("A member can connect however many strangers do")
     func strangersTakeNoMembersRoom() {
         let time = Time(monotonic: start, wall: .unknown)
         let store = founding.store(of: founding.identities[0], at: time)
@@ -141,7 +141,7 @@ import Wire
             store.dispatch(
                 Action(at: time, .linkUp(LinkID(id), other, endpoint(9), isDialled: false)))
         }
-        // The others of the founding are not in this roster.
+        // The other identities are not in this roster.
         for id in 1...UInt64(NewsroomLimits.links) { _ = linkUp(id, to: member(2)) }
         #expect(store.state.drops[.linkCap] == nil)
         let refused = linkUp(100, to: member(3))
@@ -151,7 +151,7 @@ import Wire
         #expect(store.state.drops[.linkCap] == 1)
     }
 
-    @Test("Of what mDNS says few addresses are kept, of one host fewer, and what failed makes room")
+    @Test("mDNS addresses are limited in total and per host, and failed ones are evicted")
     func hintsAreFew() {
         var book = AddressBook()
         func hint(_ host: Int, port: Int, of member: MemberID? = nil) -> Bool {
@@ -173,7 +173,7 @@ import Wire
         #expect(!hint(202, port: 1, of: member(1)) && hint(202, port: 1, of: member(2)))
     }
 
-    @Test("What mDNS says changes nothing of an address that is known")
+    @Test("An mDNS result does not change a known address")
     func aHintIsNoKnowledge() {
         var book = AddressBook()
         book.learn(endpoint(1), member: member(1), isKept: true, at: start)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Newsroom
 
-/// What a node keeps of its promises and of what is over.
+/// Which promises and ended claims a node keeps.
 @Suite struct LockTableTests {
     private let article: ArticleID
     private let members = (0..<2).map { number in
@@ -19,7 +19,7 @@ import Testing
             term: Term(clamping: number))
     }
 
-    @Test("Beyond the cap the oldest promise goes, but never the newest of a claimant")
+    @Test("Over the limit the oldest promise is deleted, but never a claimant's newest")
     func cappedPromises() {
         var table = LockTable()
         let count = UInt64(NewsroomLimits.promisedTerms)
@@ -31,7 +31,7 @@ import Testing
         #expect(!table.mayHavePromised(Term(clamping: count + 2), of: article))
     }
 
-    @Test("Promises are forgotten once all were ended, and one stamp is kept of them")
+    @Test("Promises are deleted once all their claims have ended, and one stamp is kept")
     func forgottenPromises() {
         var table = LockTable()
         for number in 1...2 { table.promise(claim(Int(number) - 1, UInt64(number))) }
@@ -42,7 +42,7 @@ import Testing
         #expect(table.promises.isEmpty && table.forgotten == LamportStamp(clamping: 2))
     }
 
-    @Test("A lock has vanished until its holder says something of it, be it a release")
+    @Test("A lock counts as vanished until its holder rewrites or releases it")
     func vanishedLock() {
         var table = LockTable()
         let (rules, start) = (LockPolicy.advisory.rules, Moment.distantPast)
@@ -60,7 +60,7 @@ import Testing
         set(0, claim(0, 2))
         #expect(table.vanished.isEmpty)
         set(0, nil)
-        // What others have to say of the article changes nothing, nor what a copy remembers.
+        // Other members' claims of the article change nothing, and neither does a copy's old claim.
         set(1, released(1, 3))
         set(0, released(0, 1))
         #expect(table.vanished[article]?.claim == claim(0, 2).id)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Newsroom
 
-@Suite("What crashes undid") struct PastRunsTests {
+@Suite("Claims and releases lost in a crash") struct PastRunsTests {
     private let member = MemberID(.zero)
 
     private func claim(_ article: String, at stamp: UInt64, isHeld: Bool = true) throws -> Claim {

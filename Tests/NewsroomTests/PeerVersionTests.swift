@@ -5,7 +5,7 @@ import Wire
 
 @testable import Newsroom
 
-/// What a node knows of the versions of others, and what it does with a later version's entries.
+/// What a node knows of its peers' versions, and how it handles a later version's entries.
 @Suite struct PeerVersionTests {
     private let founding = Founding.shared
     private let time = Time(

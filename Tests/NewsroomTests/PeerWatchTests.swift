@@ -3,12 +3,12 @@ import Testing
 
 @testable import Newsroom
 
-@Suite("When the members are walked through") struct PeerWatchTests {
+@Suite("When the peers are scanned") struct PeerWatchTests {
     private let member = MemberID(.zero)
 
     private func at(_ milliseconds: Int64) -> Moment { Moment(milliseconds: milliseconds) }
 
-    /// A watch of one member who is here, whose walks rest until 1,000 ms.
+    /// Returns a watch with one present member, whose scans are not due until 1,000 ms.
     private func resting() -> PeerWatch {
         var watch = PeerWatch()
         watch.update(member) { $0.status = .here }
@@ -16,7 +16,7 @@ import Testing
         return watch
     }
 
-    @Test("A walk that found nothing rests until its moment")
+    @Test("A scan that found nothing is not repeated before its deadline")
     func walksRest() {
         let watch = resting()
         for walk in PeerWatch.Scan.allCases {
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test("Each change that a walk heeds makes all walks due at once, a sign of life none")
+    @Test("A change that affects a scan makes all scans due, but a sign of life does not")
     func changesEndTheRest() {
         let changes: [(inout Peer) -> Void] = [
             { $0.status = .quiet }, { $0.goneSince = Moment(milliseconds: 1) },

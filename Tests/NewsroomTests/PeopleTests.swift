@@ -2,9 +2,9 @@ import Newsroom
 import Replication
 import Testing
 
-/// How members are called, and whom a word means.
+/// How members are displayed, and how a name is resolved to a member.
 @Suite struct PeopleTests {
-    /// The founder and three who came later, two of them with the founder's names.
+    /// Returns the founder and three later members, two of whom have the founder's names.
     private func people(
         _ later: [(String, String)] = [("e", "d"), ("e", "d"), ("f", "d")]
     ) throws -> (People, [String]) {

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// Promises and the disk under the policy `quorum`, as values.
+/// The durability of promises under `quorum`.
 @Suite struct QuorumDurabilityTests {
     private let store: Store<NewsroomReducer>
     private let article: ArticleID
@@ -30,7 +30,7 @@ import Wire
         store.settle(.started(boot), at: QuorumDurabilityTests.time(0))
     }
 
-    /// The disk's word on these effects.
+    /// Reports the outcome of the writes among these effects.
     @discardableResult
     private func told(
         _ effects: [Effect], isWritten: Bool = true, at milliseconds: Int64
@@ -52,7 +52,7 @@ import Wire
             term: Term(clamping: term))
     }
 
-    /// A member's first words: its presence, then a claim.
+    /// Returns a member's first entries: its presence, then a claim.
     private func words(_ claim: Claim, by index: Int, version: UInt64 = 2) -> Message {
         let signer = Signer(identity: founding.identities[index], newsroom: founding.newsroom)
         let presence = signer.sign(
@@ -90,7 +90,7 @@ import Wire
         let heard = hear(words(claim, by: 1), at: 10)
         #expect(heard.records == [.promise(article, claim.term, claim.id)])
         #expect(acks(heard).isEmpty)
-        // The same claim written again asks again, which the promise on its way does not answer.
+        // Rewriting the claim requests acks again, but the promise is not durable yet.
         #expect(acks(hear(words(claim, by: 1, version: 3), at: 20)).isEmpty)
         #expect(acks(try told(heard, at: 30)) == [claim.id])
         #expect(acks(hear(words(claim, by: 1, version: 4), at: 40)) == [claim.id])
@@ -109,7 +109,8 @@ import Wire
         #expect(acks(try told(again, at: 1_510)) == [claim.id])
     }
 
-    /// A certificate says the number once: with such an ack only its claimant would see a majority.
+    /// A certificate states the number of voters once, so with such an ack only the claimant would
+    /// see a majority.
     @Test func anAckThatMiscountsTheVotersIsPartOfNoCertificate() throws {
         let command = Command.claim(article, ClaimDetails(), offline: true)
         store.settle(.command(RequestID(1), command), at: Self.time(10))
@@ -256,7 +257,8 @@ import Wire
         }
     }
 
-    /// The own versions beyond the first batch that a peer gets who holds nothing.
+    /// Returns the versions of this member's entries, after the first batch, that a peer with no
+    /// entries receives.
     private func ownVersions(askedAt milliseconds: Int64) -> [Version] {
         (ownDelta(askedAt: milliseconds)?.entries ?? []).map(\.version).filter { $0 > Version(1) }
     }

@@ -115,7 +115,7 @@ private func contender(
         #expect(settle(last, try contender(2, term: end, at: 6)) == .keep, "not for ever")
     }
 
-    /// Of any two pending claims exactly one goes on, whatever they are.
+    /// Of any two pending claims, exactly one continues.
     @Test func twoPendingClaimsNeverBothWithdrawNorBothKeep() throws {
         for (one, other) in pairs(of: [1, 2, 3]) {
             for (early, late) in pairs(of: [4, 5]) {
@@ -240,8 +240,8 @@ private func contender(
         }
     }
 
-    /// Any member that acknowledged one claim refuses every other of its term and all below it,
-    /// whatever it knows: on this the one certificate a term rests.
+    /// A member that acknowledged a claim refuses every other claim of the same or a lower term.
+    /// This guarantees at most one certificate per term.
     @Test func whoPromisedAClaimAcknowledgesNoOtherOfItsTermNorAnyBelow() throws {
         for promisedTerm in 1...3 as ClosedRange<UInt64> {
             for otherTerm in 1...promisedTerm {

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Newsroom
 
-/// What one member may use of another's daemon, and that it takes nobody else's room.
+/// One member's use of a daemon's resources is limited, and does not reduce other members' quotas.
 @Suite struct QuotaTests {
     private let store: Store<NewsroomReducer>
     private let ada = Founding.shared.identities[0]
@@ -20,7 +20,7 @@ import Wire
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    /// A run of a member's daemon: its presence, then so many claims of articles of its own.
+    /// Returns the entries of a member's instance: its presence, then claims of distinct articles.
     private func run(
         _ number: UInt64, of other: Wire.Identity, claims count: Int
     ) throws -> [NewsroomEntry] {
@@ -28,7 +28,7 @@ import Wire
         let stamp = LamportStamp(clamping: number + 1)
         func entry(_ body: EntryBody, _ key: EntryKey, _ place: Int) -> NewsroomEntry {
             let version = UInt64(place)
-            // What comes to the store was verified before.
+            // The store receives only verified entries, so the signature does not matter.
             return NewsroomEntry(
                 member: other.member, instance: instance, version: Version(version),
                 lamport: stamp, key: key,
@@ -53,7 +53,7 @@ import Wire
             at: QuotaTests.time(milliseconds))
     }
 
-    /// How many claims of a member this node knows.
+    /// Returns how many of a member's claims this node knows.
     private func known(of other: Wire.Identity) -> Int {
         store.state.lockTable.contests.values.count { $0.contenders[other.member] != nil }
     }

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// Released claims count for nobody's cap.
+/// Released claims do not count towards any limit.
 @Suite struct ReleasesTests {
     private let store: Store<NewsroomReducer>
 
@@ -24,7 +24,7 @@ import Wire
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    /// Has something happen on a disk that takes all at once; gives what is answered.
+    /// Dispatches an event, completes its writes, and returns the reply.
     @discardableResult
     private func perform(_ event: Event, at milliseconds: Int64) -> [Reply] {
         store.settle(event, at: ReleasesTests.time(milliseconds)).compactMap { effect in
@@ -70,7 +70,7 @@ import Wire
         }
     }
 
-    /// The other member holds an article.
+    /// Makes the other member hold an article.
     private func hold(_ article: ArticleID, stamp: UInt64, at now: Int64) throws {
         let other = Founding.shared.identities[1]
         let signer = Signer(identity: other, newsroom: Founding.shared.newsroom)

@@ -8,7 +8,7 @@ extension FactBook {
         _ id: UInt8, _ target: UInt8, by author: UInt8, at stamp: UInt64 = 50,
         remains: [UInt8] = []
     ) {
-        // With a redemption goes whoever may have countersigned it.
+        // A listed redemption includes any admission that may have countersigned it.
         let listed = remains.flatMap { id in
             [FactID(FactBook.bytes(id))] + (1...7).map { FactBook.admission(of: id, by: $0) }
         }
@@ -32,8 +32,8 @@ extension FactBook {
                     boxes: [])))
     }
 
-    /// Joins `author` by an invite `id` of `inviter`, who admits it; the redemption's id is the
-    /// next.
+    /// Adds `author` with the invite `id` of `inviter`, who admits it. The redemption has the next
+    /// id.
     mutating func join(
         _ id: UInt8, _ author: UInt8, by inviter: UInt8, at stamp: UInt64 = 1, role: Role = .editor
     ) throws {
@@ -68,7 +68,7 @@ extension FactBook {
         #expect(book.members == book.keys(1, 2))
         #expect(book.roster.removed.keys.sorted() == book.keys(3))
         #expect(book.isOrderFree())
-        // Nor does a redemption of an earlier stamp help the removed.
+        // A redemption with an earlier stamp does not readmit the removed member either.
         try book.redeem(30, of: 10, by: 3, at: 0)
         #expect(book.members == book.keys(1, 2))
     }
@@ -104,7 +104,7 @@ extension FactBook {
         book.remove(20, 2, by: 1, at: 90, remains: [12, 13])
         let settled = book.roster
         #expect(settled.orderedIDs == book.keys(1, 3, 4))
-        // Forged later with stamps from before everything.
+        // These facts are forged later, with stamps that precede all others.
         book.remove(30, 1, by: 2, at: 0)
         book.remove(31, 4, by: 2, at: 0)
         book.grant(32, 3, by: 2, at: 0)
@@ -142,7 +142,7 @@ extension FactBook {
         book.grant(22, 7, by: 1)
         book.remove(23, 3, by: 7, at: 0)
         #expect(book.members == book.keys(1, 3))
-        // Another code still lets it in.
+        // Another invite still admits it.
         try book.join(30, 7, by: 1, at: 70)
         #expect(book.members == book.keys(1, 3, 7))
         #expect(book.roster.members[FactBook.key(7)]?.role == .admin)
@@ -186,7 +186,7 @@ extension FactBook {
             case 1: book.rotate(100 + index, 9, by: author)
             case 2: try book.join(110 + 2 * index, pick(8...20), by: author, at: 0)
             default:
-                // Whoever left may say so twice: that only shows another fact of it.
+                // A member may leave twice, which only changes the fact that is shown for it.
                 let target = pick(1...7)
                 if target != author { book.remove(100 + index, target, by: author, at: 0) }
             }
@@ -223,7 +223,7 @@ extension FactBook {
         let roster = book.roster
         #expect(roster.members[FactBook.key(2)]?.names == (try names("Grace Hopper")))
         #expect(roster.members[FactBook.key(1)]?.names == (try names("Ada L.")))
-        // A removed key has no say in how it is remembered.
+        // A removed key cannot change the names under which it is remembered.
         book.remove(30, 2, by: 1, at: 95, remains: [20])
         book.add(31, by: 2, at: 99, .rename(try names("Ada L.")))
         #expect(
@@ -247,11 +247,12 @@ extension FactBook {
         try book.join(12, 3, by: 2, role: .admin)
         try book.join(14, 4, by: 3)
         try book.join(16, 5, by: 3)
-        // The third was removed by the second, who is removed by the first.
+        // The second member removed the third, and the first removes the second.
         book.remove(20, 3, by: 2, remains: [14, 15])
         book.remove(21, 2, by: 1, remains: [12, 13, 20])
         #expect(book.members == book.keys(1, 4))
-        // Were the second's removal not listed, the third would still be in, and its guests.
+        // If the second member's removal were not listed, the third and its invitees would still be
+        // members.
         book.facts.removeLast()
         book.remove(22, 2, by: 1, remains: [12, 13])
         #expect(book.members == book.keys(1, 3, 4, 5))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Newsroom
 
-/// Facts by hand: the roster judges values, not signatures.
+/// Unsigned facts for tests. The roster evaluation does not check signatures.
 struct FactBook {
     var facts: [Fact] = []
     let newsroom = NewsroomID(of: FactID(FactBook.bytes(200)))
@@ -79,7 +79,7 @@ struct FactBook {
         return set
     }
 
-    /// Every order of up to six facts; of more, three hundred of them.
+    /// All orders of up to six facts, or 300 orders of more.
     var orders: [[Fact]] {
         guard facts.count <= 6 else {
             var random = SplitMix64(seed: 1)
@@ -98,7 +98,7 @@ struct FactBook {
         return orders
     }
 
-    /// Whether every order of these facts gives one state.
+    /// Returns whether every order of these facts gives the same state.
     func isOrderFree() -> Bool {
         let expected = roster(facts)
         return orders.allSatisfy { roster($0) == expected }
@@ -174,7 +174,7 @@ struct FactBook {
         book.invite(20, by: 3, at: 3)
         try book.redeem(21, of: 20, by: 5, at: 4)
         try book.redeem(22, of: 20, by: 6, at: 4)
-        // A stamp can be forged; a place among the admins cannot.
+        // A stamp can be forged, but an admin's seniority cannot.
         book.admit(21, by: 2, at: 90)
         book.admit(22, by: 1, at: 91)
         #expect(book.members == [1, 2, 3, 6].map(FactBook.key))

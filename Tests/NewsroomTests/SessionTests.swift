@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// Sessions and what they claimed, as values; time is what the actions say.
+/// Sessions and their claims. The actions supply the time.
 @Suite struct SessionTests {
     private let store: Store<NewsroomReducer>
     private let article: ArticleID
@@ -75,7 +75,7 @@ import Wire
 
     private var isHeld: Bool { store.state.lock(of: article) != nil }
 
-    /// Ticks as the shell does, so that no gap looks like a suspend.
+    /// Ticks as the daemon does, so that no gap looks like a suspend.
     private func pass(from start: Int64, until end: Int64) {
         for milliseconds in stride(from: start, through: end, by: 200) {
             dispatch(.tick, at: milliseconds)

@@ -4,7 +4,8 @@ import Replication
 import Testing
 import Wire
 
-/// One editor has an article open in several places of one machine: it is free once none has it.
+/// An article that is open in several sessions on one machine is released when the last one closes
+/// it.
 @Suite struct SharedArticleTests {
     private let store: Store<NewsroomReducer>
     private let article: ArticleID

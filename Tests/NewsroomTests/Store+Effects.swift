@@ -1,7 +1,7 @@
 import Redux
 
 extension Store {
-    /// Takes `action` in, and gives what is to be done about it, which a test compares.
+    /// Dispatches `action`, and returns its effects.
     @discardableResult
     func dispatch(_ action: R.Action) -> [R.Effect] {
         var all: [R.Effect] = []

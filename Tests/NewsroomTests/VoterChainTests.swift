@@ -109,7 +109,8 @@ import Testing
         #expect(assembly.voters(2) == keys(1...4))
     }
 
-    /// 2 knows what was decided. 1 does not yet, and begins again with 3, who has heard of nothing.
+    /// Voter 2 knows the decision. Voter 1 does not, and begins a new ballot with voter 3, which
+    /// has received nothing.
     @Test(arguments: [false, true])
     func whatMayBeDecidedIsProposedAgain(isForgetful: Bool) throws {
         var assembly = try Assembly(members: 4, voting: 3)
@@ -183,7 +184,7 @@ import Testing
         #expect(orders == 120)
     }
 
-    /// Who belongs here is not judged again for what is said of who votes.
+    /// Facts about voters do not cause the roster to be evaluated again.
     @Test func anInviteThatNamesAVotersWordAsARemovalRestsOnNothing() throws {
         var assembly = try Assembly(members: 2, voting: 2)
         assembly.begin(2)
@@ -208,8 +209,8 @@ import Testing
         }
     }
 
-    /// What a newsroom came to in which ballots duel, any part of the facts is heard at any time,
-    /// and members leave.
+    /// The result of a run in which ballots compete, arbitrary subsets of the facts arrive at any
+    /// time, and members leave.
     private struct Duel {
         var hasTwoSuccessors = false
         var changes = 0

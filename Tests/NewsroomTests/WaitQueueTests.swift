@@ -3,7 +3,7 @@ import Testing
 
 @testable import Newsroom
 
-/// Who is next, as far as wishes tell, and what is asked.
+/// The order of the wait line, and the tracking of asks.
 @Suite struct WaitQueueTests {
     private let start = Moment(milliseconds: 0)
     private let article: ArticleID
@@ -20,7 +20,7 @@ import Testing
             article: article, lamport: lamport, member: members[member], ask: asks ? ask : nil)
     }
 
-    @Test("The line is by stamp, then by member, of those who count")
+    @Test("The line contains the eligible members, sorted by stamp and then by member")
     func order() {
         var queue = WaitQueue()
         let wishes = [wish(2, at: 1), wish(0, at: 2), wish(1, at: 2)]
@@ -31,7 +31,7 @@ import Testing
         #expect(queue == WaitQueue())
     }
 
-    @Test("A vacant article is for whom it was left to, then for each in line, then for anybody")
+    @Test("A vacant article is reserved for its recipient, then each in line, then nobody")
     func turns() {
         let offer = Offer(to: members[1], wish: nil)
         let vacancy = Vacancy(claim: nil, offer: offer, since: start)
@@ -43,7 +43,7 @@ import Testing
         #expect(vacancy.heir(by: nil, then: line, at: start) == members[0])
     }
 
-    @Test("A question is told once, and is overdue after its time unless it was answered")
+    @Test("An ask is announced once, and is overdue after its timeout unless it was answered")
     func questions() {
         var queue = WaitQueue()
         let asking = wish(0, at: 1, asks: true)

@@ -2,10 +2,9 @@ import Newsroom
 import Redux
 import Replication
 
-/// A disk that takes all it is given at once.
+/// Simulates a disk on which every write succeeds immediately.
 extension Store where R == NewsroomReducer {
-    /// Takes an event in and has the disk take what is to be written; gives all that came of it, in
-    /// its order.
+    /// Dispatches an event and completes its writes. Returns all resulting effects in order.
     @discardableResult
     func settle(_ event: Event, at time: Time) -> [Effect] {
         var effects = dispatch(Action(at: time, event))
@@ -19,7 +18,7 @@ extension Store where R == NewsroomReducer {
         return effects
     }
 
-    /// A peer that holds the same entries completes a handshake, so the node is connected.
+    /// Completes a handshake with a peer that has the same entries, so that the node is connected.
     func connect(to peer: MemberID, at time: Time) {
         let (link, endpoint) = (LinkID(99), Endpoint(host: "10.0.0.99", port: 7_947))
         settle(.linkUp(link, peer, endpoint, isDialled: false), at: time)
@@ -32,14 +31,14 @@ extension Store where R == NewsroomReducer {
 }
 
 extension [Effect] {
-    /// What is to be written, in its order.
+    /// The records to write, in order.
     var records: [Record] {
         flatMap { effect -> [Record] in
             if case .write(_, let records) = effect { records } else { [] }
         }
     }
 
-    /// The disk's word that it has what is to be written, or that it has not.
+    /// Returns the event that reports the success or failure of these writes.
     func outcome(isWritten: Bool) -> Event? {
         let last = compactMap { effect -> UInt64? in
             if case .write(let write, _) = effect { write } else { nil }

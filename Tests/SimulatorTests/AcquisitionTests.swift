@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// One request that lasts until the article is had, or cannot be.
+/// A single request that lasts until the article is acquired or cannot be.
 @Suite struct AcquisitionTests {
     let article: ArticleID
 
@@ -12,7 +12,8 @@ import Testing
         article = try ArticleID("politics/budget")
     }
 
-    /// Does what the request says until there is nothing new; gives what it told, and how it ended.
+    /// Performs the request's steps until nothing changes. Returns its progress reports and its
+    /// result.
     private func go(_ request: inout Acquisition, _ node: Node) -> (told: [Reply], end: Reply?) {
         var told: [Reply] = []
         var reply: Reply?
@@ -122,7 +123,7 @@ import Testing
         cluster.settle()
     }
 
-    /// Its daemon has just started, and has heard of nobody's claims.
+    /// The daemon has just started, and knows no other member's claims.
     @Test(arguments: [LockPolicy.advisory, .quorum])
     func aProgramThatComesBackFirstKeepsItsPlace(policy: LockPolicy) throws {
         let cluster = newsroom(policy)
@@ -144,7 +145,7 @@ import Testing
         cluster.settle()
     }
 
-    /// So it does where the holder has left meanwhile, and nobody has the article.
+    /// The holder has left in the meantime, so the article is free.
     @Test func aProgramThatComesBackGetsWhatIsFreeByThen() throws {
         let cluster = newsroom(.advisory)
         cluster[0].claim(article)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// What the others see of what people do, and of what they saved.
+/// What colleagues see of an editor's activity and saves.
 @Suite struct ActivityTests {
     private let article: ArticleID
     private let cluster = Cluster(3)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// Newcomers and their invites, between machines that do not always hear each other.
+/// Newcomers and their invites, on a network that is sometimes partitioned.
 @Suite struct AdmissionTests {
     private let article: ArticleID
 
@@ -14,7 +14,7 @@ import Testing
         node.state.roster.members[newcomer.member]?.admission != nil
     }
 
-    /// Three who know each other, and two machines with one code, none of which is on.
+    /// Returns three members and two machines that share one invite code. All of them are off.
     private func rivals() -> Cluster {
         let cluster = Cluster(5, knowing: 3)
         cluster.run(.seconds(3))
@@ -53,7 +53,7 @@ import Testing
         cluster.start(3)
         cluster.run(.seconds(3))
         cluster[3].claim(article)
-        // The thief meets a member that was away.
+        // The thief connects to a member that was away.
         cluster.start(4)
         cluster.run(.seconds(8))
         #expect(cluster[2].state.roster.includes(cluster[4].member))

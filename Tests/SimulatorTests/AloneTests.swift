@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// Connected, alone or cut off: who may save on an ordinary day.
+/// Who may save while connected, alone or cut off.
 @Suite struct AloneTests {
     private let article: ArticleID
 

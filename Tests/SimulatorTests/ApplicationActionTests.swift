@@ -11,7 +11,7 @@ import Testing
         type = try Text("chat/said", limit: NewsroomLimits.actionTypeBytes)
     }
 
-    /// Numbered payloads, in an order that is easy to compare.
+    /// Returns a numbered payload, so that the order of delivery is easy to compare.
     private func payload(_ number: Int) -> [UInt8] {
         [UInt8(truncatingIfNeeded: number >> 8), UInt8(truncatingIfNeeded: number)]
     }
@@ -20,7 +20,7 @@ import Testing
         for number in numbers { cluster[index].emit(type, payload(number)) }
     }
 
-    /// The numbers that a node's subscribers were told by an author.
+    /// Returns the numbers of an author's actions that a node's subscribers received.
     private func told(_ cluster: Cluster, _ index: Int, by author: Int) -> [Int] {
         cluster[index].actions.filter { $0.id.member == cluster[author].member }.map {
             Int($0.payload[0]) << 8 | Int($0.payload[1])
@@ -206,7 +206,7 @@ import Testing
         cluster.crash(0)
         cluster.leap(.seconds(3_600))
         cluster.start(0)
-        // The age is counted from when an action was emitted, across the restart.
+        // An action's age counts from when it was emitted, across the restart.
         cluster.leap(NewsroomLimits.actionAge + .milliseconds(-5_400_000))
         cluster.run(.seconds(5))
         cluster.start(2)
@@ -223,7 +223,7 @@ import Testing
         let cluster = Cluster(3, knowing: 2)
         cluster.run(.seconds(2))
         let count = NewsroomLimits.actionWindow + 50
-        // A window at once, and then more: what comes in one breath may push out the oldest.
+        // Emit one full window and then more. A burst may evict the oldest actions.
         emit(0..<count / 2, cluster, by: 0)
         cluster.run(.seconds(3))
         emit(count / 2..<count, cluster, by: 0)

@@ -8,7 +8,7 @@ import Testing
     @Test func whomMulticastDoesNotReachIsTakenForGoneByNobody() throws {
         let cluster = Cluster(6)
         cluster.run(.seconds(3))
-        // Nobody hears node 2's datagrams, and nobody but node 3 has a way to it.
+        // Nobody receives node 2's datagrams, and only node 3 can connect to it.
         cluster.simulation.connectivity.heal()
         for other in 0..<6 where other != 2 {
             cluster.simulation.connectivity.cut(from: 2, to: other, streams: false)
@@ -78,7 +78,8 @@ import Testing
         cluster.run(.seconds(10))
         cluster.crash(3)
         cluster.run(.seconds(8))
-        // Node 0 starts anew, and so knows no run of node 3; somebody plays all that was recorded.
+        // Node 0 restarts, so it knows no instance of node 3. Then all recorded packets are
+        // replayed.
         cluster.crash(0)
         cluster.start(0)
         cluster.run(.seconds(2))

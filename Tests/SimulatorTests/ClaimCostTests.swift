@@ -3,9 +3,9 @@ import Testing
 
 @testable import Simulator
 
-/// What a claim costs, in counts that hold on any machine: whoever makes it dearer sees it here.
+/// The cost of a claim, in counts that do not depend on the machine, to catch regressions.
 @Suite struct ClaimCostTests {
-    /// Of a thousand members three are on: what each does is the same, and the run is short.
+    /// Only three of the thousand members run. Each does the same work, and the test stays short.
     @Test(arguments: [(2, 2), (8, 8), (64, 64), (1_000, 3)])
     func aClaimCostsEachOtherMemberTwoVerificationsHoweverManyThereAre(
         members: Int, running: Int
@@ -13,14 +13,14 @@ import Testing
         let cost = try ScaleRun(nodes: members, running: running).measureClaim()
         #expect(cost.signatures == 2, "the claim, and that it is established")
         #expect(cost.verifications == 2)
-        // The claimant writes its claim, and that it is established. Another member writes its
-        // promise, and its copy of the claim once or twice.
+        // The claimant writes its claim, and then that it is established. Every other member writes
+        // its promise, and its copy of the claim once or twice.
         #expect((2...3).contains(cost.transactions))
         #expect(cost.datagrams <= members + 1)
         #expect(cost.bytes <= members * 3_000, "\(cost)")
     }
 
-    /// Each of so few members has a link to the claimant; among more, some acks are relayed.
+    /// With so few members, each has a link to the claimant. With more, some acks are relayed.
     @Test(arguments: [3, 8])
     func underQuorumLinksCarryOnlyTheAcks(members: Int) throws {
         let cost = try ScaleRun(nodes: members, policy: .quorum).measureClaim()

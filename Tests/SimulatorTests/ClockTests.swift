@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// What a member can do to the newsroom's logical clock, and what nobody suffers from.
+/// A member that advances the newsroom's logical clock cannot harm the others.
 @Suite struct ClockTests {
     private let article: ArticleID
 
@@ -13,7 +13,7 @@ import Wire
         article = try ArticleID("front-page")
     }
 
-    /// Has a machine greet another one as its member, with a clock of its own choice.
+    /// Sends a hello with an arbitrary stamp from one member to another.
     private func greet(_ cluster: Cluster, _ victim: Int, as liar: Int, lamport: LamportStamp) {
         let state = cluster[victim].state
         let link = LinkID(10_000)
@@ -57,7 +57,7 @@ import Wire
         cluster.settle()
     }
 
-    /// A laptop comes back to a newsroom that was driven ahead meanwhile.
+    /// A laptop returns to a newsroom whose clock was driven ahead in the meantime.
     @Test func whatIsHonestlyAheadComesInMinutes() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
@@ -90,8 +90,8 @@ import Wire
         #expect(cluster[1].state.clockDrivers.isEmpty, "that was no push")
     }
 
-    /// A machine whose clock is beyond the others' reach holds nothing that they know of, and says
-    /// so.
+    /// Peers reject the claims of a machine whose clock is too far ahead, and that machine reports
+    /// it.
     @Test func whoeverIsFarAheadDoubtsItself() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))

@@ -4,8 +4,8 @@ import Testing
 
 @testable import Simulator
 
-/// Two machines run with one key, because a home or a whole disk was copied: nobody else is harmed,
-/// and everybody knows.
+/// Two machines run with one key, because a home or a disk was copied. No other member is harmed,
+/// and all are notified.
 @Suite struct CloneTests {
     let old: ArticleID
     let new: ArticleID
@@ -15,7 +15,8 @@ import Testing
         new = try ArticleID("sports/derby")
     }
 
-    /// Node 0 holds two articles, one of them since its disk was copied, and node 2 waits for both.
+    /// Returns a cluster in which node 0 holds two articles, and node 2 waits for both. One was
+    /// claimed after node 0's disk was copied.
     private func cluster(_ founded: TestNewsroom, seed: UInt64, multicast: Bool) -> (Cluster, Int) {
         let cluster = Cluster(3, founded: founded, seed: seed)
         cluster.run(.seconds(2))
@@ -63,7 +64,7 @@ import Testing
             }
         }
         #expect(cluster[0].losses.isEmpty)
-        // Before the two have met, a copy is to itself a machine whose old disk was put back.
+        // Until the two meet, the copy behaves like a machine whose old disk was restored.
         #expect(cluster[twin].losses.allSatisfy { $0.reason == .unwritten })
     }
 
@@ -78,7 +79,7 @@ import Testing
             #expect(!node.state.isCloned(cluster[0].member), "node \(node.index)")
         }
         guard isOriginalKept else {
-            // Its locks are the copy's now, but for what somebody else got meanwhile.
+            // The copy now has its locks, except those that another member claimed in the meantime.
             let other = try ArticleID("other")
             guard case .held = cluster[kept].claim(other) else {
                 Issue.record("the copy that is left cannot claim")

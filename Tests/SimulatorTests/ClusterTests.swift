@@ -104,13 +104,13 @@ import Testing
         #expect(holders.count == 1)
         #expect(cluster.nodes.map(\.losses.count).sorted() == [0, 1])
         #expect(cluster[0].digest == cluster[1].digest)
-        // The winner's token beats whatever the loser showed.
+        // The winner's token is higher than any token that the loser showed.
         let loser = cluster.nodes.first { !$0.losses.isEmpty }
         let token = cluster[0].lock(article)?.claim.id.lamport ?? .zero
         #expect((loser?.losses.first?.claim.lamport ?? .max) < token)
     }
 
-    /// Three nodes, of which the last has just crashed with the article.
+    /// Returns three nodes, of which the last has just crashed while holding the article.
     private func crashedHolder() -> Cluster {
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
@@ -228,7 +228,7 @@ import Testing
         cluster.run(.seconds(5))
         cluster[2].claim(article)
         cluster.run(.seconds(1))
-        // Only node 1 is heard first; what it brings must not look like an orphan.
+        // Only node 1 is heard at first. The lock that it relays must not look orphaned.
         cluster.partition([0, 1], [2])
         cluster.run(.milliseconds(4_500))
         #expect(cluster[0].lock(article)?.condition == .held)
@@ -273,7 +273,7 @@ import Testing
         cluster.run(.seconds(5))
         cluster[1].claim(article)
         cluster.run(.seconds(1))
-        // One begins its run with the new key, the others end theirs with it.
+        // One node starts its run with the new key, and the others end theirs with it.
         cluster.crash(2)
         cluster.start(2)
         cluster.run(.seconds(3))
@@ -281,7 +281,7 @@ import Testing
             #expect(node.state.keyring.newsroomKey?.generation == 2)
             #expect(node.lock(article)?.claim.member == cluster[1].member)
         }
-        // No daemon records a newcomer's first run: it signs with the invite's key, too.
+        // A newcomer's first run is not recorded, because it also signs with the invite's key.
         for node in cluster.nodes.prefix(3) { try node.expectReplay() }
     }
 
@@ -292,19 +292,20 @@ import Testing
         cluster[0].claim(article)
         cluster.setDiskDelay(.milliseconds(1_000))
         cluster.run(.milliseconds(10))
-        // The holder greets anew while the acker's promise is on its way to the disk.
+        // The holder reconnects while the acknowledging node's promise is being written.
         cluster.crash(0)
         cluster.start(0)
         cluster.run(.milliseconds(500))
         #expect(cluster[0].state.linkTable.links.values.contains { $0.isGreeted })
-        // A second each: the ceiling, the claim with its certificate, and what lies between.
+        // Each write takes a second: the ceiling, the claim with its certificate, and those in
+        // between.
         cluster.run(.seconds(10))
         #expect(cluster[0].lock(article)?.isEstablished == true)
     }
 
     @Test func whatWaitsForTheClocksCeilingIsNotOvertaken() throws {
         let cluster = Cluster(1, isStarted: false)
-        // The first ceiling is still on its way to a slow disk.
+        // The first ceiling is still being written to a slow disk.
         cluster.setDiskDelay(.milliseconds(600))
         cluster.start(0)
         cluster.run(.milliseconds(300))

@@ -4,7 +4,7 @@ import Simulator
 import TestSupport
 import Testing
 
-/// One seed is one run, in any process: Swift's own hashing is seeded differently in each.
+/// A seed gives the same run in any process, although Swift seeds its hashing differently in each.
 @Suite struct DeterminismTests {
     private func options(_ seed: UInt64, _ policy: LockPolicy = .advisory) -> Options {
         var options = Options(seed: seed, policy: policy, faults: .all)
@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    /// What the `simulate` that is built beside the tests prints.
+    /// Returns the output of the `simulate` that is built beside the tests.
     private func output(of arguments: [String]) throws -> String {
         let tests = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         let simulate = URL(fileURLWithPath: tests).deletingLastPathComponent()

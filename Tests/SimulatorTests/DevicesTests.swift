@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// One editor at two machines, and others who would like to be taken for it.
+/// One editor with two machines, and other members who try to pass as her devices.
 @Suite struct DevicesTests {
     private let article: ArticleID
     private let cluster = Cluster(3)

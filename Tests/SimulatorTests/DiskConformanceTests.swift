@@ -7,10 +7,9 @@ import Wire
 @testable import Simulator
 @testable import Storage
 
-/// The simulated disk against the real database: whatever is written, both give a daemon the same
-/// start.
+/// After any writes, the simulated disk and the real database give a daemon the same boot state.
 @Suite struct DiskConformanceTests {
-    /// A home in a directory of its own, beside the disk of the same machine.
+    /// A real home in its own directory, and the simulated disk of the same machine.
     private final class Pair {
         let directory: URL
         let repository: Repository
@@ -31,7 +30,7 @@ import Wire
             disk = Disk(facts: facts, newsroomKey: key)
         }
 
-        /// Writes to both; gives whether both agree that it can be written.
+        /// Writes to both. Returns whether they agree on the write's success.
         func write(_ records: [Record]) -> Bool {
             let isWritten = disk.apply(records)
             do throws(StorageError) {
@@ -43,7 +42,7 @@ import Wire
             }
         }
 
-        /// What both start a daemon from.
+        /// Returns the boot state of each.
         func boots() throws -> (disk: Boot, database: Boot) {
             let member = draw.founded.identities[0].member
             let newsroom = draw.founded.newsroom

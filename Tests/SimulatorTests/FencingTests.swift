@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// What a node says of tokens, and that a holder doubts itself before anyone else may take over.
+/// Token checks. A holder's lock becomes unverified before anyone else may claim it.
 @Suite struct FencingTests {
     let article: ArticleID
 
@@ -29,7 +29,7 @@ import Testing
         try #require(node.lock(article)?.claim.id)
     }
 
-    /// A claim of the same member that nobody has heard of.
+    /// Returns the id of a later, unknown claim by the same member.
     private func later(than claim: StampID) -> StampID {
         StampID(lamport: claim.lamport.advanced(by: 1_000), member: claim.member)
     }
@@ -74,7 +74,7 @@ import Testing
         let cluster = Cluster(4)
         cluster.run(.seconds(2))
         cluster.partition([0, 1], [2, 3])
-        // Side by side the clocks go on alike.
+        // The clocks of both sides advance at the same rate.
         cluster[0].claim(article)
         cluster[2].claim(article)
         cluster.run(.seconds(1))
@@ -270,7 +270,7 @@ import Testing
         cluster.run(.milliseconds(2_000 + Int64(seed) * 137))
         cluster[0].claim(article)
         cluster.run(.seconds(1))
-        // Under `quorum` a colleague in the minority does not make it sure of itself.
+        // Under `quorum`, contact with a colleague in the minority does not verify the lock.
         let side = policy == .quorum ? [0, 1] : [0]
         cluster.partition([side, [0, 1, 2, 3, 4].filter { !side.contains($0) }])
         var unverifiedAt: Int64?

@@ -5,7 +5,8 @@ import Wire
 
 @testable import Simulator
 
-/// A member signs two writes of one version: a liar, or a machine whose memory was copied.
+/// A member signs two entries with the same version, because it is dishonest or its memory was
+/// copied.
 @Suite struct ForkTests {
     private let article: ArticleID
     private let other: ArticleID
@@ -15,7 +16,7 @@ import Wire
         other = try ArticleID("derby")
     }
 
-    /// Whoever signs twice with one nonce gives its key away, and may not care.
+    /// Signing twice with one nonce reveals the key, but an attacker may not care.
     @Test func signaturesThatBeginAlikeAreToldApart() {
         let marks = [1, 2].map { (last: UInt8) -> UInt64 in
             let signature = [UInt8](repeating: 7, count: 32) + [UInt8](repeating: last, count: 32)
@@ -25,7 +26,7 @@ import Wire
         #expect(marks[0] != marks[1])
     }
 
-    /// The next write of a member, which claims an article.
+    /// Returns a member's next entry, which claims an article.
     private func claim(_ article: ArticleID, by liar: Node) -> NewsroomEntry {
         let state = liar.state
         let stamp = state.clock.now.advanced()
@@ -40,7 +41,7 @@ import Wire
             lamport: stamp, census: census)
     }
 
-    /// - Parameter isApart: whether the two halves hear each other only later.
+    /// - Parameter isApart: whether the two halves are partitioned at first.
     @Test(arguments: [true, false])
     func whoeverSaysTwoThingsAsOneIsNamedAndAllHoldTheSame(isApart: Bool) {
         let cluster = Cluster(5)

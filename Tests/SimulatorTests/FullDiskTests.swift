@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// Disks that are full, and machines that crash on them.
+/// Full disks, and machines that crash while their disk is full.
 @Suite struct FullDiskTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
@@ -125,7 +125,8 @@ import Wire
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[1].member })
     }
 
-    /// What it says needs stamps that only the disk can allow, once others went on above them.
+    /// Once peers advance the clock past its ceiling, a node needs a disk write before it can send
+    /// anything.
     @Test func whoCanSayNothingMoreVouchesForNothing() {
         cluster[0].claim(article)
         cluster.run(.seconds(1))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// I11: no bytes crash a node, whichever way they come.
+/// No bytes crash a node, on any transport (invariant I11).
 @Suite struct GarbageTests {
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
     func garbageChangesNothingAndTrapsNothing(seed: UInt64) throws {

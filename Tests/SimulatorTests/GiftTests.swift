@@ -5,7 +5,8 @@ import Wire
 
 @testable import Simulator
 
-/// Articles that one member leaves to another unasked: some are a help, thousands an attack.
+/// Articles that one member gives to another unasked. A few are useful, but thousands are an
+/// attack.
 @Suite struct GiftTests {
     private let articles: [ArticleID]
 
@@ -31,7 +32,7 @@ import Wire
         #expect(refused == articles.count - NewsroomLimits.openGifts)
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
         #expect(held(by: cluster[0]) == refused, "the giver keeps what nobody takes")
-        // Whatever the other has finished makes room.
+        // Every article that the recipient releases frees part of the quota.
         for article in articles { cluster[1].release(article) }
         cluster.run(.seconds(1))
         cluster[0].give(articles[39], to: cluster[1])
@@ -40,7 +41,8 @@ import Wire
         cluster.settle()
     }
 
-    /// Has a member's key leave these articles to another member, which no honest daemon would.
+    /// Signs gifts of these articles with a member's key, ignoring the limit that an honest daemon
+    /// applies.
     private func shower(
         _ cluster: Cluster, _ heir: Int, by giver: Node, _ articles: ArraySlice<ArticleID>,
         from clock: LamportStamp
@@ -64,7 +66,7 @@ import Wire
         cluster.run(.seconds(40))
     }
 
-    /// Three members, of whom the last has stopped: its key gives.
+    /// Returns three members. The last has stopped, and its key signs the gifts.
     private func clusterWithGiver() -> Cluster {
         let cluster = Cluster(3)
         cluster.run(.seconds(17))
@@ -116,7 +118,7 @@ import Wire
         #expect(held(by: cluster[1]) == 21)
     }
 
-    /// A dishonest daemon asks nobody how much it may give.
+    /// A dishonest daemon ignores the giver's limit.
     @Test func whoeverGivesMoreThanThatFillsNobodysHands() throws {
         let cluster = clusterWithGiver()
         let giver = cluster[2]

@@ -7,7 +7,8 @@ import Wire
 @testable import Simulator
 @testable import Storage
 
-/// Journals that members compare: in seeded runs, and the simulated ones against the real one.
+/// The comparison of journals in seeded runs, and the simulated journal's conformance to the real
+/// one.
 @Suite struct HistoryTests {
     private let founded = TestNewsroom.advisory
 
@@ -19,7 +20,7 @@ import Wire
         #expect(outcome.violation == nil, "seed \(seed), \(policy)")
     }
 
-    /// Three members that have journaled a claim and a release.
+    /// Returns three members that have journaled a claim and a release.
     private func quietNewsroom() throws -> Simulation {
         var options = Options(seed: 1, faults: .none)
         options.hasHistory = true
@@ -80,7 +81,7 @@ import Wire
 
     // MARK: Conformance
 
-    /// Changes that meet each other: few claims, of two members, written again and again.
+    /// Returns overlapping changes: a few claims of two members, written repeatedly.
     private func changes(_ random: inout SplitMix64) throws -> [JournalEntry] {
         try (0..<60).map { _ in
             let author = founded.identities[Int.random(in: 0...1, using: &random)]

@@ -17,11 +17,12 @@ import Testing
         let traffic = cluster.takeTraffic()
         let beacons = traffic.messages["beacons"] ?? 0
         if isMulticastOn {
-            // One a second from each by multicast, and none over any link.
+            // Each node multicasts one beacon a second, and sends none over links.
             #expect(Array(traffic.messages.keys) == ["beacons"])
             #expect((8 * 54...8 * 67).contains(beacons))
         } else {
-            // One a second from each to nobody; each comes to each of the others over one link.
+            // Each node multicasts one beacon a second in vain. Every peer receives it over one
+            // link.
             #expect(Set(traffic.messages.keys) == ["beacons", "beaconRequest"])
             #expect(beacons < 8 * 67 * 9)
         }
@@ -35,7 +36,7 @@ import Testing
     @Test func aClaimIsEstablishedThoughOthersJoinMeanwhileAndThenAllIsQuiet() throws {
         let cluster = Cluster(6, knowing: 3)
         cluster.run(.seconds(2))
-        // Held up between the claim and its third ack, so that it stays open while others join.
+        // Delay the claim's third ack, so that the claim stays open while others join.
         cluster.partition([0, 3], [1], [2], [4], [5])
         let article = try ArticleID("a")
         cluster[0].claim(article)

@@ -4,12 +4,12 @@ import Testing
 
 @testable import Simulator
 
-/// A newsroom whose beacons are stretched; most of its machines are off.
+/// A newsroom that is large enough for a longer beacon period. Most of its machines are off.
 @Suite struct LargeNewsroomTests {
     private static let founded = TestNewsroom(
         members: NewsroomLimits.unscaledMembers + 2, policy: .advisory)
 
-    /// Five machines that are on and see each other, the first of which holds `article`.
+    /// Returns five running machines that hear each other. The first holds `article`.
     private func working(on article: ArticleID) -> Cluster {
         let cluster = Cluster(
             NewsroomLimits.unscaledMembers + 2, founded: LargeNewsroomTests.founded,

@@ -4,7 +4,8 @@ import Testing
 
 @testable import Simulator
 
-/// Whoever is the last in the office works on, and whoever has left it knows that it cannot tell.
+/// The last editor in the office can keep working, and a machine that has left the office is cut
+/// off.
 @Suite struct LastInTheOfficeTests {
     private let article: ArticleID
 
@@ -17,7 +18,8 @@ import Testing
         case stopped, crashed
     }
 
-    /// Three machines; the first holds the article, then it and the second are off for the night.
+    /// Returns three machines. The first holds the article, then it and the second are off for the
+    /// night.
     private func evening(
         _ leaving: Leaving, founded: TestNewsroom = .advisory
     ) -> Cluster {

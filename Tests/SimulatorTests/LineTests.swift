@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// Waiting in line and handing over, through whatever a network does.
+/// Waiting in line and handing over, under network faults.
 @Suite struct LineTests {
     let article: ArticleID
 
@@ -13,7 +13,8 @@ import Wire
         article = try ArticleID("politics/budget")
     }
 
-    /// Node 0 holds the article; the others of `waiting` wait for it, in that order.
+    /// Returns a cluster in which node 0 holds the article, and the nodes in `waiting` wait in that
+    /// order.
     private func cluster(
         _ count: Int = 4, _ policy: LockPolicy = .advisory, waiting: [Int]
     ) -> Cluster {
@@ -30,7 +31,7 @@ import Wire
 
     private func holder(_ node: Node) -> MemberID? { node.lock(article)?.claim.member }
 
-    /// The members who were announced to have the article, one after the other.
+    /// Returns the holders that the node announced, in order.
     private func holders(_ node: Node) -> [MemberID] {
         node.announcements.compactMap {
             switch $0 {
@@ -107,7 +108,7 @@ import Wire
         let cluster = cluster(4, waiting: [1, 2])
         cluster.partition([1], [0, 2, 3])
         cluster.run(.milliseconds(100))
-        // Node 1 seems to be here; it cannot hear of the release.
+        // Node 1 still appears to be present, but cannot receive the release.
         cluster[0].release(article)
         cluster.run(.seconds(10))
         #expect(holder(cluster[0]) == nil)

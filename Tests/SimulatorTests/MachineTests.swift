@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// What becomes of a newsroom whose machines are stopped, sleep or lose their power.
+/// Machines that are stopped, suspended or lose power.
 @Suite struct MachineTests {
     private let article: ArticleID
     private let cluster = Cluster(3)
@@ -67,7 +67,7 @@ import Wire
         #expect(cluster[2].losses.isEmpty)
     }
 
-    /// The tick that misses it, and when that is, must not lengthen the grace.
+    /// The timing of the tick that detects the silence must not lengthen the grace period.
     @Test func theGraceCountsFromTheLastSignOfLife() throws {
         cluster.cutPower(2)
         cluster.run(.seconds(6))
@@ -83,7 +83,8 @@ import Wire
         cluster.settle()
     }
 
-    /// A run greets and goes before its first beacon; its machine goes on with an older disk.
+    /// An instance sends a hello and ends before its first beacon. Its machine restarts with an
+    /// older disk.
     @Test func aRunThatOnlyALinkOnceSpokeOfIsForgottenOnceItIsGone() {
         let link = LinkID(99)
         let member = cluster[2].member

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// Members who leave, and who are called otherwise.
+/// Members who leave or are renamed.
 @Suite struct MembershipTests {
     private let article: ArticleID
 
@@ -27,7 +27,7 @@ import Testing
         }
         #expect(cluster[2].state.isOutsider && cluster[2].claim(article) == .forbidden)
         #expect(cluster[2].losses.map(\.reason) == [.removed])
-        // It knows that it left: only the article is news.
+        // It knows that it left, so the only notice is about the article.
         #expect(cluster[2].state.unseen.count == 1)
     }
 

@@ -4,13 +4,13 @@ import Testing
 @testable import Newsroom
 @testable import Simulator
 
-/// The oracle, which is written from the design and not from the production code, against the
-/// production rules: every set of up to three claims over small domains.
+/// Compares the production rules with an oracle that is written independently from the design, for
+/// every set of up to three claims over small domains.
 @Suite struct OracleTests {
-    /// What a claim brings along to be believed.
+    /// The evidence that a claim is established.
     private enum Seal: CaseIterable {
         case none
-        /// Its claimant's word (policy `advisory`).
+        /// The claimant's own statement (policy `advisory`).
         case word
         /// The acks of a majority.
         case certified
@@ -18,11 +18,11 @@ import Testing
         case past
         /// Too few acks.
         case tooFew
-        /// The acks of a majority, not the claimant's among them.
+        /// The acks of a majority that does not include the claimant.
         case withoutOwner
     }
 
-    /// A claim as the oracle and as the production code look at it.
+    /// A claim in the oracle's representation and in the production code's.
     private struct Case {
         let claim: Claim
         let contender: Contender
@@ -68,7 +68,7 @@ import Testing
         #expect(decided > sets / 3)
     }
 
-    /// All claims of a member over two terms and two stamps.
+    /// Returns all claims of a member over two terms and two stamps.
     private func claims(of member: MemberID, under policy: LockPolicy) -> [Case] {
         var all: [Case] = []
         for term in 3...4 as ClosedRange<UInt64> {

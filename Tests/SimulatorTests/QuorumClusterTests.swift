@@ -154,7 +154,7 @@ import Testing
         cluster.crash(0)
         cluster.heal()
         cluster.run(.seconds(4))
-        // Member 1 promised it, and it may have been certified unseen.
+        // Member 1 promised it, and it may have been certified without this node's knowledge.
         guard case .refused(_, .pendingOther)? = cluster[2].claim(article) else {
             Issue.record("not refused")
             return
@@ -202,8 +202,8 @@ import Testing
         #expect(cluster[0].losses.isEmpty)
     }
 
-    /// What another's claim once was promised for ends without a word about the article: with a
-    /// run that does not know of it, shown by entries and beacons alone.
+    /// A promised claim ends without an entry about its article: its member starts an instance that
+    /// does not know of it, which only other entries and beacons show.
     @Test func aClaimantPromisesItsOwnClaimOnceWhatStoodInItsWayIsForgotten() throws {
         let cluster = try newsroom(5)
         cluster.partition([0, 1], [2, 3, 4])
@@ -261,8 +261,8 @@ import Testing
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
     }
 
-    /// Three members have a majority of two; admit two more where the others cannot hear it, and
-    /// the three on that side would be a majority of five. See `VoterChain`.
+    /// Three members have a majority of two. If one admits two more during a partition, the three
+    /// on that side would be a majority of five. See `VoterChain`.
     @Test func aMinorityThatAdmitsTwoUnheardFormsNoSecondMajority() throws {
         let cluster = Cluster(5, founded: .quorum, knowing: 3)
         cluster.run(.seconds(2))

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// Admins at odds on a bad day; then the faults stop, and whoever is left must agree.
+/// Admins remove each other under faults. Once the faults stop, the remaining members must agree.
 private struct RandomRemovals {
     let cluster: Cluster
     private let article: ArticleID

@@ -2,7 +2,8 @@ import Newsroom
 import Simulator
 import Testing
 
-/// Seeded runs: editors at work on a bad day, then the faults stop, and all must be well.
+/// Seeded runs in which editors work under faults. Once the faults stop, the newsroom must
+/// converge.
 @Suite struct RandomRunTests {
     @Test(arguments: Seeds.of(1...4), [LockPolicy.advisory, .quorum])
     func aNewsroomSurvivesABadDay(seed: UInt64, policy: LockPolicy) {

@@ -4,8 +4,8 @@ import Wire
 
 @testable import Simulator
 
-/// Draws transactions of all kinds of records, over few articles, terms and times, so that they
-/// meet each other.
+/// Generates random transactions with all kinds of records. It uses few articles, terms and times,
+/// so that the records overlap.
 final class RecordDraw {
     let founded = TestNewsroom.quorum
     private var random: SplitMix64
@@ -31,7 +31,7 @@ final class RecordDraw {
         case 2: .fact(facts[number(facts.count)])
         case 3, 4: .ownClaim(claim(by: 0), written: time())
         case 5: .forgetOwnClaim(article())
-        // Most terms are of one claim, or most transactions would break a promise.
+        // Most terms have a single claim. Otherwise most transactions would break a promise.
         case 6...10: promise(isFaithful: number(60) > 0)
         case 11, 12: .notice(notice(stamp: UInt64(1 + number(30)), at: day()))
         case 13, 14: .noticeSeen(id(stamp: UInt64(1 + number(30))))
@@ -55,7 +55,7 @@ final class RecordDraw {
                 : .away(number(3) == 0 ? nil : Away(note: article().text, since: time()))
         case 35...: .memory(memoryRecord())
         case 30: .forgetPromises(article())
-        // Without the first one no database opens.
+        // A database does not open without the first fact.
         case 31: .forgetFact(facts[1 + number(facts.count - 1)].id)
         default: .ownDevices(Set((0..<number(4)).map { _ in member() }).sorted())
         }
@@ -204,7 +204,7 @@ final class RecordDraw {
     private func member() -> MemberID { founded.identities[number(5)].member }
     private func stamp() -> LamportStamp { LamportStamp(clamping: UInt64(1 + number(60))) }
 
-    /// A time by which older notices may be forgotten.
+    /// Returns a time that may cause older notices to be deleted.
     private func time() -> WallTime { WallTime(millisecondsSinceEpoch: day()) }
     private func day() -> Int64 { Int64(number(100)) * 86_400_000 }
 

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// The recovery key names an admin of longer standing than all others, the founder included.
+/// The recovery key appoints an admin who is senior to all others, including the founder.
 @Suite struct RecoveryTests {
     private func recover(_ node: Node) throws {
         let founded = TestNewsroom.advisory
@@ -31,7 +31,7 @@ import Wire
         #expect(cluster[0].state.isOutsider)
     }
 
-    /// Whoever has the founder's machine and whoever has the recovery code remove each other.
+    /// The founder's machine and the owner of the recovery code remove each other.
     @Test func ofTwoAdminsWhoRemoveEachOtherOneIsLeftAndAllAgree() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))

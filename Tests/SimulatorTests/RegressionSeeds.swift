@@ -1,18 +1,18 @@
 import Newsroom
 import Simulator
 
-/// A run that once went wrong, and must not again.
+/// A run that once found a bug.
 struct RegressionSeed: Sendable, CustomStringConvertible {
-    /// What was wrong.
+    /// A description of the bug.
     let name: String
-    /// The run.
+    /// The options of the run.
     let options: Options
 
-    /// What was wrong, with the seed.
+    /// The seed and the bug.
     var description: String { "seed \(options.seed): \(name)" }
 
-    /// All of them. A change of what is drawn in a run makes old seeds other runs: they then guard
-    /// less, and are kept all the same.
+    /// All regression seeds. A change to the random draws turns old seeds into different runs. They
+    /// then protect less, but are still kept.
     static let all = [
         runs(
             .advisory, .all,

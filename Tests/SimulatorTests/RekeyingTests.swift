@@ -4,8 +4,8 @@ import Testing
 
 @testable import Simulator
 
-/// A machine was stolen, or its home copied: its editor goes on under a fresh key, and nobody who
-/// has the old one keeps its place.
+/// A machine was stolen, or its home was copied. Its editor continues with a new key, and the old
+/// key loses its membership.
 @Suite struct RekeyingTests {
     private let mine: ArticleID
     private let taken: ArticleID
@@ -15,7 +15,8 @@ import Testing
         taken = try ArticleID("derby")
     }
 
-    /// Has an admin end a member's key; gives the place of the machine that joins with the code.
+    /// Makes an admin revoke a member's key. Returns the index of the machine that joins with the
+    /// code.
     private func rekey(_ cluster: Cluster, _ index: Int, by admin: Int = 0) throws -> Int {
         var random = SplitMix64(seed: 5)
         let host = cluster.simulation.rekey(
@@ -27,7 +28,7 @@ import Testing
     func anEditorGoesOnWithWhatNobodyHasClaimedSince(_ founded: TestNewsroom) throws {
         let cluster = Cluster(5, founded: founded)
         cluster.run(.seconds(3))
-        // The second and the third are one editor's.
+        // The second and third machines belong to one editor.
         cluster[1].ask(.vouch(cluster[2].member, isOwn: true))
         cluster[2].ask(.vouch(cluster[1].member, isOwn: true))
         cluster[2].claim(mine)
@@ -50,7 +51,7 @@ import Testing
             #expect(node.lock(taken)?.claim.member == cluster[3].member, "node \(node.index)")
             #expect(node.state.isSameEditor(cluster[1].member, cluster[next].member))
         }
-        // What it gave up it does not claim again at its next start.
+        // It does not claim a released article again at its next start.
         cluster[next].release(mine)
         cluster.run(.seconds(1))
         cluster.crash(next)

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Simulator
 
-/// What a relay says of another member's writes, and that member did not sign.
+/// A relay's unsigned statements about another member's entries.
 @Suite struct RelayTests {
-    /// The third node tells the second one of a run of the first that there never was.
+    /// The third node sends the second a header for an instance of the first that never existed.
     @Test func aHeaderOfARunThatNeverWasHidesNoLaterRun() throws {
         let cluster = Cluster(3)
         let (before, front) = (try ArticleID("before"), try ArticleID("front-page"))
@@ -36,8 +36,8 @@ import Testing
         cluster.settle()
     }
 
-    /// The first node holds an article; the second one begins anew, and syncs with the third alone,
-    /// which leaves that out.
+    /// The first node holds an article. The second restarts and syncs only with the third, which
+    /// omits the claim.
     @Test func whatARelayLeavesOutIsAskedOfOthers() throws {
         let cluster = Cluster(3)
         let (front, sport) = (try ArticleID("front-page"), try ArticleID("sport"))
@@ -59,7 +59,7 @@ import Testing
         cluster.settle()
     }
 
-    /// The third node's digests show again and again that it takes in nothing of the first one's.
+    /// The third node's digests repeatedly show that it merges none of the first node's entries.
     @Test func whoeverStandsStillIsNamedUntilItGetsOn() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))

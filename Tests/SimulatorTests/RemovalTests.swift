@@ -117,7 +117,7 @@ import Wire
             if case .newsroomKey = $0.body { true } else { false }
         }
         #expect(rotations.count == 1)
-        // What is sealed under the new key says nothing to whoever has the old one.
+        // A packet that is encrypted with the new key cannot be read with the old one.
         let sender = cluster[1]
         let sealer = Sealer(
             newsroom: sender.newsroom, member: sender.member, instance: sender.state.instance,
@@ -142,7 +142,7 @@ import Wire
         cluster.run(.seconds(1))
         #expect(cluster[0].ask(.remove(cluster[3].member)) == .adopted)
         cluster.run(.seconds(3))
-        // It has not heard of it yet.
+        // It has not learned of its removal yet.
         cluster[3].claim(article, offline: true)
         #expect(cluster[3].lock(article) != nil)
         let before = cluster[1].state.facts
@@ -264,7 +264,7 @@ import Wire
         cluster.crash(1)
         cluster.start(1)
         #expect(cluster[1].state.keyring.newsroomKey == cluster[0].state.keyring.newsroomKey)
-        // The removed one starts again without what it held.
+        // The removed member restarts without its locks.
         cluster.crash(3)
         cluster.start(3)
         #expect(cluster[3].state.isOutsider && cluster[3].state.locks.isEmpty)
@@ -286,7 +286,7 @@ import Wire
         cluster.run(.seconds(4))
         let rest = [0, 1, 3].map { cluster[$0] }
         #expect(keys(rest).count == 1 && cluster[0].state.keyring.newsroomKey?.generation == 2)
-        // A removed admin's own removals and guests stay.
+        // A removed admin's removals stay in effect, and the members that it invited remain.
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
         cluster.run(.seconds(4))
         #expect(cluster[3].state.roster.orderedIDs.count == 2)
@@ -327,7 +327,8 @@ import Wire
         }
     }
 
-    /// Four who know each other, the second an admin, whose code the fifth has redeemed alone.
+    /// Returns four members, of which the second is an admin. A fifth has redeemed that admin's
+    /// code but is not admitted yet.
     private func withGuest() throws -> (Cluster, MemberID) {
         let founded = TestNewsroom.withAdmins
         let cluster = Cluster(5, founded: founded, knowing: 4)

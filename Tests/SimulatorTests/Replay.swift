@@ -8,8 +8,8 @@ import Wire
 @testable import Simulator
 
 extension Node {
-    /// Expects that the record of this run, read back from JSON, gives the node's very state
-    /// without any private key.
+    /// Expects that replaying this run's recording from JSON reproduces the node's state without
+    /// any private key.
     func expectReplay(sourceLocation: SourceLocation = #_sourceLocation) throws {
         let text = try recorded.map { try JSONEncoder().encode($0) }
         let run = try RecordedRun(text, in: ClusterLog.format) {
@@ -28,7 +28,7 @@ extension Node {
             try key.replay(step.given) { _ = reducer.reduce(&replayed, step.action) }
         }
         #expect(replayed.digest(hash: signer.hash) == digest, sourceLocation: sourceLocation)
-        // The secret of the newsroom's key is in no record.
+        // The newsroom key's secret is never recorded.
         let others = Inspection.changes(from: state, to: replayed).filter {
             !$0.path.contains(".secret")
         }

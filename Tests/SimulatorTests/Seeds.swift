@@ -1,6 +1,7 @@
 import Foundation
 
-/// The seeds of random runs: few by default; `BYLINE_SEEDS=FIRST-LAST` names others.
+/// The seeds of random runs. There are few by default, and `BYLINE_SEEDS=FIRST-LAST` selects
+/// others.
 enum Seeds {
     static func of(_ few: ClosedRange<UInt64>) -> [UInt64] { named ?? Array(few) }
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// A laptop that slept, for a minute or for a month, and what it finds when it is back.
+/// A laptop that resumes after sleeping for a minute or a month.
 @Suite struct SuspendTests {
     private let article: ArticleID
     private let cluster: Cluster
@@ -17,7 +17,7 @@ import Testing
         cluster.run(.seconds(1))
     }
 
-    /// Closes the lid until the others call the lock an orphan, and opens it that much later.
+    /// Suspends the laptop until its lock is orphaned, and resumes it `span` later.
     private func closeTheLid(for span: Span, whileAsleep happens: () -> Void = {}) {
         cluster.suspend(2)
         cluster.run(.seconds(25))

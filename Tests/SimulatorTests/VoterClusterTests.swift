@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// Who votes under the policy `quorum`, while members come and go.
+/// Who votes under `quorum` while members join and leave.
 @Suite struct VoterClusterTests {
     private let article: ArticleID
 
@@ -22,8 +22,8 @@ import Wire
         node.state.facts.voters.current?.configuration.voters ?? []
     }
 
-    /// Two of five remove two of the others, unheard: of the three members that are left they would
-    /// be a majority.
+    /// Two of five members remove two others during a partition. They would be a majority of the
+    /// remaining three.
     @Test func aMinorityThatRemovesTheOthersIsNoMajority() throws {
         let cluster = Cluster(5, founded: .quorum)
         cluster.run(.seconds(2))
@@ -44,8 +44,8 @@ import Wire
         for index in 0..<3 { #expect(voters(cluster[index]) == left) }
     }
 
-    /// A ballot's owner is off before anything is decided. Nobody acknowledges a claim until the
-    /// others have begun a ballot of their own.
+    /// A ballot's owner stops before the decision. Nobody acknowledges a claim until the others
+    /// have begun their own ballot.
     @Test func whoHasSealedAcknowledgesNothingUntilTheNextVotersAreDecided() throws {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(3))
@@ -90,7 +90,8 @@ import Wire
         #expect(cluster[0].state.votersToRecover == nil)
     }
 
-    /// Each newcomer is admitted while the last change is under way, and any daemon may stop in it.
+    /// Each newcomer is admitted while the previous change is in progress, and any daemon may stop
+    /// during it.
     @Test(arguments: 1...4)
     func whoStopsInTheMiddleOfAChangeDoesNotHoldItUp(seed: UInt64) throws {
         let cluster = Cluster(6, founded: .quorum, seed: seed, knowing: 3)

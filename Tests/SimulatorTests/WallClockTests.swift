@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// A member whose wall clock is wrong: nothing is decided by it, and nobody is misled.
+/// A member's wrong wall clock affects no decision and misleads no user.
 @Suite struct WallClockTests {
     @Test func aClockThatIsFarOffIsKnownAndItsTimesAreShownByOnesOwn() throws {
         let article = try ArticleID("politics/budget")

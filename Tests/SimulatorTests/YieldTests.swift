@@ -90,7 +90,7 @@ extension Cluster {
     }
 
     @Test(arguments: policies)
-    func `a silent holder costs the deadline, and one that cannot save costs less`(
+    func `a take-over waits until the deadline, or less if the holder cannot save`(
         policy: LockPolicy
     ) {
         let cluster = Cluster.typing(in: article, under: policy)

@@ -4,23 +4,22 @@ import Wire
 
 @testable import Simulator
 
-/// A simulated newsroom that is driven by a script instead of by a seed alone:
+/// A simulated newsroom that a test drives step by step:
 /// `cluster[0].claim("a"); cluster.partition([0], [1, 2]); cluster.run(.seconds(5))`.
 ///
-/// All checkers watch every script: what they find wrong fails the test, and the script then stands
-/// still. Nothing is drawn beyond what a quiet LAN and good disks do,
-/// until the script changes the rates.
+/// All checkers are active. A violation fails the test and stops the simulation. The network and
+/// the disks have no faults until the test changes the rates.
 final class Cluster {
     let simulation: Simulation
     let log = ClusterLog()
     private var isReported = false
 
     /// - Parameters:
-    ///   - count: the machines, each with a key of its own.
-    ///   - known: how many of them everybody knows from the beginning; whoever comes later has the
-    ///     code of an invite, and is off until the script starts it. Nil means all.
-    ///   - isStarted: whether the known machines are on from the beginning.
-    ///   - keeping: how much of what is over the machines keep.
+    ///   - count: the number of machines, each with its own key.
+    ///   - known: how many of them are members from the start; nil means all. The others have an
+    ///     invite code, and are off until the test starts them.
+    ///   - isStarted: whether the members are running from the start.
+    ///   - keeping: how long the machines retain ended claims.
     ///   - hasHistory: whether the machines keep journals.
     init(
         _ count: Int, founded: TestNewsroom = .advisory, seed: UInt64 = 1,
@@ -55,16 +54,16 @@ final class Cluster {
 
     var violation: Violation? { simulation.violation }
 
-    /// How the network and the disks do from now on.
+    /// The fault rates of the network and the disks.
     var rates: FaultRates {
         get { simulation.rates }
         set { simulation.rates = newValue }
     }
 
-    /// Lets no editor look at what it is told, but by the script's word.
+    /// Stops the editors from marking notices as seen automatically.
     func leaveNoticesUnseen() { simulation.marksNoticesSeen = false }
 
-    /// Lets every transaction take exactly this long.
+    /// Makes every transaction take exactly this long.
     func setDiskDelay(_ span: Span) {
         simulation.rates.diskDelay = .milliseconds(span.milliseconds)
         simulation.rates.leastDiskDelay = simulation.rates.diskDelay
@@ -77,8 +76,8 @@ final class Cluster {
         reportViolation()
     }
 
-    /// Every machine sleeps for a second, which is `span` more by its own clocks: a week in no
-    /// time. Machines that are off are off for as long.
+    /// Suspends every machine for a second, during which its clocks advance by an additional
+    /// `span`. Machines that are off stay off for as long.
     func leap(_ span: Span) {
         let sleepers = simulation.hosts.filter(\.isRunning)
         sleepers.forEach(simulation.sleep)
@@ -94,7 +93,7 @@ final class Cluster {
         reportViolation()
     }
 
-    /// Mends all and waits until all must be well, as the checkers know it.
+    /// Ends all faults, and runs until the checkers require convergence.
     func settle() {
         simulation.rates = .calm
         heal()
@@ -109,31 +108,31 @@ final class Cluster {
 
     func start(_ index: Int) { act(on: index, simulation.start) }
 
-    /// Ends a machine's daemon without a word; the kernel closes its connections.
+    /// Kills a machine's daemon. The kernel closes its connections.
     func crash(_ index: Int) { act(on: index, simulation.crash) }
 
-    /// Ends a machine's daemon as a service manager does; it is off 50 ms later.
+    /// Stops a machine's daemon as a service manager does. It has exited 50 ms later.
     func stop(_ index: Int) { act(on: index, simulation.stop) }
 
-    /// Takes a machine's power away: nobody tells its peers.
+    /// Cuts a machine's power. Its peers are not notified.
     func cutPower(_ index: Int) { act(on: index, simulation.cutPower) }
 
-    /// Closes a machine's lid after telling its daemon, as logind does.
+    /// Suspends a machine after notifying its daemon, as logind does.
     func closeLid(_ index: Int) {
         act(on: index, simulation.announceSleep)
         run(.milliseconds(100))
         suspend(index)
     }
 
-    /// Suspends a machine without telling its daemon.
+    /// Suspends a machine without notifying its daemon.
     func suspend(_ index: Int) { act(on: index, simulation.sleep) }
 
-    /// Opens it, `leap` later than the world's clock says.
+    /// Resumes a machine, and advances its clocks by an additional `leap`.
     func wake(_ index: Int, leap: Span = .seconds(0)) {
         act(on: index) { simulation.wake($0, leap: leap.milliseconds) }
     }
 
-    /// Puts an older copy of its disk into a machine, and starts it.
+    /// Restores an older copy of a machine's disk, and starts the machine.
     func restore(_ disk: Disk, to index: Int) {
         act(on: index) { host in
             simulation.crash(host)
@@ -156,12 +155,12 @@ final class Cluster {
         return twin.index
     }
 
-    /// Sets a machine's wall clock this far from the world's.
+    /// Offsets a machine's wall clock from the simulation's.
     func setWallClock(of index: Int, by offset: Span) {
         simulation.hosts[index].clock.wallOffset = offset.milliseconds
     }
 
-    /// Gives a machine that was never on another code.
+    /// Gives another invite code to a machine that has never been started.
     func invite(_ index: Int, with code: JoinCode) {
         let host = simulation.hosts[index]
         precondition(host.runs == 0, "node \(index) has joined already")
@@ -179,7 +178,7 @@ final class Cluster {
 
     // MARK: Connectivity
 
-    /// Lets each group talk only within itself.
+    /// Partitions the network into these groups.
     func partition(_ parts: [Int]...) { partition(parts) }
 
     func partition(_ parts: [[Int]]) {
@@ -191,14 +190,14 @@ final class Cluster {
             })
     }
 
-    /// Cuts exactly these ways, each from one machine to another.
+    /// Cuts exactly these one-way paths between machines.
     func cut(_ ways: [(from: Int, to: Int)]) {
         simulation.connectivity.heal()
         for way in ways { simulation.connectivity.cut(from: way.from, to: way.to) }
         simulation.connectivityChanged()
     }
 
-    /// Carries a machine away from the others' network, which it notices.
+    /// Moves a machine to another network, and notifies its daemon of the change.
     func carryAway(_ index: Int) {
         act(on: index, simulation.carryHome)
     }
@@ -207,7 +206,7 @@ final class Cluster {
 
     // MARK: Watching
 
-    /// What all machines have sent since the script last asked: messages by kind, and dials.
+    /// Returns the traffic of all machines since the last call: messages by kind, and dials.
     func takeTraffic() -> (messages: [String: Int], dials: Int) {
         defer { log.forgetTraffic() }
         return (log.messages, log.dials)
@@ -221,6 +220,6 @@ final class Cluster {
 }
 
 extension TestNewsroom {
-    /// Two admins beside the founder: the second and the third member.
+    /// A newsroom in which the second and third members are also admins.
     static let withAdmins = TestNewsroom(members: 8, policy: .advisory, admins: [1, 2])
 }

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// Keeps what a script wants to know later: what every machine answered, announced and took in.
+/// Records every machine's replies, announcements and actions for a test to inspect.
 final class ClusterLog: Checker {
     struct Answer {
         let to: RequestID
@@ -25,7 +25,7 @@ final class ClusterLog: Checker {
 
     func recorded(by index: Int) -> [RecordLine<Action, KeyUse>] { records[index]?.lines ?? [] }
 
-    /// Begins the record of a machine's next run.
+    /// Starts recording a machine's next run.
     func recorder(of host: Host) -> Recorder<Action, KeyUse> {
         let record = RunRecord()
         records[host.index] = record
@@ -62,7 +62,7 @@ final class ClusterLog: Checker {
     }
 }
 
-/// The record of one run, in memory.
+/// The in-memory recording of one run.
 private final class RunRecord: Sendable {
     private let written = Mutex<[RecordLine<Action, KeyUse>]>([])
 

@@ -5,7 +5,7 @@ import Wire
 
 @testable import Simulator
 
-/// A machine of a script, and its editor.
+/// A machine in a `Cluster`, and its editor.
 struct Node {
     let host: Host
     private unowned let cluster: Cluster
@@ -15,16 +15,16 @@ struct Node {
         self.cluster = cluster
     }
 
-    /// Its place among all.
+    /// Its index in the cluster.
     var index: Int { host.index }
     var member: MemberID { host.member }
     var newsroom: NewsroomID { host.newsroom }
-    /// Whether its daemon runs, awake or asleep.
+    /// Whether its daemon is running, even if the machine is suspended.
     var isAlive: Bool { host.process != nil }
     var signer: Signer { host.signer }
     var disk: Disk { host.disk }
 
-    /// All that its daemon knows, which must be running.
+    /// The state of its daemon, which must be running.
     var state: NewsroomState {
         guard let process = host.process else {
             preconditionFailure("node \(index) is off; start it first")
@@ -36,10 +36,10 @@ struct Node {
 
     func dispatch(_ event: Event) { cluster.dispatch(event, to: index) }
 
-    // MARK: Asking
+    // MARK: Commands
 
-    /// Asks its daemon; gives what it answers at once, if it does. A change of the roster is given
-    /// the time that the disk needs.
+    /// Sends a command to its daemon, and returns the immediate reply, if any. For a roster change,
+    /// it waits for the disk write.
     @discardableResult
     func ask(_ command: Command) -> Reply? {
         let seen = cluster.log.answers(of: index).count
@@ -54,7 +54,7 @@ struct Node {
         return reply
     }
 
-    /// Has this admin invite one more; gives the code, or nil if it may not.
+    /// Makes this admin create an invite. Returns the code, or nil if it is refused.
     func invite(seed: UInt64 = 1) -> JoinCode? {
         var random = SplitMix64(seed: seed)
         let code = JoinCode(newsroom: newsroom, secret: InviteSecret(using: &random))
@@ -76,7 +76,7 @@ struct Node {
     @discardableResult
     func release(_ article: ArticleID) -> Reply? { ask(.release(article)) }
 
-    /// Gets in line for an article, or claims it if it can be claimed.
+    /// Claims an article if possible, and otherwise joins its line.
     @discardableResult
     func wait(for article: ArticleID, session: SessionID? = nil) -> Reply? {
         ask(.wait(article, ClaimDetails(session: session), isLasting: false))
@@ -90,7 +90,7 @@ struct Node {
         ask(.ask(article, AskParameters(message: nil, within: within, session: nil)))
     }
 
-    /// Answers whoever asks for an article; without a word, gives it.
+    /// Answers the member that asks for an article. A nil answer gives the article away.
     @discardableResult
     func answer(_ article: ArticleID, _ word: Answer.AnswerKind?) -> Reply? {
         ask(.answer(article, to: nil, word, nil))
@@ -101,33 +101,33 @@ struct Node {
         ask(.give(article, other.member))
     }
 
-    /// Tells the applications of all members something.
+    /// Broadcasts an action to every member's applications.
     @discardableResult
     func emit(_ type: Text, _ payload: [UInt8] = []) -> Reply? {
         ask(.emit(type, payload))
     }
 
-    // MARK: Looking
+    // MARK: State
 
-    /// Who has an article, as its people see it.
+    /// Returns an article's lock as this node shows it.
     func lock(_ article: ArticleID) -> LockView? { state.lock(of: article) }
 
-    /// The digest of all that is replicated.
+    /// The digest of the replicated state.
     var digest: Bytes32 { state.digest(hash: signer.hash) }
 
-    /// What its daemon answered, over all runs, in order.
+    /// Its daemon's replies in all runs, in order.
     var replies: [Reply] { cluster.log.answers(of: index).map(\.reply) }
 
-    /// What its watchers were told, over all runs, in order.
+    /// Its daemon's announcements in all runs, in order.
     var announcements: [Announcement] { cluster.log.announcements(of: index) }
 
-    /// The losses that it was told of, over all runs, in order.
+    /// The losses that were announced in all runs, in order.
     var losses: [Notice] {
         announcements.compactMap { if case .lost(let notice) = $0 { notice } else { nil } }
     }
 
-    /// The application actions that a subscriber was told who listened to all runs, and knows how
-    /// far it was told.
+    /// The application actions received by a subscriber that listened to all runs and resumed from
+    /// its last position.
     var actions: [ApplicationAction] {
         var cursors: [MemberID: LamportStamp] = [:]
         return announcements.compactMap { announcement in
@@ -139,6 +139,6 @@ struct Node {
         }
     }
 
-    /// The record of its daemon's last run.
+    /// The recording of its daemon's last run.
     var recorded: [RecordLine<Action, KeyUse>] { cluster.log.recorded(by: index) }
 }

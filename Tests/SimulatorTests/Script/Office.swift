@@ -4,7 +4,7 @@ import Replication
 @testable import Simulator
 
 extension Cluster {
-    /// Machines that have met behind the office's router.
+    /// Returns machines that have connected to each other behind the office's router.
     static func office(
         _ count: Int, founded: TestNewsroom = .advisory, knowing known: Int? = nil,
         hasHistory: Bool = false
@@ -15,7 +15,7 @@ extension Cluster {
         return cluster
     }
 
-    /// Crashes a daemon before its disk has anything of its peers' entries.
+    /// Crashes a daemon before any of its peers' entries are on its disk.
     func crashForgettingPeers(_ index: Int) {
         crash(index)
         self[index].host.disk.apply(nodes.map { .memory(.forgetPeerEntries($0.member)) })
@@ -30,7 +30,7 @@ extension Cluster {
         }
     }
 
-    /// Starts these daemons, and gives them the time to find out whether they are alone.
+    /// Starts these daemons, and runs until they know whether they are alone.
     func arrive(_ indices: Int...) {
         indices.forEach(start)
         run(.milliseconds(5_500))

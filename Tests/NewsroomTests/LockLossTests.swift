@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// What an editor is told of lost locks, and until when, as values.
+/// Which notices of lost locks an editor gets, and how long they stay.
 @Suite struct LosingTests {
     private let store: Store<NewsroomReducer>
     private let founding = Founding.shared
@@ -26,7 +26,7 @@ import Wire
             wall: WallTime(millisecondsSinceEpoch: 1_700_000_000_000 + milliseconds))
     }
 
-    /// Starts with the claim on disk, after `away`; alone in the newsroom.
+    /// Starts the only member after an absence of `away`, with the claim on disk.
     private func start(after away: Int64, released: Bool = false) -> [Effect] {
         var boot = Boot(
             member: founding.identities[0].member, newsroom: founding.newsroom,
@@ -39,7 +39,7 @@ import Wire
         return dispatch(.started(boot), at: 0)
     }
 
-    /// Takes an event in, and has the disk take what is to be written.
+    /// Dispatches an event, and completes its writes.
     @discardableResult
     private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
         store.settle(event, at: LosingTests.time(milliseconds))

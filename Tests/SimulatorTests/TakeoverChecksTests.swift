@@ -4,7 +4,8 @@ import Testing
 
 @testable import Simulator
 
-/// Taking over with manners: nobody at work is interrupted unasked, and no person by a program.
+/// Take-over checks: an active editor is not interrupted without confirmation, and an agent never
+/// takes an article from a person.
 @Suite struct TakingTests {
     private let article: ArticleID
     private let cluster = Cluster(3)

@@ -4,7 +4,7 @@ import Replication
 import Testing
 import Wire
 
-/// Where a node stands, and what it takes in there.
+/// A node's membership states, and the events that it handles in each.
 @Suite struct StandingTests {
     private let founding = Founding.shared
     private let store: Store<NewsroomReducer>

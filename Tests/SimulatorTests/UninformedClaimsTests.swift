@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// Two halves of a network that do not know of each other's work.
+/// Two halves of a partitioned network that do not know of each other's claims.
 @Suite struct UnawarenessTests {
     private let article: ArticleID
 
@@ -12,7 +12,7 @@ import Testing
         article = try ArticleID("front-page")
     }
 
-    /// The first machine of each half holds the article, or wants it; then the halves meet.
+    /// The first machine of each half holds or claims the article. Then the partition heals.
     private func halves(
         _ first: [Int], _ second: [Int], founded: TestNewsroom = .advisory,
         isHeldBefore: Bool = true,

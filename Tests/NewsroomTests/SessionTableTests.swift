@@ -3,7 +3,7 @@ import Testing
 
 @testable import Newsroom
 
-/// What the sessions of one machine have open, and what becomes of it.
+/// Which articles a machine's sessions have open, and what happens when a session ends.
 @Suite struct WorkplaceTests {
     private let start = Moment(milliseconds: 0)
     private let outer = SessionID(high: 1, low: 1)
@@ -12,7 +12,7 @@ import Testing
 
     init() throws { article = try ArticleID("front-page") }
 
-    @Test("An article goes on in the newest session, goes back, and is over with the last")
+    @Test("An article moves to the newest session, moves back, and ends with the last one")
     func sharedArticle() {
         var workplace = SessionTable(at: start)
         workplace.own(article, in: outer)
@@ -28,7 +28,7 @@ import Testing
         #expect(workplace == SessionTable(at: start))
     }
 
-    @Test("A session without a claim or a wish leaves nothing behind, any other for a moment")
+    @Test("A closed session is kept briefly if it has a claim or a wait, and otherwise not")
     func closing() {
         var workplace = SessionTable(at: start)
         let later = start + NewsroomLimits.sessionGrace
@@ -39,7 +39,7 @@ import Testing
         #expect(workplace.abandoned(at: start).isEmpty && workplace.abandoned(at: later) == [inner])
     }
 
-    @Test("A person who was at work lately outweighs a session that says nobody is")
+    @Test("A person's recent activity overrides a session that reports none")
     func activity() {
         var workplace = SessionTable(at: start)
         for id in [outer, inner] { _ = workplace.open(id, agent: nil) }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Simulator
 
-/// Programs that claim and release article after article, and what the newsroom keeps of it.
+/// What the newsroom retains when programs claim and release many articles.
 @Suite struct ForgettingTests {
     private let article: ArticleID
 
@@ -14,12 +14,12 @@ import Testing
 
     private func cluster(_ founded: TestNewsroom, _ members: Int = 3) -> Cluster {
         let cluster = Cluster(members, founded: founded, keeping: .minimal)
-        // Whoever has just started forgets nothing yet.
+        // A node that has just started deletes nothing yet.
         cluster.run(.seconds(17))
         return cluster
     }
 
-    /// Claims and releases so many articles, one after the other.
+    /// Claims and releases `count` articles, one after the other.
     private func sweep(_ count: Int, by node: Node, of cluster: Cluster) throws {
         for number in 0..<count {
             let article = try ArticleID("swept-\(number)")
@@ -70,7 +70,7 @@ import Testing
         cluster[0].give(article, to: cluster[1])
         cluster.run(.milliseconds(500))
         #expect(cluster[1].lock(article)?.claim.member == cluster[1].member)
-        // Whoever gave it is away, and its release stands as it was.
+        // The giver is away, and its release is unchanged.
         cluster.stop(0)
         cluster.run(.milliseconds(500))
         cluster[1].release(article)
@@ -82,7 +82,7 @@ import Testing
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
     }
 
-    /// The last term is forgotten, and counts all the same.
+    /// The last term is deleted, but later claims still exceed it.
     @Test(arguments: [TestNewsroom.advisory, .quorum])
     func aNewClaimIsOfATermAboveAllThatWereForgotten(_ founded: TestNewsroom) throws {
         let cluster = cluster(founded)
@@ -101,7 +101,7 @@ import Testing
         cluster.settle()
     }
 
-    /// Once more after the holder's new start, whose majority does not know of the rival either.
+    /// The same after the holder restarts, when its majority does not know of the rival either.
     @Test func aHolderThatStartsAnewStillHasAHigherTokenThanAForgottenOne() throws {
         let cluster = cluster(.advisory, 4)
         cluster.partition([0], [1, 2, 3])
@@ -124,8 +124,8 @@ import Testing
         #expect(lock.id.lamport > forgotten.id.lamport)
     }
 
-    /// Neither knew of the other, and one has forgotten that it ever had the article. A majority
-    /// may have acknowledged the claim of the other.
+    /// Neither member knew of the other's claim, and one has deleted its own. A majority may have
+    /// acknowledged the other's.
     @Test(arguments: [3, 5])
     func aHolderWhoMayHaveMissedATenureHasAHigherTokenThanThat(members: Int) throws {
         let cluster = cluster(.advisory, members)

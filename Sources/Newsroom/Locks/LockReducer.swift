@@ -139,7 +139,8 @@ extension NewsroomState {
     }
 
     /// Answers the request for a newly created claim. Under `advisory` it is held immediately.
-    /// Under `quorum` it is pending, but a sole voter defers the reply until its promise is durable.
+    /// Under `quorum` it is pending, but a sole voter defers the reply until its promise is
+    /// durable.
     private mutating func answerNewClaim(_ claim: Claim, _ out: inout Outbox) {
         if !needsMajority {
             out.answer(.held(claim))

@@ -89,8 +89,8 @@ public struct WallTime: Hashable, Comparable, Sendable, Codable {
         millisecondsSinceEpoch &- earlier.millisecondsSinceEpoch <= span.milliseconds
     }
 
-    /// Returns how far this reading is ahead of another; nil if the difference overflows. A peer can
-    /// send any value.
+    /// Returns how far this reading is ahead of another; nil if the difference overflows. A peer
+    /// can send any value.
     func lead(over other: WallTime) -> Span? {
         let (lead, overflow) = millisecondsSinceEpoch.subtractingReportingOverflow(
             other.millisecondsSinceEpoch)

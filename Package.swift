@@ -239,6 +239,9 @@ let package = Package(
             name: "FoldersTests", dependencies: ["BylineClient", "Folders", "TestSupport"],
             swiftSettings: tests),
         .testTarget(
+            name: "LanguageServerTests", dependencies: ["JSONRPC", "LanguageServer", "Newsroom"],
+            swiftSettings: tests),
+        .testTarget(
             name: "LogindTests", dependencies: ["Logind", "TestSupport", logging],
             swiftSettings: tests),
         .testTarget(
@@ -266,7 +269,7 @@ let package = Package(
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "LabTests", dependencies: ["TestSupport"],
-            exclude: ["cms", "editors", "firefox.py", "redux", "rogue"],
+            exclude: ["cms", "editors", "firefox.py", "integrations", "redux", "rogue"],
             swiftSettings: tests),
     ]
 )

@@ -11,9 +11,11 @@ import Testing
     private let views: Views
 
     init() throws {
-        let simulation = Simulation(Options(seed: 1, faults: .none))
+        var options = Options(seed: 1, faults: .none)
+        options.knowsAddresses = true
+        let simulation = Simulation(options)
         simulation.found(members: 3)
-        simulation.run(.seconds(1))
+        simulation.run(.seconds(5))
         views = Views(state: try #require(simulation.hosts[0].process?.state))
     }
 

@@ -19,7 +19,8 @@ struct PromptCommand: AsyncParsableCommand {
     @OptionGroup var home: HomeOption
 
     func run() async throws {
-        let locks = await DaemonClient.quickly(at: try home.location()) { try await $0.locks() } ?? []
+        let locks =
+            await DaemonClient.quickly(at: try home.location()) { try await $0.locks() } ?? []
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         guard let first = mine.first else { return }
         let questions = mine.flatMap(\.line).count(where: \.asks)

@@ -5,7 +5,8 @@ extension DaemonClient {
     ///
     /// - Returns: the response, or nil if the home's daemon does not send one in time.
     static func quickly<Response: Sendable>(
-        at home: HomeLocation, _ request: @escaping @Sendable (DaemonClient) async throws -> Response
+        at home: HomeLocation,
+        _ request: @escaping @Sendable (DaemonClient) async throws -> Response
     ) async -> Response? {
         await withTaskGroup(of: Response?.self) { group in
             group.addTask { try? await request(DaemonClient(socketPath: home.socket)) }

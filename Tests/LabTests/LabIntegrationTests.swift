@@ -1,0 +1,70 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension LabSuite {
+    /// `byline lsp`, driven message by message.
+    @Suite struct LanguageServer {
+        @Test(arguments: ["lifecycle", "handover", "takeover", "death", "restart", "garbage"])
+        func `the language server follows its editor`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "language_server")
+        }
+
+        @Test(arguments: ["lifecycle", "takeover"])
+        func `it does so under quorum`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "language_server", policy: "quorum")
+        }
+    }
+
+    /// Real editors with the manual's configuration.
+    @Suite(.enabled(if: Lab.hasCodeEditors, "needs the editors that scripts/test installs"))
+    struct CodeEditors {
+        @Test(arguments: ["neovim", "emacs", "helix", "vim_beside_watcher"])
+        func `an editor claims, saves, loses and takes over`(editor: String) async throws {
+            try await Lab.play(editor, of: "code_editors")
+        }
+    }
+
+    /// `byline mcp` and `byline guard`.
+    @Suite(.enabled(if: Lab.hasMCPClient, "needs PyPI's mcp, which scripts/test installs"))
+    struct Agents {
+        @Test(arguments: ["stateless", "handshake", "people_first", "lifetime", "garbage", "guard"])
+        func `an agent follows the locks`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "agents", python: Lab.python)
+        }
+
+        @Test(arguments: ["stateless", "people_first"])
+        func `it does so under quorum`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "agents", policy: "quorum", python: Lab.python)
+        }
+    }
+}
+
+extension Lab {
+    fileprivate static let python = "\(Command.root.path)/.build/python/bin/python"
+
+    fileprivate static let hasMCPClient = (try? Command.run(python, "-c", "import mcp")) != nil
+
+    fileprivate static let hasCodeEditors =
+        hasEditors
+        && [
+            "/usr/bin/nvim", "/usr/share/doc/elpa-eglot", "/usr/share/doc/vim-ale",
+            "\(Command.root.path)/.build/editors/bin/hx",
+        ].allSatisfy(FileManager.default.fileExists)
+
+    /// Runs a scenario of a script in `integrations` for Ada and Grace. It starts their daemons.
+    fileprivate static func play(
+        _ scenario: String, of script: String, policy: String = "advisory",
+        python: String = "/usr/bin/python3"
+    ) async throws {
+        try await with(hosts: 2) { lab in
+            try await lab.found(["Ada", "Grace"], policy: policy)
+            let path = "Tests/LabTests/integrations/\(script).py"
+            let outcome = try await Command(
+                ["timeout", "300", python, "-B", path, scenario] + lab.hosts.map(\.home.path),
+                in: Command.root, environment: Command.environment(lab: lab.name)
+            ).result()
+            guard outcome.status == 0 else { throw NotAsExpected(description: "\(outcome)") }
+        }
+    }
+}

@@ -106,8 +106,8 @@ public struct FileGuard: Sendable {
                 "a majority of the newsroom has not acknowledged the claim of \(article); \(next)"
         }
         guard let lock = answer.lock else {
-            return
-                "\(article) is reserved for \(answer.next?.description ?? "another program"); \(next)"
+            let member = answer.next?.description ?? "another program"
+            return "\(article) is reserved for \(member); \(next)"
         }
         let holder =
             lock.holder.isSelf

@@ -17,8 +17,8 @@ final class Document {
     var isHeld = false
     /// Whether it has joined the line.
     var isWaiting = false
-    /// Whether to claim the article when possible. After a loss or a release, only a new change sets
-    /// this again.
+    /// Whether to claim the article when possible. After a loss or a release, only a new change
+    /// sets this again.
     var isRequested = false
     /// Whether the editor has just begun to type, which verifies a lock while she works alone.
     var isExplicit = false

@@ -32,7 +32,8 @@ public actor LSPServer {
         (self.wakes, wake) = (wakes, { waker.yield() })
     }
 
-    /// Serves until the editor exits or dies, or the task is cancelled, and then releases its locks.
+    /// Serves until the editor exits or dies, or the task is cancelled, and then releases its
+    /// locks.
     ///
     /// - Returns: whether the editor has shut the server down in order.
     public func run() async -> Bool {
@@ -44,7 +45,8 @@ public actor LSPServer {
             await group.next()
             group.cancelAll()
         }
-        // An editor that shuts down has saved or discarded its changes. A dead one could do neither.
+        // An editor that shuts down has saved or discarded its changes. A dead one could do
+        // neither.
         for document in documents.values where phase != .shutDown && document.closed == nil {
             keepUnsavedText(of: document)
         }

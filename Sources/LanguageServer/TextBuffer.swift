@@ -1,6 +1,7 @@
 /// The text of an open document, with `\n` for every line ending.
 ///
-/// It is stored in chunks, so an edit copies one chunk and reads only the line counts of the others.
+/// It is stored in chunks, so an edit copies one chunk and reads only the line counts of the
+/// others.
 struct TextBuffer: Sendable {
     private struct Chunk {
         let units: [UInt16]

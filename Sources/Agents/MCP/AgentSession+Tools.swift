@@ -27,8 +27,8 @@ extension AgentSession {
             var result = result(
                 "explained", arguments, why.lock,
                 next: """
-                    The explanation is about this machine as a whole. You may write only if the lock \
-                    is yours.
+                    The explanation is about this machine as a whole. You may write only if the \
+                    lock is yours.
                     """)
             result.explanation = why.sentences
             return result

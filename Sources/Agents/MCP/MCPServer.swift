@@ -26,8 +26,8 @@ public actor MCPServer {
         session = AgentSession(client: client, identity: AgentIdentity(name: name))
     }
 
-    /// Serves until the client closes the connection or the task is cancelled, and then releases the
-    /// agent's claims.
+    /// Serves until the client closes the connection or the task is cancelled, and then releases
+    /// the agent's claims.
     public func run() async {
         while let call = await connection.next() {
             guard let id = call.id else {

@@ -50,7 +50,7 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
                 + "finished with the article, because colleagues cannot edit it until then."
         case .wait:
             "Joins the line for an article without disturbing its holder, and returns when you "
-                + "hold it or the time is over. Call it after a refused claim, if the work can wait."
+                + "hold it or the time is over. Call it after a refused claim."
         case .ask:
             "Asks the holder to hand an article over, and waits for the answer. It interrupts a "
                 + "person, so call it only if your user needs the article now. The holder decides."

@@ -8,7 +8,8 @@ public enum Quota: String, Hashable, Sendable, CaseIterable {
     case entries
     /// The member's claims and other live entries, limited by `ReplicationLimits.entriesPerMember`.
     case claims
-    /// The member's claims that this node acknowledged, limited by `NewsroomLimits.promisesPerClaimant`.
+    /// The member's claims that this node acknowledged, limited by
+    /// `NewsroomLimits.promisesPerClaimant`.
     case promises
     /// Articles that the member gave to this one unasked, limited by `NewsroomLimits.openGifts`.
     case gifts

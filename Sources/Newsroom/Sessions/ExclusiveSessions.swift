@@ -1,12 +1,12 @@
 internal import Replication
 
-/// Keeps the claims of exclusive sessions apart from the other programs on this machine. These rules
-/// are local: other members see one claim per member and article, as always. See Architecture.md,
-/// Sessions.
+/// Keeps the claims of exclusive sessions apart from the other programs on this machine. These
+/// rules are local: other members see one claim per member and article, as always. See
+/// Architecture.md, Sessions.
 extension NewsroomState {
     /// Returns the refusal of a command that would share a claim or a place in line with an
-    /// exclusive session; nil if it may proceed. A person's request first displaces an agent's wait,
-    /// and her take-over ends the other claim.
+    /// exclusive session; nil if it may proceed. A person's request first displaces an agent's
+    /// wait, and her take-over ends the other claim.
     mutating func resolveExclusivity(for command: Command, _ out: inout Outbox) -> Reply? {
         let session = command.requirements.session
         switch command {

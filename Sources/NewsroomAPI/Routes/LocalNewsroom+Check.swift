@@ -76,8 +76,8 @@ extension LocalNewsroom {
         case .otherClaim(let view):
             return answer(.stale, view) {
                 """
-                token \($0.token) belongs to a different claim on this machine, by \($0.holder); \
-                keep a separate copy of your text, and ask them before you save it
+                your claim does not hold the article: it is held by \($0.holder), whose claim also \
+                has token \($0.token); keep a separate copy of your text, and ask them before you save it
                 """
             }
         case .orphaned(let view):

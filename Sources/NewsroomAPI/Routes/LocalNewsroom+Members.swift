@@ -153,8 +153,8 @@ extension Views {
         case .cloned: throw .forbidden(Warnings.clone(of: state.member, in: state))
         case .full(let limit):
             throw .limit(
-                "the newsroom has reached its limit of \(limit) membership records; create "
-                    + "a new newsroom")
+                "this machine has reached its limit of \(limit) membership records; ask an "
+                    + "admin on another machine to do this, or to give this one a new key")
         default:
             // The change was allowed when it was checked, but the state has changed since.
             throw error(state.refusal(of: change, of: id) ?? .notAMember, change, of: id)

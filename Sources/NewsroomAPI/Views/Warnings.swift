@@ -101,7 +101,8 @@ public enum Warnings {
         guard let first = off.first else { return [] }
         let views = Views(state: state)
         if off.count > 1, off.count * 2 > state.membersHere.count - 1 {
-            let lead = state.clockLead(of: first).map { difference(-$0.milliseconds) } ?? ""
+            let lead =
+                state.clockLead(of: first).map { difference(-max($0.milliseconds, -.max)) } ?? ""
             return [
                 "this machine's clock is \(lead) most other members' clocks; correct it, "
                     + "for example with `timedatectl`"

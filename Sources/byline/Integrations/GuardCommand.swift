@@ -10,10 +10,10 @@ struct GuardCommand: AsyncParsableCommand {
         commandName: "guard",
         abstract: "Claim a file for an agent that is about to edit it.",
         discussion: """
-            Run this from a coding agent's pre-edit hook, or before a script writes a file. It exits \
-            with 0 if the agent may edit the file, or if the file is in no Byline folder. Otherwise \
-            it exits with 2, and prints the reason to standard error. The claim lasts for a limited \
-            time, and each call renews it.
+            Run this from a coding agent's pre-edit hook, or before a script writes a file. It \
+            exits with 0 if the agent may edit the file, or if the file is in no Byline folder. \
+            Otherwise it exits with 2, and prints the reason to standard error. The claim lasts \
+            for a limited time, and each call renews it.
 
             EXAMPLES
               byline guard story.md --agent linter && lint --fix story.md

@@ -8,9 +8,9 @@ struct MCPCommand: AsyncParsableCommand {
         commandName: "mcp",
         abstract: "Run the MCP server for an AI agent.",
         discussion: """
-            Your agent starts this command, and talks to it on standard input and output. Its tools \
-            claim, check, wait for and release articles. The claims carry the agent's name, are \
-            shared with no other program, and end with this process. The agent cannot take an \
+            Your agent starts this command, and talks to it on standard input and output. Its \
+            tools claim, check, wait for and release articles. The claims carry the agent's name, \
+            are shared with no other program, and end with this process. The agent cannot take an \
             article from a person, and a person who asks gets its article within 5 seconds.
 
             EXAMPLES

@@ -56,7 +56,7 @@ enum Wording {
     /// Returns a lock's unsaved changes, desk, title, note, missing acks and line, where present.
     static func about(_ lock: Lock) -> String {
         let note = lock.note.map { "\"\($0)\"" }
-        let names = lock.line.map { "\($0.who)" + ($0.asks ? " (asks)" : "") }
+        let names = lock.line.map { "\($0.who)" + ($0.asks ? " (asked for it)" : "") }
         let line = names.isEmpty ? nil : "in line: \(names.joined(separator: ", "))"
         let changes = lock.changes.flatMap { self.changes($0, now: Clock.now()) }
         let parts = [changes, lock.desk, lock.title, note, missing(lock), line].compactMap { $0 }
@@ -71,13 +71,13 @@ enum Wording {
     private static func missing(_ lock: Lock) -> String? {
         lock.missing.map { missing in
             let names = missing.members.map { "\($0.editor) on \($0.device)" }
-            return "needs \(missing.count) of: \(names.joined(separator: ", "))"
+            return "needs \(missing.count) more from: \(names.joined(separator: ", "))"
         }
     }
 
     /// Returns text such as "budget-2025 is held by Grace on host-2 since 14:03 (3 min ago)".
     static func heldBy(_ lock: Lock, now: Timestamp) -> String {
-        let note = lock.note.map { ", who says \"\($0)\"" } ?? ""
+        let note = lock.note.map { ", with the note \"\($0)\"" } ?? ""
         let idle =
             lock.activity == .idle
             ? ", \(activity(lock.activity, since: lock.lastActive, now: now))" : ""

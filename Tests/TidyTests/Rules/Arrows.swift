@@ -1,5 +1,5 @@
-/// Which of our modules each target may import: arrows run one way (Package.swift says the same of
-/// dependencies; this holds the direction even if someone adds one there).
+/// The modules that each target may import. It keeps the direction of the dependencies even if
+/// somebody adds one to Package.swift.
 enum Arrows {
     /// The pure core: these import each other and nothing else.
     static let pure: Set<String> = ["Redux", "Replication", "Vocabulary", "Newsroom"]
@@ -84,7 +84,7 @@ extension Rule {
             return index > 0
                 ? nil
                 : file.finding(
-                    index, "no arrow is known for the target \(target)",
+                    index, "the target \(target) has no list of allowed imports",
                     instead: "give it a line in Tests/TidyTests/Rules/Arrows.swift")
         }
         if allowed.contains(module) { return nil }
@@ -95,12 +95,12 @@ extension Rule {
         }
         if file.isPure && module != "Swift" {
             return file.finding(
-                index, "\(target) is of the pure core and imports \(module)",
-                instead: "let the shell do it and hand the result in with an action")
+                index, "\(target) is part of the pure core and imports \(module)",
+                instead: "do it outside the core, and pass the result in an action")
         }
         guard Arrows.allowed[module] != nil, module != target else { return nil }
         return file.finding(
             index, "\(target) may not import \(module)",
-            instead: "move the code to the room it belongs to, or hand a value or closure in")
+            instead: "move the code to the module where it belongs, or pass a value or closure")
     }
 }

@@ -158,7 +158,7 @@ extension LSPServer {
     /// Ends a document's session. The lock stays if another program has the article open.
     private func end(_ document: Document, hasDiscardedChanges: Bool) async {
         // The editor may have saved and quit before the claim was made.
-        if document.unreportedSave != nil, !document.isHeld, newsroom.isLive {
+        if document.unreportedSave != nil, !document.isHeld, await client.isListening() {
             await link(of: document).waitUntilOpen(for: LanguageServerLimits.daemonResponse)
             await update(document)
         }

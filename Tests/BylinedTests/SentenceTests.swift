@@ -307,7 +307,9 @@ import Testing
         case .refused(_, .pendingOther)?: .refused(claim, .needsConfirmation)
         case .refused(_, .needsConfirmation)?: .refused(claim, .agentMustForce)
         case .refused(_, .agentMustForce)?: .refused(claim, .unsaved)
-        case .refused(_, .unsaved)?: .released(claim)
+        case .refused(_, .unsaved)?: .refused(claim, .exclusive)
+        case .refused(_, .exclusive)?: .awaitedHere
+        case .awaitedHere?: .released(claim)
         case .released?: .waiting(article, place: 1)
         case .waiting?: .mine(claim)
         case .mine?: .kept(for: claim.member)

@@ -32,7 +32,7 @@ import Testing
     func closing() {
         var workplace = SessionTable(at: start)
         let later = start + NewsroomLimits.sessionGrace
-        for id in [outer, inner] { _ = workplace.open(id, agent: nil) }
+        for id in [outer, inner] { _ = workplace.open(id, agent: nil, isExclusive: nil) }
         workplace.close(outer, isWaiting: false, at: start)
         workplace.close(inner, isWaiting: true, at: start)
         #expect(workplace.sessions.keys.sorted() == [inner])
@@ -42,7 +42,7 @@ import Testing
     @Test("A person's recent activity overrides a session that reports none")
     func activity() {
         var workplace = SessionTable(at: start)
-        for id in [outer, inner] { _ = workplace.open(id, agent: nil) }
+        for id in [outer, inner] { _ = workplace.open(id, agent: nil, isExclusive: nil) }
         let (active, idle) = (
             ActivityReport(isActive: true, viewing: [article]),
             ActivityReport(isActive: false, viewing: [])

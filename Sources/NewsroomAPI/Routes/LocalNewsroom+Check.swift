@@ -77,7 +77,8 @@ extension LocalNewsroom {
             return answer(.stale, view) {
                 """
                 your claim does not hold the article: it is held by \($0.holder), whose claim also \
-                has token \($0.token); keep a separate copy of your text, and ask them before you save it
+                has token \($0.token); keep a separate copy of your text, and ask them before \
+                you save it
                 """
             }
         case .orphaned(let view):

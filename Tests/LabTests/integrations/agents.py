@@ -98,14 +98,14 @@ async def people_first(ada, grace):
         # A person gets the article at the agent's next call, after the save.
         await call(one, "claim", "held")
         grace.sees("Ada", agent="one")
-        asking = grace.start("ask", STORY, stdout=subprocess.DEVNULL)
+        asking = grace.start("ask", STORY, "--wait", stdout=subprocess.DEVNULL)
         eventually("the request arrives", lambda: ada.lock()["line"])
         assert (await call(one, "saved", "saved"))["lost"] == [STORY]
         assert asking.wait(20) == 0
         # She also gets it if there is no call.
         await call(one, "claim", "held", "front-page")
         grace.sees("Ada", agent="one", article="front-page")
-        assert grace.run("ask", "front-page").returncode == 0
+        assert grace.run("ask", "front-page", "--wait").returncode == 0
         grace.sees("Grace", article="front-page")
 
 
@@ -199,7 +199,7 @@ async def guard(ada, grace):
         await call(agent, "release", "released")
     assert hook(ada, ada.story).returncode == 0
     eventually("Grace sees the lock", grace.lock)
-    assert grace.run("ask", STORY).returncode == 0
+    assert grace.run("ask", STORY, "--wait").returncode == 0
     ada.sees("Grace")
     assert is_blocked(hook(ada, ada.story), "held by Grace")
     ada.stop_daemon()

@@ -130,7 +130,7 @@ def vim_beside_watcher(ada, grace):
     eventually("it is written", lambda: "One" in ada.story.read_text())
     grace.sees_save(ada)
     grace.sees("Ada", "saved")
-    asking = grace.start("ask", STORY, stdout=subprocess.DEVNULL)
+    asking = grace.start("ask", STORY, "--wait", stdout=subprocess.DEVNULL)
     terminal.shows("is requested by Grace", after=(":echo ale#engine#GetLoclist(1)", "Enter"))
     terminal.type("Enter", ":ALECodeAction", "Enter")
     terminal.shows("Decline the request")

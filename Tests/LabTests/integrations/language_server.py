@@ -137,12 +137,12 @@ def handover(ada, grace):
     editor.reload()
     editor.shows_nothing()
 
-    asking = grace.start("ask", STORY, "for the front page", stdout=subprocess.DEVNULL)
+    asking = grace.start("ask", STORY, "for the front page", "--wait", stdout=subprocess.DEVNULL)
     editor.shows("asked", '"for the front page"')
     editor.act("Decline")
     assert asking.wait(20) == 3
     editor.shows_nothing()
-    asking = grace.start("ask", STORY, stdout=subprocess.DEVNULL)
+    asking = grace.start("ask", STORY, "--wait", stdout=subprocess.DEVNULL)
     editor.act("Give to Grace")
     assert asking.wait(20) == 0
 

@@ -47,11 +47,12 @@ async def tools(ada, grace, mode, version):
         assert (await call(agent, "why", "explained"))["explanation"]
         assert len((await call(agent, "who", "listed", None))["members"]) == 2
         assert (await call(agent, "wait", "waiting", seconds=0))["place"] == 1
-        eventually("an agent waits", lambda: [one["who"]["agent"] for one in grace.lock()["line"]] == ["checker"])
+        assert eventually("it waits", lambda: grace.lock()["line"])[0]["who"]["agent"] == "checker"
         await call(agent, "release", "left")
+        eventually("it has left", lambda: not grace.lock()["line"])
 
         asking = asyncio.create_task(call(agent, "ask", "declined", message="to check facts"))
-        await asyncio.to_thread(eventually, "Grace is asked", lambda: [o for o in grace.lock()["line"] if o["asks"]])
+        await asyncio.to_thread(eventually, "it asks", lambda: any(o["asks"] for o in grace.lock()["line"]))
         grace.byline("answer", STORY, "--decline", "--message", HOSTILE)
         assert (await asking)["message"] == HOSTILE
         assert not ada.lock()["line"] and not ada.byline("notices")

@@ -92,7 +92,7 @@ def neovim(ada, grace):
     terminal = Terminal(ada, "lua", ".config/nvim/init.lua", "/usr/bin/nvim story.md")
     edit(ada, grace, terminal, vim_keys, (":w", "Enter"), ("Enter", ":e!", "Enter"),
          lambda: choose_take_over(terminal, ":lua vim.lsp.buf.code_action()", "Enter"),
-         look=("Enter", ":lua print((vim.diagnostic.get()[1] or {message = ''}).message:sub(1, 99))", "Enter"))
+         look=("Enter", ":lua print((vim.diagnostic.get()[1] or {message=''}).message:sub(1, 99))", "Enter"))
 
 
 def emacs(ada, grace):

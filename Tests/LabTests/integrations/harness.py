@@ -90,6 +90,9 @@ class Machine:
 
         return eventually(f"host {self.number} sees {editor} {agent} hold {article} {changes}", probe)
 
+    def sees_both(self):
+        return [member["state"] for member in self.byline("who")] == ["here", "here"]
+
     def sees_free(self, article=STORY, seconds=25):
         eventually(f"host {self.number} sees {article} free", lambda: not self.lock(article), seconds)
 
@@ -200,7 +203,7 @@ def main(scenarios):
             for machine in machines:
                 machine.start_daemon()
             for machine in machines:
-                eventually("they meet", lambda m=machine: [p["state"] for p in m.byline("who")] == ["here"] * 2)
+                eventually("they meet", machine.sees_both)
             machines[0].byline("claim", "probe", "--wait")
             eventually("they are connected", lambda: machines[0].run("check", "probe").returncode == 0)
             machines[0].byline("release", "probe")

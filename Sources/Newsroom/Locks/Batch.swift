@@ -32,6 +32,7 @@ extension NewsroomState {
             renewOwnClaim(of: article, details, &out)
             claim(article, details, offline: offline, &out)
         }
+        setLeases(of: articles, details)
         out.request = request
         let items = articles.compactMap { article in
             (ownPending(article).map(Reply.pending) ?? lockTable.lock(of: article).map(Reply.held))

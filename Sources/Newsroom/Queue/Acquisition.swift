@@ -23,6 +23,8 @@ public struct Acquisition: Hashable, Sendable {
 
     private let article: ArticleID
     private let entry: Command?
+    /// The program that makes the request; nil if it follows a claim that any program may share.
+    private let requester: ClaimDetails?
     private let deadline: Moment?
     /// The deadline as a wall-clock time for the store, which keeps it across restarts.
     private let wallDeadline: WallTime?
@@ -51,6 +53,10 @@ public struct Acquisition: Hashable, Sendable {
         self.article = article
         self.entry = entry
         self.question = question
+        let owner = state.workplace.claimOwners[article]?.soleSession
+        requester =
+            entry?.claimDetails
+            ?? (state.workplace.isExclusive(owner) ? ClaimDetails(session: owner) : nil)
         deadline = patience.map { state.moment + $0 }
         wallDeadline = patience.map { state.now.wall.deadline(after: $0) }
     }
@@ -71,6 +77,12 @@ public struct Acquisition: Hashable, Sendable {
         // An ask that was declined or has expired must not lead to a new claim.
         let isAskOver = question != nil && wait == nil && lock == nil && pending == nil
         if stage == .new, !isAskOver, let step = enter() { return step }
+        // Another program on this machine may have displaced this one.
+        if let requester,
+            let refusal = state.conflict(over: article, with: requester, Rulebook.standard.common)
+        {
+            return .end(refusal)
+        }
         if let lock { return .end(.held(lock)) }
         let heard = question.flatMap { state.inbox.answers[$0.lamport] }
         if let heard, !heard.isExpiry {

@@ -20,12 +20,17 @@ extension NewsroomState {
         guard waitQueue.hasRoom(forWish: article) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
+        let session = question.session.flatMap { workplace.sessions[$0] }
+        let kept = keptWait(for: article, by: ClaimDetails(session: question.session))
+        // The holder would take an ask in a person's wait request for the person's own.
+        if let kept, kept.wish.agent == nil, session?.agent != nil {
+            return out.answer(.awaitedHere)
+        }
         let stamp = clock.tick()
         let ask = Ask(lamport: stamp, message: question.message, within: question.within)
         let deadline = now.wall.deadline(after: ask.lifetime)
-        let session = question.session.flatMap { workplace.sessions[$0] }
         var wait =
-            waitQueue.waits[article]
+            kept
             ?? Wait(
                 wish: WaitEntry(
                     article: article, lamport: stamp, member: member, agent: session?.agent),
@@ -174,7 +179,7 @@ extension NewsroomState {
                 // The asker should have withdrawn by now. It is still asking, so restart the timer.
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
-            } else if isAgentRequest(wish) && !isAgentClaim(lock)
+            } else if out.common.isAgentRequest(self, wish) && !isAgentClaim(lock)
                 || workplace.lastActivity > question.since
                 || moment - workplace.lastActivity < NewsroomLimits.activeFor
             {
@@ -209,7 +214,7 @@ extension NewsroomState {
 
     /// Returns whether this node has every write that a member's latest beacon announces. When an
     /// asker wakes up, its beacon arrives before the withdrawal of its expired ask.
-    private func hasAllWrites(of asker: MemberID) -> Bool {
+    func hasAllWrites(of asker: MemberID) -> Bool {
         guard let beacon = detector.currentBeacon(of: asker),
             let log = replica.namespaces[asker]?.current
         else { return true }

@@ -7,6 +7,8 @@ extension NewsroomState {
     mutating func wait(
         for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
     ) {
+        // A claim that outlives its session is shared with the daemon.
+        let isLasting = isLasting && !workplace.isExclusive(details.session)
         var claiming = details
         if isLasting { claiming.session = nil }
         if let mine = ownPending(article) {
@@ -27,14 +29,15 @@ extension NewsroomState {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         // Reuse an existing wait request, so that a reconnecting program keeps its place.
+        let kept = keptWait(for: article, by: details)
         let wish =
-            waitQueue.waits[article]?.wish
+            kept?.wish
             ?? WaitEntry(
                 article: article, lamport: clock.tick(), member: member, desk: details.desk,
                 title: details.title, note: details.note, agent: details.agent)
         let wait = Wait(
             wish: wish, session: details.session, isLasting: isLasting,
-            deadline: details.waitDeadline, askDeadline: waitQueue.waits[article]?.askDeadline)
+            deadline: details.waitDeadline, askDeadline: kept?.askDeadline)
         storeWait(wait, stamp: wish.lamport, &out)
         let place = place(of: member, for: article) ?? 1
         out.answer(.waiting(article, place: place))
@@ -216,7 +219,7 @@ extension NewsroomState {
             ClaimDetails(
                 desk: wait?.wish.desk, title: wait?.wish.title, note: wait?.wish.note,
                 session: wait?.session, agent: wait?.wish.agent))
-        if wait?.isLasting == true { details.session = nil }
+        if wait?.isLasting == true, !workplace.isExclusive(wait?.session) { details.session = nil }
         createClaim(article, details, naming: names, &out)
         countGift(article)
         if let wait, isFulfilled(wait.wish) { forgetWait(for: article, &out) }

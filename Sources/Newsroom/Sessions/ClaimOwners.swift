@@ -15,6 +15,9 @@ public struct ClaimOwners: Hashable, Sendable, Codable {
 
     var isEmpty: Bool { !isLasting && sessions.isEmpty }
 
+    /// The session that owns the claim, if there is no other owner.
+    var soleSession: SessionID? { !isLasting && sessions.count == 1 ? sessions.first : nil }
+
     /// Adds a session as the newest owner, or the daemon if `session` is nil.
     mutating func add(_ session: SessionID?) {
         guard let session else { return isLasting = true }

@@ -1,43 +1,42 @@
 internal import Replication
 
-/// Keeps the claims of exclusive sessions apart from the other programs on this machine. These rules
-/// are local: other members see one claim per member and article, as always. See Architecture.md,
-/// Sessions.
+/// Keeps the claims of exclusive sessions apart from the other programs on this machine. These
+/// rules are local: other members see one claim per member and article, as always. See
+/// Architecture.md, Sessions.
 extension NewsroomState {
-    /// Returns the refusal of a command that would share a claim or a place in line with an
-    /// exclusive session; nil if it may proceed. A person's request first displaces an agent's wait,
-    /// and her take-over ends the other claim.
+    /// Returns the reply to a command that would affect or share an exclusive session's claim or
+    /// place in line; nil if it may proceed. A person's take-over first ends the other claim.
     mutating func resolveExclusivity(for command: Command, _ out: inout Outbox) -> Reply? {
-        let session = command.requirements.session
         switch command {
-        case .claim(let article, _, _): return conflict(over: article, in: session)
-        case .claimAll(let articles, _, _):
+        case .claim(let article, let details, _), .wait(let article, let details, _):
+            return conflict(over: article, with: details, out.common)
+        case .claimAll(let articles, let details, _):
             let blockers = articles.compactMap { article in
-                conflict(over: article, in: session).map { BatchItem(article: article, reply: $0) }
+                conflict(over: article, with: details, out.common)
+                    .map { BatchItem(article: article, reply: $0) }
             }
             return blockers.isEmpty ? nil : .blocked(blockers)
-        case .wait(let article, _, _), .ask(let article, _):
-            if let refusal = conflict(over: article, in: session) { return refusal }
-            if let other = waitQueue.waits[article]?.session, other != session,
-                workplace.isExclusive(other)
-            {
-                leaveLine(article, &out)
-            }
-            return nil
+        case .ask(let article, let question):
+            return conflict(
+                over: article, with: ClaimDetails(session: question.session), out.common)
         case .take(let article, let details, _, let mode):
-            let refusal = conflict(over: article, in: session)
+            let refusal = conflict(over: article, with: details, out.common)
             guard case .refused(let mine, _) = refusal, workplace.attributed(details).agent == nil,
-                mine.agent != nil || mode >= .confirmed
+                details.takesBack != true, mine.agent != nil || mode >= .confirmed
             else { return refusal }
             // The offer keeps the line from claiming the article between the two entries.
-            releaseOwnClaim(mine, to: Offer(to: member, wish: nil), &out)
+            let offer = ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
+            releaseOwnClaim(mine, to: offer, &out)
             return nil
-        case .release(let article, _, _, let session?) where workplace.isExclusive(session):
-            if waitQueue.waits[article]?.session == session, heldClaim(of: article) == nil {
+        // A session that has ended, or has not reconnected since a restart, may be exclusive.
+        case .release(let article, _, _, let session?)
+        where workplace.sessions[session]?.isExclusive != false:
+            guard !workplace.hasOpen(article, session) else { return nil }
+            if waitQueue.waits[article]?.session == session {
                 leaveLine(article, &out)
                 return .leftLine
             }
-            return heldClaim(of: article) == nil ? nil : conflict(over: article, in: session)
+            return heldClaim(of: article).map { .refused($0, .exclusive) }
         default: return nil
         }
     }
@@ -47,23 +46,44 @@ extension NewsroomState {
             ?? lockTable.lock(of: article).flatMap { $0.member == member ? $0 : nil }
     }
 
-    private func conflict(over article: ArticleID, in session: SessionID?) -> Reply? {
-        let isExclusive = session.map(workplace.isExclusive) ?? false
-        guard let mine = heldClaim(of: article) else {
-            let wait = waitQueue.waits[article]
-            return isExclusive && wait != nil && wait?.session != session ? .awaitedHere : nil
+    /// Returns the refusal of a request that would share another program's claim or place in line,
+    /// if either of them is in an exclusive session.
+    func conflict(
+        over article: ArticleID, with details: ClaimDetails, _ rules: CommonRules
+    ) -> Reply? {
+        let isExclusive = workplace.isExclusive(details.session)
+        if let mine = heldClaim(of: article) {
+            guard !workplace.sessions(with: article).contains(where: { $0 == details.session }),
+                isExclusive || rules.isHeldExclusively(self, mine)
+            else { return nil }
+            return .refused(mine, .exclusive)
         }
-        let owners = workplace.claimOwners[article]?.sessions ?? []
-        guard !owners.contains(where: { $0 == session }) else { return nil }
-        return isExclusive || isHeldExclusively(mine) ? .refused(mine, .exclusive) : nil
+        guard let wait = waitQueue.waits[article], wait.session != details.session,
+            isExclusive || isAwaitedExclusively(wait), keptWait(for: article, by: details) != nil
+        else { return nil }
+        return .awaitedHere
+    }
+
+    /// Returns the wait whose place in line a request continues; nil if there is none, or if a
+    /// person's request displaces her agent's wait.
+    func keptWait(for article: ArticleID, by details: ClaimDetails) -> Wait? {
+        guard let wait = waitQueue.waits[article] else { return nil }
+        let isSameSession = details.session != nil && details.session == wait.session
+        let isDisplaced =
+            wait.wish.agent != nil && !isSameSession && workplace.attributed(details).agent == nil
+        return isDisplaced ? nil : wait
+    }
+
+    private func isAwaitedExclusively(_ wait: Wait) -> Bool {
+        guard let id = wait.session, !wait.isLasting else { return false }
+        return workplace.sessions[id]?.isExclusive ?? (wait.wish.agent != nil)
     }
 
     /// Returns whether an exclusive session owns one of this member's claims. Until the sessions
-    /// have reconnected after a restart, this is assumed for every agent's session.
+    /// have reconnected after a restart, this is assumed for an agent's claim with one owner.
     public func isHeldExclusively(_ mine: Claim) -> Bool {
-        workplace.claimOwners[mine.article]?.sessions.contains {
-            workplace.sessions[$0]?.isExclusive ?? (mine.agent != nil)
-        } ?? false
+        guard let id = workplace.claimOwners[mine.article]?.soleSession else { return false }
+        return workplace.sessions[id]?.isExclusive ?? (mine.agent != nil)
     }
 
     /// Returns whether a wait request was made by a program rather than a person.
@@ -83,9 +103,10 @@ extension NewsroomState {
     /// Gives agents' articles to the people who have asked for them.
     mutating func grantAsksToPeople(_ out: inout Outbox) {
         let due = waitQueue.asks(olderThan: NewsroomLimits.yieldDeadline, at: moment)
-        for article in Set(due.map(\.article)).sorted() {
+        for article in Set(due.map(\.article)).sorted() where ownPending(article) == nil {
             let first = openAsks(about: article).first {
                 due.contains($0) && yieldsToPerson($0) && detector.isReachable($0.member)
+                    && hasAllWrites(of: $0.member)
             }
             guard let first, let lock = lockTable.lock(of: article) else { continue }
             releaseOwnClaim(lock, to: Offer(to: first.member, wish: first.lamport), &out)

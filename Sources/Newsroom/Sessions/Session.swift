@@ -44,7 +44,7 @@ public struct Session: Hashable, Sendable {
     var losses: Set<StampID> = []
     /// The agent that owns the session; nil if a person uses it.
     public internal(set) var agent: Text?
-    /// Whether it shares its claims with no other program. Nil after a restart, until it reconnects.
+    /// Whether it shares no claim with another program. Nil from a restart until it reconnects.
     public internal(set) var isExclusive: Bool?
     /// When its claims with a lease end. Until then they last even without a connection.
     var leases: [ArticleID: Moment] = [:]

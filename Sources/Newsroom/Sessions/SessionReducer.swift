@@ -8,6 +8,13 @@ extension NewsroomState {
         guard workplace.open(id, agent: agent, isExclusive: isExclusive) else {
             return out.answer(.full(limit: NewsroomLimits.sessions))
         }
+        if workplace.isExclusive(id) {
+            // The session was not known to be exclusive when another program joined these claims.
+            for article in workplace.claimed(in: id).sorted()
+            where workplace.claimOwners[article]?.soleSession == nil {
+                _ = close(article, in: id, &out)
+            }
+        }
         out.answer(.session(articles(of: id)))
     }
 
@@ -19,20 +26,34 @@ extension NewsroomState {
 
     /// Ends the leases that have expired, and the sessions whose programs have not returned.
     mutating func expireSessions(_ out: inout Outbox) {
-        for (id, article) in workplace.takeExpiredLeases(at: moment) {
-            _ = close(article, in: id, &out)
+        for (id, article) in workplace.expiredLeases(at: moment) {
+            guard close(article, in: id, &out), workplace.isOpen(id) else { continue }
+            out.add(.notify(.moved(article, of: id, to: .nowhere)))
         }
-        for id in workplace.abandoned(at: moment) { _ = releaseAll(of: id, &out) }
+        for id in workplace.abandoned(at: moment) {
+            _ = releaseAll(of: id, except: workplace.sessions[id]?.leases ?? [:], &out)
+        }
+    }
+
+    /// Sets or removes the lease of the claims that a request has made in its session.
+    mutating func setLeases(of articles: [ArticleID], _ details: ClaimDetails) {
+        guard let id = details.session else { return }
+        for article in articles {
+            workplace.setLease(of: article, in: id, until: details.lease.map { moment + $0 })
+        }
     }
 
     /// Ends a session, and returns the articles that this member no longer holds or waits for.
-    mutating func releaseAll(of id: SessionID, _ out: inout Outbox) -> [ArticleID] {
+    /// A session with `leases` keeps those claims, and lasts until they have ended.
+    private mutating func releaseAll(
+        of id: SessionID, except leases: [ArticleID: Moment] = [:], _ out: inout Outbox
+    ) -> [ArticleID] {
         let over = articles(of: id).filter { article in
             let isAwaited = waitQueue.waits[article]?.session == id
             if isAwaited { leaveLine(article, &out) }
-            return close(article, in: id, &out) || isAwaited
+            return leases[article] == nil && close(article, in: id, &out) || isAwaited
         }
-        workplace.end(id)
+        if leases.isEmpty { workplace.end(id) }
         return over
     }
 

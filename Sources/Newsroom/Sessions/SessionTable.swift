@@ -88,7 +88,7 @@ public struct SessionTable: Hashable, Sendable {
     func isOpen(_ id: SessionID?) -> Bool { id.map { sessions[$0]?.isOpen == true } ?? true }
 
     /// Adds a connection to a new or existing session. Returns false at the session limit.
-    mutating func open(_ id: SessionID, agent: Text?, isExclusive: Bool?) -> Bool {
+    mutating func open(_ id: SessionID, agent: Text?, isExclusive: Bool? = nil) -> Bool {
         guard sessions[id] != nil || sessions.count < NewsroomLimits.sessions else { return false }
         var session = sessions[id] ?? Session()
         session.connections += 1
@@ -114,11 +114,10 @@ public struct SessionTable: Hashable, Sendable {
         // order-free: sorted
         sessions.filter {
             $0.value.disconnectedAt.map { moment - $0 >= NewsroomLimits.sessionGrace } ?? false
-                && $0.value.leases.isEmpty
         }.map(\.key).sorted()
     }
 
-    func isExclusive(_ id: SessionID) -> Bool { sessions[id]?.isExclusive == true }
+    func isExclusive(_ id: SessionID?) -> Bool { id.flatMap { sessions[$0]?.isExclusive } ?? false }
 
     /// Sets the end of a session's claim, or removes it.
     mutating func setLease(of article: ArticleID, in id: SessionID, until end: Moment?) {
@@ -126,14 +125,12 @@ public struct SessionTable: Hashable, Sendable {
         sessions[id]?.leases[article] = end
     }
 
-    /// Removes and returns the leases that have ended.
-    mutating func takeExpiredLeases(at moment: Moment) -> [(SessionID, ArticleID)] {
+    /// Returns the leases that have ended, sorted.
+    func expiredLeases(at moment: Moment) -> [(SessionID, ArticleID)] {
         // order-free: sorted
-        let expired = sessions.flatMap { id, session in
+        sessions.flatMap { id, session in
             session.leases.filter { $0.value <= moment }.map { (id, $0.key) }
         }.sorted { $0 < $1 }
-        for (id, article) in expired { sessions[id]?.leases[article] = nil }
-        return expired
     }
 
     mutating func end(_ id: SessionID) { sessions[id] = nil }
@@ -144,6 +141,7 @@ public struct SessionTable: Hashable, Sendable {
     }
 
     mutating func own(_ article: ArticleID, in id: SessionID?) {
+        _ = disown(article)
         claimOwners[article] = id.map { ClaimOwners(isLasting: false, sessions: [$0]) }
     }
 
@@ -169,6 +167,7 @@ public struct SessionTable: Hashable, Sendable {
         guard var owners = claimOwners[article] else { return nil }
         let isNewest = owners.sessions.last == id
         owners.remove(id)
+        sessions[id]?.leases[article] = nil
         claimOwners[article] = isOver(owners, isNewest) ? nil : owners
         return claimOwners[article]
     }
@@ -179,7 +178,9 @@ public struct SessionTable: Hashable, Sendable {
         return owners
     }
 
-    mutating func disownAll() { claimOwners = [:] }
+    mutating func disownAll() {
+        for article in claimOwners.keys.sorted() { _ = disown(article) }
+    }
 
     /// Records a lost claim in the sessions that had it open, which are notified first.
     mutating func lose(_ claim: Claim) {

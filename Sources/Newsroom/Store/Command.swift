@@ -190,9 +190,13 @@ extension NewsroomState {
         if required.isWork, command.caller.flatMap({ workplace.sessions[$0]?.agent }) == nil {
             workplace.recordActivity(at: moment)
         }
-        if let refusal = resolveExclusivity(for: command, &out) { return out.answer(refusal) }
+        if let article = required.article, let details = command.claimDetails,
+            isSuperseded(details, of: article)
+        {
+            return out.answer(.superseded)
+        }
+        if let reply = resolveExclusivity(for: command, &out) { return out.answer(reply) }
         if let article = required.article, let details = command.claimDetails {
-            if isSuperseded(details, of: article) { return out.answer(.superseded) }
             renewOwnClaim(of: article, workplace.attributed(details), &out)
         }
         let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
@@ -221,12 +225,10 @@ extension NewsroomState {
         switch command {
         case .claim(let article, let details, let offline):
             claim(article, workplace.attributed(details), offline: offline, &out)
-            if let session = details.session {
-                workplace.setLease(
-                    of: article, in: session, until: details.lease.map { moment + $0 })
-            }
+            setLeases(of: [article], details)
         case .take(let article, let details, let offline, let insistence):
             take(article, workplace.attributed(details), offline: offline, insistence, &out)
+            setLeases(of: [article], details)
         case .release(let article, let revision, let note, _):
             release(article, revision, note: note, &out)
         case .claimAll(let articles, let details, let offline):

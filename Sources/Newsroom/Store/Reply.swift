@@ -30,7 +30,7 @@ public enum Reply: Hashable, Sendable {
     case kept(for: MemberID)
     /// This member left the line.
     case leftLine
-    /// An exclusive session cannot have the article, because another program here waits for it.
+    /// Another program on this machine waits for the article, and cannot share its place in line.
     case awaitedHere
     /// This member was not in line; nothing changed.
     case notWaiting

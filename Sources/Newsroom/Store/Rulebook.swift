@@ -65,6 +65,9 @@ package struct CommonRules: Sendable {
     /// Returns whether a claim ends when a session closes, given the remaining owners and whether
     /// that session was the newest.
     package var endsClaim: @Sendable (ClaimOwners, Bool) -> Bool = { owners, _ in owners.isEmpty }
+    package var isHeldExclusively: @Sendable (NewsroomState, Claim) -> Bool = {
+        $0.isHeldExclusively($1)
+    }
     package var lockAfterYield: @Sendable (NewsroomState, Claim, Moment) -> Claim? = {
         $0.lockAfterYield(of: $1, since: $2)
     }
@@ -74,6 +77,9 @@ package struct CommonRules: Sendable {
     package var rivalHeir: ArticleRule<MemberID?> = { $0.rivalHeir(of: $1) }
     package var mayTakeTurns: Rule<Bool> = { $0.mayTakeTurns }
     package var isHolderUnknown: ArticleRule<Bool> = { $0.isHolderUnknown(of: $1) }
+    package var isAgentRequest: @Sendable (NewsroomState, WaitEntry) -> Bool = {
+        $0.isAgentRequest($1)
+    }
     package var acceptsGift: @Sendable (NewsroomState, MemberID) -> Bool = {
         $0.quotas.hasRoom(forGiftOf: $1, in: $0.lockTable)
     }

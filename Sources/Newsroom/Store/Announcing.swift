@@ -6,7 +6,7 @@ extension NewsroomState {
             announceLock(article, &out)
             announcePending(article, &out)
             let line = line(of: article).map {
-                LastAnnounced.Place(member: $0.member, asks: $0.ask != nil)
+                LastAnnounced.Place(member: $0.member, asks: $0.ask != nil, agent: $0.agent)
             }
             if lastAnnounced.note(line: line, for: article) { out.add(.notify(.line(article))) }
         }
@@ -79,6 +79,9 @@ extension NewsroomState {
         {
             // The loss notice has already named the new holder, unless that has changed since.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
+        } else if before.claim.member == after.member, before.claim.agent != after.agent {
+            // The article passed between an editor and her agent.
+            out.add(.notify(.claimed(after)))
         } else if before.claim.member == after.member {
             if isOrphaned && !before.isOrphaned {
                 out.add(.notify(.orphaned(after)))

@@ -6,6 +6,7 @@ public struct LastAnnounced: Hashable, Sendable {
     struct Place: Hashable, Sendable {
         let member: MemberID
         let asks: Bool
+        var agent: Text?
     }
 
     /// Which of this member's locks permit a save.

@@ -18,7 +18,7 @@ struct ProgressCheck {
 
     mutating func run() {
         let hosts = simulation.newsroomHosts
-        guard hosts.count >= 3, isWhole(hosts),
+        guard hosts.count >= 3, ProgressCheck.isWhole(hosts),
             let holder = hosts.randomElement(using: &random),
             let heir = hosts.filter({ $0 !== holder }).randomElement(using: &random)
         else { return }
@@ -42,7 +42,7 @@ struct ProgressCheck {
 
     /// Returns whether every member is running and is neither tainted nor Byzantine, so that a
     /// majority remains after one crash.
-    private func isWhole(_ hosts: [Host]) -> Bool {
+    static func isWhole(_ hosts: [Host]) -> Bool {
         hosts.allSatisfy { host in
             host.process?.state.roster.members.count == hosts.count && !host.isTainted
                 && !host.hasMisbehaved

@@ -28,7 +28,9 @@ public enum Run {
         var options = options
         options.knowsAddresses = Bool.random(using: &random)
         if options.isWorkingWeek { (options.faults, options.hasHistory) = (.none, true) }
-        if options.hasWriters { (options.hasSessions, options.hasLines) = (true, true) }
+        if options.hasWriters || options.hasAgents {
+            (options.hasSessions, options.hasLines) = (true, true)
+        }
         let simulation = Simulation(options)
         simulation.trace.sink = tell
         simulation.watch(with: checkers)
@@ -68,6 +70,8 @@ public enum Run {
             simulation.watch(with: [writers])
             for host in simulation.hosts { writers.begin(on: host) }
         }
+        let agents = AgentWorkload(simulation, seed: options.seed, articles: editors.articles)
+        if options.hasAgents { for host in simulation.hosts { agents.begin(on: host) } }
         if options.faults.contains(.identity) && Bool.random(using: &random) {
             simulation.addForeignNewsroom()
         }
@@ -82,6 +86,7 @@ public enum Run {
         tabs.stop()
         queue.stop()
         writers.stop()
+        agents.stop()
         nemesis.end()
         runRecovery(simulation, after: nemesis)
     }
@@ -100,6 +105,8 @@ public enum Run {
         }
         // A take-over that waits for a yield still changes a lock.
         if options.hasWriters { simulation.run(.seconds(6)) }
+        // A lease that ends still changes a lock.
+        if options.hasAgents { simulation.run(.milliseconds(AgentWorkload.longestLease)) }
         simulation.waitForClocks()
         // Claims of closed sessions are released after ten seconds, and must then propagate.
         simulation.run(.seconds(options.hasSessions ? 8 : 5))
@@ -110,6 +117,9 @@ public enum Run {
         simulation.run(.seconds(25))
         simulation.observe(.finished)
         if options.hasHistory { HistoryCheck(simulation: simulation).run() }
+        if options.hasAgents, simulation.violation == nil {
+            AskCheck(simulation, seed: options.seed)?.run()
+        }
         if options.seed % 4 == 0, simulation.violation == nil {
             var check = ProgressCheck(simulation, seed: options.seed)
             check?.run()
@@ -125,7 +135,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            UnsavedLocks(), ReportedSaves(),
+            UnsavedLocks(), ReportedSaves(), Exclusivity(),
         ]
     }
 }

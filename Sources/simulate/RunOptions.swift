@@ -34,6 +34,12 @@ struct RunOptions: ParsableArguments {
         help: "Also simulate typing, saves and failed saves. Implies --sessions --queue.")
     var writers = false
 
+    @Flag(
+        name: .long,
+        help: "Also simulate agents with exclusive sessions and leases. Implies --sessions --queue."
+    )
+    var agents = false
+
     @Flag(name: .long, help: "Also keep and sync journals of lock changes.")
     var history = false
 
@@ -44,10 +50,11 @@ struct RunOptions: ParsableArguments {
     var week = false
 
     func validate() throws {
-        if week && (sessions || queue || writers || minutes != nil || faultKinds != .all) {
+        if week && (sessions || queue || writers || agents || minutes != nil || faultKinds != .all)
+        {
             throw ValidationError(
-                "--week cannot be combined with --sessions, --queue, --writers, --minutes "
-                    + "or --faults")
+                "--week cannot be combined with --sessions, --queue, --writers, --agents, "
+                    + "--minutes or --faults")
         }
         if let nodes, !(2...12).contains(nodes) {
             throw ValidationError("--nodes \(nodes): must be between 2 and 12")
@@ -69,6 +76,7 @@ struct RunOptions: ParsableArguments {
         options.hasSessions = sessions
         options.hasLines = queue
         options.hasWriters = writers
+        options.hasAgents = agents
         options.hasHistory = history
         options.isUpgraded = upgraded
         options.isWorkingWeek = week
@@ -84,6 +92,7 @@ struct RunOptions: ParsableArguments {
         if sessions { words.append("--sessions") }
         if queue { words.append("--queue") }
         if writers { words.append("--writers") }
+        if agents { words.append("--agents") }
         if history { words.append("--history") }
         if week { words.append("--week") }
         if upgraded { words.append("--upgraded") }

@@ -40,6 +40,13 @@ import Testing
         #expect(found?.violation.invariant == .lines)
     }
 
+    @Test(arguments: Seeds.of(1...2), [LockPolicy.advisory, .quorum])
+    func aNewsroomWithAgentsSurvivesABadDay(seed: UInt64, policy: LockPolicy) {
+        var options = Options(seed: seed, policy: policy, faults: .all)
+        options.hasAgents = true
+        play(options)
+    }
+
     private func play(_ options: Options) {
         let outcome = Run.play(options)
         let kind = "\(options.policy), faults \(options.faults.rawValue)"

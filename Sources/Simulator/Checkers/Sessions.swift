@@ -1,7 +1,9 @@
 internal import Newsroom
+internal import Replication
 
-/// Checks that a claim is released on time after its last session disconnects, and not earlier. The
-/// checker counts connections and claims itself. See Architecture.md, Sessions.
+/// Checks that a claim is released on time after its last session disconnects or its lease ends,
+/// and not earlier. The checker counts connections, claims and leases itself. See Architecture.md,
+/// Sessions.
 final class Sessions: Checker {
     private struct Owned {
         var sessions: Set<SessionID>
@@ -11,6 +13,9 @@ final class Sessions: Checker {
         /// The start of the tenure. The holder's later claims of the article keep this time.
         let since: WallTime
         var wasHeld = true
+        var leases: [SessionID: Moment] = [:]
+        /// When the node first had each ask of a person for an agent's claim, by its wait request.
+        var asks: [StampID: Moment] = [:]
     }
 
     private struct Run {
@@ -19,11 +24,15 @@ final class Sessions: Checker {
         var connections: [SessionID: Int] = [:]
         var closed: [SessionID: Moment] = [:]
         var owned: [ArticleID: Owned] = [:]
+        /// The sessions that have connected in this run without being exclusive.
+        var sharing: Set<SessionID> = []
+        /// The waits that end with a session, as they were after the previous event.
+        var waits: [ArticleID: Wait] = [:]
 
         func isInUse(by event: Event) -> Bool {
             switch event {
             case .command, .written: true
-            default: !owned.isEmpty || !connections.isEmpty
+            default: !owned.isEmpty || !connections.isEmpty || !waits.isEmpty
             }
         }
     }
@@ -39,6 +48,7 @@ final class Sessions: Checker {
             guard runs[host.index]?.isInUse(by: event) == true, let state = host.process?.state
             else { return }
             note(event, effects, host, state)
+            if simulation.options.hasAgents { noteTurns(effects, host, state) }
             switch event {
             case .tick:
                 forgetAbandoned(host, state)
@@ -60,6 +70,7 @@ final class Sessions: Checker {
             run.owned[claim.article] = Owned(
                 sessions: Set(owners.sessions), isLasting: owners.isLasting, since: claim.since)
         }
+        for wait in boot.waits where wait.session != nil { run.waits[wait.wish.article] = wait }
         runs[host.index] = run
     }
 
@@ -79,17 +90,18 @@ final class Sessions: Checker {
         var answers: Set<StampID> = []
         for case .answer(let request, let reply) in effects {
             guard let command = host.process?.waiting[request] else { continue }
-            answered(command, reply, host) { claim in
+            answered(command, reply, host, at: state.now.monotonic) { claim in
                 answers.insert(claim.id).inserted && Sessions.writes(claim, effects)
             }
         }
     }
 
     private func answered(
-        _ command: Command, _ reply: Reply, _ host: Host, isNew: (Claim) -> Bool
+        _ command: Command, _ reply: Reply, _ host: Host, at now: Moment, isNew: (Claim) -> Bool
     ) {
         switch (command, reply) {
-        case (.openSession(let id, _, _), .session):
+        case (.openSession(let id, _, let isExclusive), .session):
+            if isExclusive != true { runs[host.index]?.sharing.insert(id) }
             runs[host.index]?.connections[id, default: 0] += 1
         case (.endSession(let id), .session):
             runs[host.index]?.connections[id] = nil
@@ -99,13 +111,17 @@ final class Sessions: Checker {
             (.take(_, let details, _, _), .held(let claim)),
             (.take(_, let details, _, _), .pending(let claim)):
             claimed(claim, isNew: isNew(claim), in: details.session, host)
+            guard let id = details.session else { return }
+            runs[host.index]?.owned[claim.article]?.leases[id] = details.lease.map { now + $0 }
         case (.wait(_, let details, let isLasting), .held(let claim)),
             (.wait(_, let details, let isLasting), .pending(let claim)):
-            claimed(claim, isNew: isNew(claim), in: isLasting ? nil : details.session, host)
+            let isShared = details.session.map { runs[host.index]?.sharing.contains($0) } ?? true
+            let session = isLasting && isShared == true ? nil : details.session
+            claimed(claim, isNew: isNew(claim), in: session, host)
         case (.claimAll(_, let details, let offline), .batch(let items)):
             for item in items {
                 let single = Command.claim(item.article, details, offline: offline)
-                answered(single, item.reply, host, isNew: isNew)
+                answered(single, item.reply, host, at: now, isNew: isNew)
             }
         case (.releaseAll, .batch(let items)):
             for item in items { runs[host.index]?.owned[item.article] = nil }
@@ -131,21 +147,44 @@ final class Sessions: Checker {
         runs[host.index]?.owned[claim.article] = owned
     }
 
-    /// Removes an ended session from all articles. It owns nothing if it reconnects.
-    private func forget(_ id: SessionID, _ host: Host) {
-        for article in runs[host.index]?.owned.keys.sorted() ?? [] {
-            runs[host.index]?.owned[article]?.sessions.remove(id)
+    /// Records the claims that the node made when a session's turn came. No reply reports them.
+    private func noteTurns(_ effects: [Effect], _ host: Host, _ state: NewsroomState) {
+        guard let run = runs[host.index] else { return }
+        let waits = run.waits.merging(state.waitQueue.waits) { $1 }
+        for case .write(_, let records) in effects {
+            for case .ownClaim(let claim, _) in records where claim.isHeld {
+                guard claim.since == state.now.wall, claim.since != run.owned[claim.article]?.since,
+                    let wait = waits[claim.article], let id = wait.session,
+                    claim.agent == wait.wish.agent, !wait.isLasting,
+                    state.workplace.claimOwners[claim.article]?.sessions.first == id
+                else { continue }
+                claimed(claim, isNew: true, in: id, host)
+            }
         }
+        runs[host.index]?.waits = state.waitQueue.waits.filter { $0.value.session != nil }
     }
 
-    /// Ends the sessions whose grace period has expired. The daemon does so on a tick.
+    /// Removes an ended session from all articles. It owns nothing if it reconnects.
+    private func forget(_ id: SessionID, _ host: Host) {
+        for article in runs[host.index]?.owned.keys.sorted() ?? [] { forget(id, article, host) }
+    }
+
+    private func forget(_ id: SessionID, _ article: ArticleID, _ host: Host) {
+        runs[host.index]?.owned[article]?.sessions.remove(id)
+        runs[host.index]?.owned[article]?.leases[id] = nil
+    }
+
+    /// Removes the owners whose lease has ended, or, without a lease, whose grace period has. The
+    /// daemon does so on a tick.
     private func forgetAbandoned(_ host: Host, _ state: NewsroomState) {
         guard let run = runs[host.index] else { return }
-        // order-free: sorted
-        for id in Set(run.owned.values.flatMap(\.sessions)).sorted() {
-            let away = state.now.monotonic - (run.closed[id] ?? run.start)
-            if run.connections[id] ?? 0 <= 0, away >= NewsroomLimits.sessionGrace {
-                forget(id, host)
+        let now = state.now.monotonic
+        // order-free: each owner on its own
+        for (article, owned) in run.owned {
+            for id in owned.sessions {  // order-free: as above
+                let away = now - (run.closed[id] ?? run.start)
+                let isGone = run.connections[id] ?? 0 <= 0 && away >= NewsroomLimits.sessionGrace
+                if owned.leases[id].map({ now >= $0 }) ?? isGone { forget(id, article, host) }
             }
         }
     }
@@ -165,10 +204,12 @@ final class Sessions: Checker {
             let isHeld = own.isHeld && own.since == owned.since
             if isTick && isHeld && isOver {
                 simulation.fail(
-                    .sessions, "node \(host.index) holds \(article) after its sessions ended")
+                    .sessions,
+                    "node \(host.index) holds \(article) after its sessions or leases ended")
             }
             if !isHeld && !isOver && owned.wasHeld && own.since == owned.since,
-                !Sessions.writesLossNotice(of: article, effects)
+                !Sessions.writesLossNotice(of: article, effects),
+                !isGranted(own, owned, run, at: state.now.monotonic)
             {
                 simulation.fail(
                     .sessions,
@@ -179,6 +220,15 @@ final class Sessions: Checker {
         }
     }
 
+    /// Returns whether an agent's exclusive claim went to a person whose ask was due.
+    private func isGranted(_ released: Claim, _ owned: Owned, _ run: Run, at now: Moment) -> Bool {
+        guard !owned.isLasting, owned.sessions.isDisjoint(with: run.sharing),
+            let offer = released.offer, let wish = offer.wish,
+            let asked = owned.asks[StampID(lamport: wish, member: offer.member)]
+        else { return false }
+        return now - asked >= NewsroomLimits.yieldDeadline
+    }
+
     /// Records which articles are still held. Many other events end claims, so a tick or the end of
     /// a session is blamed only for its own releases.
     private func recordHeldClaims(_ host: Host, _ state: NewsroomState) {
@@ -186,6 +236,12 @@ final class Sessions: Checker {
             let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
             let since = runs[host.index]?.owned[article]?.since
             runs[host.index]?.owned[article]?.wasHeld = own?.isHeld == true && own?.since == since
+            guard own?.agent != nil else { continue }
+            for wish in state.openAsks(about: article) where wish.agent == nil {
+                let id = StampID(lamport: wish.lamport, member: wish.member)
+                let asked = runs[host.index]?.owned[article]?.asks[id] ?? state.now.monotonic
+                runs[host.index]?.owned[article]?.asks[id] = asked
+            }
         }
     }
 

@@ -35,6 +35,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case offerIgnored, turnForgotten, turnTakenTooSoon
     // Sessions.
     case newestSessionAlone
+    // Agents.
+    case exclusiveClaimShared, agentAskTakenForPerson
 
     /// A one-line description of the bug.
     public var summary: String { row.summary }
@@ -50,6 +52,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     var needsSessions: Bool { self == .newestSessionAlone }
     /// Whether the bug appears only when editors report changes.
     var needsWriters: Bool { self == .unsavedOrphanClaimed || self == .silenceTakenForSave }
+    /// Whether the bug appears only when agents work beside the editors.
+    var needsAgents: Bool { self == .exclusiveClaimShared || self == .agentAskTakenForPerson }
     /// Whether the search uses the working-week scenario.
     public var needsWorkingWeek: Bool {
         [.hearingTakenForBeingHeard, .knownNetworksIgnored, .revisionsNotStored].contains(self)
@@ -125,8 +129,17 @@ extension PlantedBug {
             Row(
                 summary: "an unanswered yield counts as a save", invariant: .reportedSaves,
                 faults: .none)
+        case .exclusiveClaimShared, .agentAskTakenForPerson: agentRow
         default: otherRow
         }
+    }
+
+    private var agentRow: Row {
+        let summary =
+            self == .exclusiveClaimShared
+            ? "another program joins an exclusive session's claim"
+            : "an agent's ask takes an idle person's lock"
+        return Row(summary: summary, invariant: .agents, faults: .none)
     }
 
     private var weekRow: Row {

@@ -69,6 +69,8 @@ extension PlantedBug {
         case .newestSessionAlone:
             let endsClaim = rules.endsClaim
             rules.endsClaim = { endsClaim($0, $1) || $1 }
+        case .exclusiveClaimShared: rules.isHeldExclusively = { _, _ in false }
+        case .agentAskTakenForPerson: rules.isAgentRequest = { _, _ in false }
         default: break
         }
         return rules

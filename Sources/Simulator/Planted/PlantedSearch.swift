@@ -13,6 +13,7 @@ public enum PlantedSearch {
             options.hasLines = bug.needsLines
             options.hasSessions = bug.needsSessions
             options.hasWriters = bug.needsWriters
+            options.hasAgents = bug.needsAgents
             options.isWorkingWeek = bug.needsWorkingWeek
             guard let violation = Run.play(options).violation,
                 violation.invariant == bug.invariant

@@ -22,6 +22,8 @@ public struct Options: Sendable {
     public var hasLines = false
     /// Whether editors also type, save and fail to save. This implies `hasSessions` and `hasLines`.
     public var hasWriters = false
+    /// Whether agents work beside the editors. This implies `hasSessions` and `hasLines`.
+    public var hasAgents = false
     /// Whether daemons also keep and sync journals. This changes the run of a seed.
     public var hasHistory = false
     /// Whether the first members joined under format 1. This changes the run of a seed.
@@ -108,6 +110,8 @@ public enum Invariant: String, Sendable, CaseIterable {
     case actions = "actions"
     /// A session's claims are released on time, and not earlier.
     case sessions = "sessions"
+    /// An exclusive session shares nothing, and an agent's ask never takes a person's lock.
+    case agents = "agents"
     /// No waiter is lost, and an offered article goes only to its recipient.
     case lines = "lines"
     /// Two machines with one key do not affect other members.

@@ -26,6 +26,46 @@ struct WishTests {
         #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
     }
 
+    @Test("A wait request carries its agent's name, up to the limit")
+    func agent() throws {
+        let longest = String(repeating: "a", count: NewsroomLimits.agentBytes)
+        let wish = WaitEntry(
+            article: house.article, lamport: LamportStamp(clamping: 1),
+            member: house.members[0].member,
+            agent: try Text(longest, limit: NewsroomLimits.agentBytes))
+        let entry = house.entry(.wish(wish), wishing: house.article)
+        #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
+        #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
+        var field = WaitEntryCodec.field(wish)
+        field.agent += "a"
+        #expect(throws: WireError.self) {
+            try WaitEntryCodec.value(of: field, member: wish.member)
+        }
+    }
+
+    @Test("A wait request without an agent has the encoding of earlier releases")
+    func withoutAgent() throws {
+        func wish(agent: Text?) throws -> WaitEntry {
+            WaitEntry(
+                article: try ArticleID("a"), lamport: LamportStamp(clamping: 5),
+                member: house.members[0].member, desk: try Text("d", limit: 1),
+                title: try Text("t", limit: 1), note: try Text("n", limit: 1), agent: agent,
+                ask: Ask(
+                    lamport: LamportStamp(clamping: 6), message: try Text("m", limit: 1),
+                    within: .milliseconds(100)))
+        }
+        // Fields 1 to 8.
+        let earlier: [UInt8] = [
+            0x0a, 1, 0x61, 0x10, 5, 0x1a, 1, 0x64, 0x22, 1, 0x74, 0x2a, 1, 0x6e, 0x30, 6, 0x3a, 1,
+            0x6d, 0x40, 100,
+        ]
+        let (plain, named) = (try wish(agent: nil), try wish(agent: Text("x", limit: 1)))
+        #expect(WaitEntryCodec.encode(plain) == earlier)
+        #expect(try WaitEntryCodec.decode(earlier, member: plain.member) == plain)
+        let agentField: [UInt8] = [0x4a, 1, 0x78]
+        #expect(WaitEntryCodec.encode(named) == earlier + agentField)
+    }
+
     @Test("A wait request that does not match its key, or is from the future, is rejected")
     func keys() throws {
         let wish = WaitEntryCodec.field(try house.wish())

@@ -128,7 +128,10 @@ import Testing
             #expect(lock.id.lamport > before.id.lamport && lock.since > before.since)
             #expect(node.state.line(of: article).map(\.member) == [cluster[1].member])
             let isAnnounced = node.announcements.contains {
-                if case .claimed(let claim) = $0 { claim.id == lock.id } else { false }
+                switch $0 {
+                case .claimed(let claim), .amended(let claim): claim.id == lock.id
+                default: false
+                }
             }
             #expect(isAnnounced)
         }

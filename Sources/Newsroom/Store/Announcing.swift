@@ -79,9 +79,6 @@ extension NewsroomState {
         {
             // The loss notice has already named the new holder, unless that has changed since.
             if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
-        } else if before.claim.member == after.member, before.claim.agent != after.agent {
-            // The article passed between an editor and her agent.
-            out.add(.notify(.claimed(after)))
         } else if before.claim.member == after.member {
             if isOrphaned && !before.isOrphaned {
                 out.add(.notify(.orphaned(after)))
@@ -91,7 +88,7 @@ extension NewsroomState {
             }
             if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
             if before.claim.revision != after.revision || before.claim.context != after.context
-                || before.claim.changes != after.changes
+                || before.claim.changes != after.changes || before.claim.agent != after.agent
             {
                 out.add(.notify(.amended(after)))
             }

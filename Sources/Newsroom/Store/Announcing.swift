@@ -6,7 +6,7 @@ extension NewsroomState {
             announceLock(article, &out)
             announcePending(article, &out)
             let line = line(of: article).map {
-                LastAnnounced.Place(member: $0.member, asks: $0.ask != nil)
+                LastAnnounced.Place(member: $0.member, asks: $0.ask != nil, agent: $0.agent)
             }
             if lastAnnounced.note(line: line, for: article) { out.add(.notify(.line(article))) }
         }
@@ -88,7 +88,7 @@ extension NewsroomState {
             }
             if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
             if before.claim.revision != after.revision || before.claim.context != after.context
-                || before.claim.changes != after.changes
+                || before.claim.changes != after.changes || before.claim.agent != after.agent
             {
                 out.add(.notify(.amended(after)))
             }

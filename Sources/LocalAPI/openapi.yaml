@@ -280,7 +280,7 @@ paths:
         An unanswered request expires 15 seconds after its deadline, even across restarts and sleep. This
         member then receives `answered` with the answer `expired`. After the answer `later`, it stays in line
         until an hour after the promised time.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { agent: { $ref: '#/components/schemas/LockRequest/properties/agent' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, message: { $ref: '#/components/schemas/LockRequest/properties/message' }, seconds: { type: [integer, 'null'], minimum: 1, maximum: 86400 } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '202': { $ref: '#/components/responses/LockAnswer', description: '`asked`; or `pending`: this member''s own claim is waiting for acknowledgements (policy quorum)' }
@@ -654,7 +654,7 @@ components:
         title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
         note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a note for colleagues, shown in the line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
         session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: an exclusive session releases only its own claim or place in line; saved, changes: the reporting session' }
-        agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
+        agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
         above: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'claim, wait: a token that the claim must exceed, because the CMS has seen it; at most 2^24 above the daemon''s Lamport clock' }

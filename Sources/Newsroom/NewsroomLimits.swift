@@ -57,8 +57,9 @@ public enum NewsroomLimits {
     /// Facts kept per editor besides its redemption: its names and its leave, with room for kinds
     /// that later versions add.
     public static let factsOfEditor = 16
-    /// Bytes of article ids that an invite passes to an editor who continues under a new key: about
-    /// fifty articles, besides the removals that the invite lists.
+    /// The total size of the article ids in an invite from `byline rekey`, which passes the locks
+    /// of the revoked key to the new one. It is enough for about fifty ids. The removals that an
+    /// invite lists are counted separately.
     static let inheritedBytes = 1_024
     /// Redemptions beyond an invite's uses that are admitted until an admin's daemon chooses, and
     /// kept for reporting. An accidental reuse needs one; more indicate keys made with a stolen
@@ -114,8 +115,9 @@ public enum NewsroomLimits {
     public static let promisedTerms = 16
     /// Entries in an ack refusal: the certified and the competing claims. Sync delivers the rest.
     public static let refusalEntries = 8
-    /// Conflicting claims that a refusal lists and a claimant remembers. A claim can supersede only
-    /// `supersedes` of them, but some end without that.
+    /// The maximum number of conflicting claims that a refusal lists and a claimant remembers. It
+    /// exceeds the limit `supersedes` on the claims that one claim can override, because some
+    /// conflicting claims are released by their owners instead.
     public static let obstacles = 32
     /// Outgoing TCP links that a node keeps open.
     public static let activeLinks = 4

@@ -39,7 +39,7 @@ import Testing
                 ["take", "mayor", "--agent", "linter", "--force"], home: server.home)
             #expect(taken.status == 0)
             let locks = try await Command.run(["locks"], home: server.home)
-            #expect(locks.output.contains("the agent linter of you"))
+            #expect(locks.output.contains("your agent linter"))
         }
     }
 

@@ -60,7 +60,7 @@ extension Holder: CustomStringConvertible {
     /// host-2".
     public var description: String {
         let member = isSelf ? "you" : "\(editor) on \(device)"
-        if let agent { return "the agent \(agent) of \(member)" }
+        if let agent { return isSelf ? "your agent \(agent)" : "the agent \(agent) of \(member)" }
         return kind == .agent && !isSelf ? "the agent \(member)" : member
     }
 }

@@ -53,7 +53,7 @@ export const since = (time) => `${at(time)} (${ago(time)})`;
 export function holder(who) {
   if (!who) return "someone";
   const member = who.self ? "you" : `${who.editor} on ${who.device}`;
-  if (who.agent) return clean(`the agent ${who.agent} of ${member}`);
+  if (who.agent) return clean(who.self ? `your agent ${who.agent}` : `the agent ${who.agent} of ${member}`);
   return clean(who.kind === "agent" && !who.self ? `the agent ${member}` : member);
 }
 

@@ -124,8 +124,9 @@ public struct LinkTable: Hashable, Sendable {
 
     mutating func keepExpired(_ facts: [Fact], on id: LinkID) { links[id]?.expired = facts }
 
-    /// Removes and returns the facts sent with an expired invite, once the peer proves its
-    /// membership.
+    /// Removes and returns the roster facts that a peer sent along with an expired invite. They are
+    /// held back until the peer proves, with the newsroom key, that it had joined before the invite
+    /// expired.
     mutating func takeExpired(on id: LinkID) -> [Fact]? {
         defer { links[id]?.expired = nil }
         return links[id]?.expired

@@ -8,6 +8,11 @@ public struct AskParameters: Hashable, Sendable, Codable {
     public let within: Span
     /// The session with which the ask ends; nil if it lasts until it is answered.
     public let session: SessionID?
+    /// The agent that asks; nil for a person, or to use the session's agent.
+    public var agent: Text?
+
+    /// The program that asks.
+    var requester: ClaimDetails { ClaimDetails(session: session, agent: agent) }
 
     /// Creates the parameters, clamping `within` to its limits.
     public init(message: Text?, within: Span, session: SessionID?) {

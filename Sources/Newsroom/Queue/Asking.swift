@@ -20,10 +20,10 @@ extension NewsroomState {
         guard waitQueue.hasRoom(forWish: article) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
-        let session = question.session.flatMap { workplace.sessions[$0] }
-        let kept = keptWait(for: article, by: ClaimDetails(session: question.session))
+        let agent = workplace.attributed(question.requester).agent
+        let kept = keptWait(for: article, by: question.requester)
         // The holder would take an ask in a person's wait request for the person's own.
-        if let kept, kept.wish.agent == nil, session?.agent != nil {
+        if let kept, kept.wish.agent == nil, agent != nil {
             return out.answer(.awaitedHere)
         }
         let stamp = clock.tick()
@@ -33,8 +33,8 @@ extension NewsroomState {
             kept
             ?? Wait(
                 wish: WaitEntry(
-                    article: article, lamport: stamp, member: member, agent: session?.agent),
-                session: question.session, isLasting: session?.isExclusive != true,
+                    article: article, lamport: stamp, member: member, agent: agent),
+                session: question.session, isLasting: !workplace.isExclusive(question.session),
                 deadline: deadline)
         (wait.wish.ask, wait.askDeadline) = (ask, deadline)
         wait.extend(to: deadline)

@@ -39,9 +39,9 @@ struct RevisionLedger: Hashable, Sendable {
         return !ancestors.prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
     }
 
-    /// Returns the save that `save` was made from. If the base has no stamp, this is the first save
-    /// of that name, because a later one is a revert. A save that the same member made after `save`
-    /// is also a revert.
+    /// Returns the earlier save that `save` is based on. If its base has only a revision name and
+    /// no Lamport stamp, this is the first save with that name, because later saves with the same
+    /// name are reverts. Saves that the same member made after `save` are never its parent.
     private func parent(of save: Save) -> Save? {
         guard let base = save.revision.base else { return nil }
         return saves[save.article]?.first {

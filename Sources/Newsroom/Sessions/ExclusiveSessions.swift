@@ -18,7 +18,7 @@ extension NewsroomState {
             return blockers.isEmpty ? nil : .blocked(blockers)
         case .ask(let article, let question):
             return conflict(
-                over: article, with: ClaimDetails(session: question.session), out.common)
+                over: article, with: question.requester, out.common)
         case .take(let article, let details, _, let mode):
             let refusal = conflict(over: article, with: details, out.common)
             guard case .refused(let mine, _) = refusal, workplace.attributed(details).agent == nil,
@@ -28,9 +28,10 @@ extension NewsroomState {
             let offer = ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
             releaseOwnClaim(mine, to: offer, &out)
             return nil
-        // A session that has ended, or has not reconnected since a restart, may be exclusive.
+        // A session that has not reconnected since a restart may be exclusive. One that has ended
+        // is ignored, as older daemons ignore any session in a release.
         case .release(let article, _, _, let session?)
-        where workplace.sessions[session]?.isExclusive != false:
+        where workplace.sessions[session].map({ $0.isExclusive != false }) == true:
             guard !workplace.hasOpen(article, session) else { return nil }
             if waitQueue.waits[article]?.session == session {
                 leaveLine(article, &out)

@@ -145,8 +145,9 @@ public struct SessionTable: Hashable, Sendable {
         claimOwners[article] = id.map { ClaimOwners(isLasting: false, sessions: [$0]) }
     }
 
-    /// Adds a session, or the daemon, as an owner of this member's claim. Returns the new owners
-    /// and the session that editing moved from; nil if nothing changed.
+    /// Adds a session, or the daemon, as an owner of this member's claim. Editing takes place in
+    /// the newest session. Returns all owners, and the session that was the newest until now if
+    /// that has changed; nil if the owners are the same.
     mutating func share(
         _ article: ArticleID, with id: SessionID?
     ) -> (owners: ClaimOwners, before: SessionID?)? {

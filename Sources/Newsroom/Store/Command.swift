@@ -105,7 +105,7 @@ extension Command {
         case .ask(let article, let question):
             Requirements(
                 article: article, session: question.session, role: .member, machine: .single,
-                isWork: true)
+                isWork: question.agent == nil)
         case .claimAll(_, let details, _):
             Requirements(
                 session: details.session, role: .member, machine: .single,

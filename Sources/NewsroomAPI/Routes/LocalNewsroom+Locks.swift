@@ -59,10 +59,11 @@ extension LocalNewsroom {
     private func ask(
         for article: String, _ request: LockRequest
     ) async throws(APIError) -> LockAnswer {
-        let question = AskParameters(
+        var question = AskParameters(
             message: try text("message", request.message, NewsroomLimits.messageBytes),
             within: try span(request.seconds ?? NewsroomAPILimits.askSeconds),
             session: try sessionID(request.session))
+        question.agent = try text("agent", request.agent, NewsroomLimits.agentBytes)
         return try await perform(.ask(try id(article), question))
     }
 

@@ -183,10 +183,14 @@ extension Views {
         let ask = state.waitQueue.waits[article]?.wish.ask
         let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
         let time = seconds.map(Self.length(seconds:)) ?? "some time"
+        let isByAgent = state.waitQueue.waits[article].map { state.isAgentRequest($0.wish) } == true
+        let outlook =
+            isByAgent && !state.isAgentClaim(claim)
+            ? "a person keeps the lock unless they give it to the agent"
+            : "if they don't and have been idle for two minutes, the lock passes to you"
         return LockAnswer(
             .asked,
-            "you asked \(lock.holder) for \(article), who has \(time) to answer; if they "
-                + "don't answer and have been idle for two minutes, the lock passes to you",
+            "you asked \(lock.holder) for \(article); they have \(time) to answer; \(outlook)",
             lock: lock, place: state.place(of: state.member, for: article),
             question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
             seconds: seconds)

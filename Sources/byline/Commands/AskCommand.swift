@@ -55,6 +55,7 @@ struct AskCommand: AsyncParsableCommand {
         let question = LockRequest {
             $0.message = message
             $0.seconds = within.seconds
+            $0.agent = agent.name
         }
         let answer = try await daemon.home.ask { client in
             let asked = try await client.perform(.ask, article, question)

@@ -96,6 +96,11 @@ async def people_first(ada, grace):
         assert (await call(one, "check", "notHeld"))["lost"] == [STORY]
         ada.byline("release", STORY)
 
+        grace.byline("claim", "other")
+        ada.sees("Grace", article="other")
+        assert "keeps the lock" in ada.byline("ask", "other", "--agent", "script")["text"]
+        assert eventually("it asks", lambda: grace.lock("other")["line"])[0]["who"]["agent"] == "script"
+
         # A person gets the article at the agent's next call, after the save.
         await call(one, "claim", "held")
         grace.sees("Ada", agent="one")

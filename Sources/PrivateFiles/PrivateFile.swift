@@ -75,10 +75,10 @@ public enum PrivateFile {
     }
 
     private static func status(
-        at path: String, _ look: (UnsafePointer<CChar>, UnsafeMutablePointer<stat>) -> Int32
+        at path: String, _ statFunction: (UnsafePointer<CChar>, UnsafeMutablePointer<stat>) -> Int32
     ) -> stat? {
         var status = stat()
-        return look(path, &status) == 0 ? status : nil
+        return statFunction(path, &status) == 0 ? status : nil
     }
 
     /// Returns the ancestors of `path`, from the root down. Searches bytes, because a slash and a

@@ -50,10 +50,10 @@ struct HistoryCheck {
             where entry.learned.millisecondsSinceEpoch >= oldest
                 && !liars.contains(entry.claim.member)
             {
-                guard let told = verified(entry, of: members) else { continue }
+                guard let checked = verified(entry, of: members) else { continue }
                 // A node that recorded the change live evaluated it against the roster of that
                 // time.
-                let changes = [entry, told].map(HostJournal.Change.init)
+                let changes = [entry, checked].map(HostJournal.Change.init)
                 let other = hosts.first { other in
                     !changes.contains { other.journal?.holds($0) == true }
                 }

@@ -22,7 +22,7 @@ public enum Run {
     ///
     /// - Parameter tell: Receives each line of the trace as it is produced.
     public static func play(
-        _ options: Options, telling tell: ((String) -> Void)? = nil
+        _ options: Options, reporting output: ((String) -> Void)? = nil
     ) -> Outcome {
         var random = SplitMix64(seed: options.seed ^ 0x7275_6e)
         var options = options
@@ -32,7 +32,7 @@ public enum Run {
             (options.hasSessions, options.hasLines) = (true, true)
         }
         let simulation = Simulation(options)
-        simulation.trace.sink = tell
+        simulation.trace.sink = output
         simulation.watch(with: checkers)
         if options.isWorkingWeek {
             WorkingWeek(simulation).play()

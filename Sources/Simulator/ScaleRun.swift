@@ -87,22 +87,22 @@ public final class ScaleRun {
     /// Runs all steps and returns the measurements.
     ///
     /// - Parameter tell: Receives a progress line after each step.
-    public func play(telling tell: (String) -> Void = { _ in }) -> ScaleFigures {
+    public func play(reporting output: (String) -> Void = { _ in }) -> ScaleFigures {
         simulation.found(members: nodes, within: 10)
         figures.convergeSeconds = wait(.seconds(600)) { self.hasConverged }
-        tell("converged after \(ScaleRun.text(figures.convergeSeconds)) s")
+        output("converged after \(ScaleRun.text(figures.convergeSeconds)) s")
         simulation.run(settling)
         measureIdle()
-        tell("an idle node sends \(Int(figures.streams.bytes)) bytes per second over links")
+        output("an idle node sends \(Int(figures.streams.bytes)) bytes per second over links")
         figures.claimSeconds = claim("budget", by: 0).flatMap { article in
             wait(.seconds(120), step: .milliseconds(1)) {
                 self.all { $0.state.lockTable.contests[article]?.lock != nil }
             }
         }
-        tell("a claim reached all nodes after \(ScaleRun.text(figures.claimSeconds)) s")
+        output("a claim reached all nodes after \(ScaleRun.text(figures.claimSeconds)) s")
         figures.healSeconds = partition()
-        tell("healed after \(ScaleRun.text(figures.healSeconds)) s")
-        if figures.healSeconds == nil { tell(difference) }
+        output("healed after \(ScaleRun.text(figures.healSeconds)) s")
+        if figures.healSeconds == nil { output(difference) }
         figures.simulatedSeconds = (simulation.now - Instant(microseconds: 0)).seconds
         figures.actions = simulation.actions
         return figures

@@ -65,14 +65,14 @@ struct Overview {
         switch here.count {
         case 0: return "\(status.name): nobody else is here."
         case 1: return "\(status.name): \(here[0]) is here\(rest)."
-        case 2...5: return "\(status.name): \(Wording.list(here)) are here\(rest)."
+        case 2...5: return "\(status.name): \(Phrases.list(here)) are here\(rest)."
         default: return "\(status.name): \(here.count) colleagues are here\(rest)."
         }
     }
 
     private func articles(_ locks: [Lock], _ notices: [Event], _ status: Status) -> [String] {
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
-        let held = mine.isEmpty ? "no articles" : Wording.list(mine.map(\.article))
+        let held = mine.isEmpty ? "no articles" : Phrases.list(mine.map(\.article))
         var lines = ["You hold \(held)."]
         for lock in mine {
             if lock.state == .unverified && status.connectivity == .alone {

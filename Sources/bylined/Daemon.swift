@@ -80,7 +80,7 @@ struct Daemon {
         let events = EventPublisher(hub: hub, sinks: sinks, eventLoop: node.eventLoop)
         await node.start(boot, over: transport) { events.publish($0, in: $1) }
         await node.releaseInvalidIDs(in: boot)
-        let finder = DiscoveryService(
+        let discoveryService = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
             options: options.network, logger: logger)
         let board = Board(
@@ -89,7 +89,7 @@ struct Daemon {
         let (listening, settle) = AsyncStream<Void>.makeStream()
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: board, history: history,
-            home: location, discovery: { finder.backend })
+            home: location, discovery: { discoveryService.backend })
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
@@ -112,7 +112,8 @@ struct Daemon {
         let buttons = notifier.map { ButtonService(notifier: $0, socket: location.socket) }
         var services = ServiceGroupConfiguration(
             services: [
-                finder, NodeService(node: node, hub: hub), SleepService(node: node, logger: logger),
+                discoveryService, NodeService(node: node, hub: hub),
+                SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
             ] + ([buttons, reporter] as [(any Service)?]).compactMap(\.self),
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)

@@ -21,8 +21,8 @@ struct Pool {
         open = [seeds]
     }
 
-    /// Runs all seeds and passes each result to `tell` as it arrives.
-    mutating func run(_ tell: (SeedResult) -> Void) throws {
+    /// Runs all seeds and passes each result to `onResult` as it arrives.
+    mutating func run(_ onResult: (SeedResult) -> Void) throws {
         while true {
             while workers.count < jobs, let block = nextBlock() {
                 workers.append(try start(block))
@@ -33,7 +33,7 @@ struct Pool {
             }
             guard poll(&descriptors, UInt(descriptors.count), -1) > 0 else { continue }
             for index in descriptors.indices.reversed() where descriptors[index].revents != 0 {
-                try listen(to: index, tell)
+                try listen(to: index, onResult)
             }
         }
     }
@@ -56,20 +56,20 @@ struct Pool {
         return Worker(child: try Child(["worker"] + range + arguments), block: block)
     }
 
-    private mutating func listen(to index: Int, _ tell: (SeedResult) -> Void) throws {
+    private mutating func listen(to index: Int, _ onResult: (SeedResult) -> Void) throws {
         guard let lines = workers[index].child.read() else {
             let worker = workers.remove(at: index)
-            return reap(worker, tell)
+            return reap(worker, onResult)
         }
         for line in lines {
             let result = try JSONDecoder().decode(SeedResult.self, from: Data(line.utf8))
             workers[index].block = Pool.rest(of: workers[index].block, after: result.seed)
-            tell(result)
+            onResult(result)
         }
     }
 
     /// Reaps a worker. If it ended early, reports its current seed as failed and requeues the rest.
-    private mutating func reap(_ worker: Worker, _ tell: (SeedResult) -> Void) {
+    private mutating func reap(_ worker: Worker, _ onResult: (SeedResult) -> Void) {
         let end = worker.child.wait()
         guard let block = worker.block else { return }
         let failure: SeedResult.Failure
@@ -83,7 +83,7 @@ struct Pool {
         case .exited(let status):
             failure = .init(invariant: "I11", what: "exited early with status \(status)")
         }
-        tell(SeedResult(seed: block.lowerBound, failure: failure))
+        onResult(SeedResult(seed: block.lowerBound, failure: failure))
         if let rest = Pool.rest(of: block, after: block.lowerBound) { open.append(rest) }
     }
 

@@ -66,7 +66,7 @@ struct SeedsCommand: ParsableCommand {
             runs: runs, json: json, listsAll: hashes || seeds == 1, total: progress ? seeds : nil)
         if trace {
             // Print each line immediately, so that a crash does not lose it.
-            let outcome = Run.play(runs.options(seed: first), telling: { Output.lines([$0]) })
+            let outcome = Run.play(runs.options(seed: first), reporting: { Output.lines([$0]) })
             summary.add(SeedResult(outcome))
         } else {
             let workers = jobs ?? ProcessInfo.processInfo.activeProcessorCount

@@ -6,10 +6,10 @@ import Testing
 /// The messages for a joining machine that is refused.
 @Suite struct JoinWordingTests {
     private func sentence(for refusal: Refusal, clockLead: Span? = nil) -> String {
-        let rebuff = JoinRejection(
+        let rejection = JoinRejection(
             refusal: refusal, endpoint: Endpoint(host: "10.0.0.2", port: 7_947),
             clockLead: clockLead, since: Moment(milliseconds: 0))
-        return JoinMessages.failure(.refused(refusal, rebuff), after: .seconds(30))
+        return JoinMessages.failure(.refused(refusal, rejection), after: .seconds(30))
     }
 
     @Test func `each refusal names the machine and the next step`() {

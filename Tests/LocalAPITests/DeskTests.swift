@@ -33,7 +33,7 @@ import Testing
                 .change(.withdrawn, of: "match", desk: "sports", lock: nil, by: ada),
                 .member(here, isHere: false), FakeNewsroom.lost("mayor", .tie, "n"),
             ]
-            let untold: [Event] = [
+            let unannounced: [Event] = [
                 .change(.claimed, of: "mayor", lock: mayor),
                 .change(.released, of: "mayor", lock: nil),
                 .change(.orphaned, of: "mayor", lock: mayor),
@@ -41,7 +41,7 @@ import Testing
             var stream = try await server.client.events(EventFilter(desk: "sports"))
                 .makeAsyncIterator()
             #expect(try await stream.next()?.name == .snapshot)
-            for event in untold + told { server.newsroom.hub.publish(event) }
+            for event in unannounced + told { server.newsroom.hub.publish(event) }
             for event in told { #expect(try await stream.next() == event) }
         }
     }

@@ -201,17 +201,17 @@ final class FakeNewsroom: Sendable {
         var first =
             request.acksOnly == true
             ? Self.pending(article) : try await wait(for: article, request)
-        let (answers, teller) = AsyncStream<LockAnswer>.makeStream()
+        let (answers, sender) = AsyncStream<LockAnswer>.makeStream()
         let isShort = request.seconds.map { $0 < 60 } ?? false
         first.more = first.outcome == .waiting || first.outcome == .pending && !isShort ? true : nil
-        teller.yield(first)
+        sender.yield(first)
         if first.more == nil {
-            teller.finish()
+            sender.finish()
         } else if isShort {
-            teller.yield(LockAnswer(.refused, "Grace holds it", lock: first.lock))
-            teller.finish()
+            sender.yield(LockAnswer(.refused, "Grace holds it", lock: first.lock))
+            sender.finish()
         } else {
-            waiting.withLock { $0.append(teller) }
+            waiting.withLock { $0.append(sender) }
         }
         noteWait.yield(request)
         return Feed(answers)
@@ -221,7 +221,7 @@ final class FakeNewsroom: Sendable {
     func tell(_ answer: LockAnswer, isLast: Bool = true) {
         var answer = answer
         answer.more = isLast ? nil : true
-        for teller in waiting.withLock({ $0 }) { teller.yield(answer) }
+        for sender in waiting.withLock({ $0 }) { sender.yield(answer) }
         if isLast { breakWaits() }
     }
 
@@ -231,7 +231,7 @@ final class FakeNewsroom: Sendable {
             defer { tellers = [] }
             return tellers
         }
-        for teller in all { teller.finish() }
+        for sender in all { sender.finish() }
     }
 
     func unwait(_ article: String) async throws(APIError) -> LockAnswer {

@@ -146,10 +146,12 @@ import Wire
         let store = try greeted()
         let late = invite(expires: .milliseconds(999))
         #expect(show([founding.facts(1)[0], late], to: store) == [.refused(.inviteExpired)])
-        guard case .met(let rebuff?) = store.state.joinProgress else { throw CancellationError() }
-        #expect(rebuff.refusal == .inviteExpired && rebuff.clockLead == .seconds(0))
+        guard case .met(let rejection?) = store.state.joinProgress else {
+            throw CancellationError()
+        }
+        #expect(rejection.refusal == .inviteExpired && rejection.clockLead == .seconds(0))
         said(by: store, on: .tick, after: .seconds(3))
-        #expect(store.state.joinProgress == .refused(.inviteExpired, rebuff))
+        #expect(store.state.joinProgress == .refused(.inviteExpired, rejection))
     }
 
     @Test func whoHidesARemovalThatTheInviteRestsOnIsNotBelieved() throws {

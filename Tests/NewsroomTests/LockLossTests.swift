@@ -137,12 +137,12 @@ import Wire
     @Test func commandsOfPeopleTellThatSomebodyIsAtWork() {
         _ = start(after: 0)
         dispatch(.command(RequestID(1), .openSession(SessionID(high: 1, low: 1))), at: 200)
-        #expect(store.state.workplace.lastActivity == Moment(milliseconds: 0))
+        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 0))
         dispatch(
             .command(RequestID(2), .claim(claim.article, ClaimDetails(), offline: false)), at: 400)
-        #expect(store.state.workplace.lastActivity == Moment(milliseconds: 400))
+        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 400))
         dispatch(.command(RequestID(3), .release(claim.article)), at: 600)
         dispatch(.tick, at: 800)
-        #expect(store.state.workplace.lastActivity == Moment(milliseconds: 600))
+        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 600))
     }
 }

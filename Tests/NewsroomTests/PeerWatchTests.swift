@@ -9,7 +9,7 @@ import Testing
     private func at(_ milliseconds: Int64) -> Moment { Moment(milliseconds: milliseconds) }
 
     /// Returns a watch with one present member, whose scans are not due until 1,000 ms.
-    private func resting() -> PeerWatch {
+    private func barrier() -> PeerWatch {
         var watch = PeerWatch()
         watch.update(member) { $0.status = .here }
         for walk in PeerWatch.Scan.allCases { watch.postponeScan(walk, until: at(1_000)) }
@@ -18,7 +18,7 @@ import Testing
 
     @Test("A scan that found nothing is not repeated before its deadline")
     func walksRest() {
-        let watch = resting()
+        let watch = barrier()
         for walk in PeerWatch.Scan.allCases {
             #expect(!watch.isDue(walk, at: at(999)))
             #expect(watch.isDue(walk, at: at(1_000)))
@@ -36,13 +36,13 @@ import Testing
             { $0.feed.probed = Moment(milliseconds: 1) },
         ]
         for (index, change) in changes.enumerated() {
-            var watch = resting()
+            var watch = barrier()
             watch.update(member, change)
             for walk in PeerWatch.Scan.allCases {
                 #expect(watch.isDue(walk, at: at(0)), "change \(index)")
             }
         }
-        var watch = resting()
+        var watch = barrier()
         watch.update(member) { peer in
             peer.heard = Moment(milliseconds: 1)
             peer.counter += 1

@@ -14,46 +14,48 @@ import Testing
 
     @Test("An article moves to the newest session, moves back, and ends with the last one")
     func sharedArticle() {
-        var workplace = SessionTable(at: start)
-        workplace.own(article, in: outer)
-        let shared = workplace.share(article, with: inner)
+        var sessionTable = SessionTable(at: start)
+        sessionTable.own(article, in: outer)
+        let shared = sessionTable.share(article, with: inner)
         #expect(shared?.owners == ClaimOwners(isLasting: false, sessions: [outer, inner]))
         #expect(shared?.before == outer)
-        let again = workplace.share(article, with: inner)
+        let again = sessionTable.share(article, with: inner)
         #expect(again == nil, "nothing new")
-        let left = workplace.leave(article, by: inner) { owners, _ in owners.isEmpty }
+        let left = sessionTable.leave(article, by: inner) { owners, _ in owners.isEmpty }
         #expect(left == ClaimOwners(isLasting: false, sessions: [outer]))
-        let over = workplace.leave(article, by: outer) { owners, _ in owners.isEmpty }
+        let over = sessionTable.leave(article, by: outer) { owners, _ in owners.isEmpty }
         #expect(over == nil)
-        #expect(workplace == SessionTable(at: start))
+        #expect(sessionTable == SessionTable(at: start))
     }
 
     @Test("A closed session is kept briefly if it has a claim or a wait, and otherwise not")
     func closing() {
-        var workplace = SessionTable(at: start)
+        var sessionTable = SessionTable(at: start)
         let later = start + NewsroomLimits.sessionGrace
-        for id in [outer, inner] { _ = workplace.open(id, agent: nil, isExclusive: nil) }
-        workplace.close(outer, isWaiting: false, at: start)
-        workplace.close(inner, isWaiting: true, at: start)
-        #expect(workplace.sessions.keys.sorted() == [inner])
-        #expect(workplace.abandoned(at: start).isEmpty && workplace.abandoned(at: later) == [inner])
+        for id in [outer, inner] { _ = sessionTable.open(id, agent: nil, isExclusive: nil) }
+        sessionTable.close(outer, isWaiting: false, at: start)
+        sessionTable.close(inner, isWaiting: true, at: start)
+        #expect(sessionTable.sessions.keys.sorted() == [inner])
+        #expect(
+            sessionTable.abandoned(at: start).isEmpty
+                && sessionTable.abandoned(at: later) == [inner])
     }
 
     @Test("A person's recent activity overrides a session that reports none")
     func activity() {
-        var workplace = SessionTable(at: start)
-        for id in [outer, inner] { _ = workplace.open(id, agent: nil, isExclusive: nil) }
+        var sessionTable = SessionTable(at: start)
+        for id in [outer, inner] { _ = sessionTable.open(id, agent: nil, isExclusive: nil) }
         let (active, idle) = (
             ActivityReport(isActive: true, viewing: [article]),
             ActivityReport(isActive: false, viewing: [])
         )
-        _ = workplace.applyReport(active, of: outer, at: start)
-        _ = workplace.applyReport(idle, of: inner, at: start)
+        _ = sessionTable.applyReport(active, of: outer, at: start)
+        _ = sessionTable.applyReport(idle, of: inner, at: start)
         #expect(
-            workplace.activity(at: start)
+            sessionTable.activity(at: start)
                 == Activity(isIdle: false, ago: .zero, viewing: [article]))
-        _ = workplace.applyReport(idle, of: outer, at: start)
+        _ = sessionTable.applyReport(idle, of: outer, at: start)
         #expect(
-            workplace.activity(at: start) == Activity(isIdle: true, ago: .zero, viewing: []))
+            sessionTable.activity(at: start) == Activity(isIdle: true, ago: .zero, viewing: []))
     }
 }

@@ -99,7 +99,9 @@ import Wire
             records(end).contains {
                 if case .ownClaim(let claim, _) = $0 { !claim.isHeld } else { false }
             })
-        #expect(store.state.workplace.sessions.isEmpty && store.state.workplace.claimOwners.isEmpty)
+        #expect(
+            store.state.sessionTable.sessions.isEmpty
+                && store.state.sessionTable.claimOwners.isEmpty)
     }
 
     @Test func whoComesBackInTimeKeepsItsClaims() {

@@ -131,7 +131,7 @@ import Wire
         claim(in: outer, at: 20)
         claim(in: inner, at: 30)
         let kept = try #require(store.state.lock(of: article)?.claim)
-        let owners = try #require(store.state.workplace.claimOwners[article])
+        let owners = try #require(store.state.sessionTable.claimOwners[article])
         #expect(owners == ClaimOwners(isLasting: false, sessions: [outer, inner]))
         let next = try SharedArticleTests()
         for session in [outer, inner] { next.dispatch(.sessionClosed(session), at: 20) }

@@ -53,7 +53,7 @@ import Testing
         cluster.run(.seconds(1))
         _ = vouch(0, for: 1, false)
         #expect(!isClaimed)
-        #expect(cluster[0].state.workplace.ownDevices.isEmpty)
+        #expect(cluster[0].state.sessionTable.ownDevices.isEmpty)
         cluster.settle()
     }
 

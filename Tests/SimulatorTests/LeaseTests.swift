@@ -32,7 +32,7 @@ import Testing
         let (cluster, agent) = leased(policy)
         if !isOpen { cluster[0].dispatch(.sessionClosed(agent)) }
         expectEnd(in: 30, cluster)
-        #expect((cluster[0].state.workplace.sessions[agent] != nil) == isOpen)
+        #expect((cluster[0].state.sessionTable.sessions[agent] != nil) == isOpen)
         let notice = Announcement.moved(article, of: agent, to: .nowhere)
         #expect(cluster[0].announcements.contains(notice) == isOpen)
     }

@@ -22,9 +22,10 @@ import Testing
     }
 
     private func take(
-        _ index: Int, _ details: ClaimDetails = ClaimDetails(), _ insistence: TakeoverMode = .asking
+        _ index: Int, _ details: ClaimDetails = ClaimDetails(),
+        _ takeoverMode: TakeoverMode = .asking
     ) -> Reply? {
-        cluster[index].ask(.take(article, details, offline: false, insistence))
+        cluster[index].ask(.take(article, details, offline: false, takeoverMode))
     }
 
     private func refusal(_ reply: Reply?) -> RefusalReason? {
@@ -85,8 +86,8 @@ import Testing
     @Test func aProgramTakesNothingFromAPersonUnlessItIsForced() throws {
         cluster[0].claim(article)
         cluster.run(.seconds(200))
-        for insistence in [TakeoverMode.asking, .confirmed] {
-            #expect(refusal(take(1, try details(agent: "linter"), insistence)) == .agentMustForce)
+        for takeoverMode in [TakeoverMode.asking, .confirmed] {
+            #expect(refusal(take(1, try details(agent: "linter"), takeoverMode)) == .agentMustForce)
         }
         #expect(refusal(take(1, try details(agent: "linter"), .forced)) == nil)
         cluster.run(.seconds(1))
@@ -100,12 +101,12 @@ import Testing
     @Test func theClaimsOfAProgramsSessionAreTheProgramsAndTellNothingOfPeople() throws {
         let session = SessionID(high: 1, low: 2)
         let linter = try Text("linter", limit: 64)
-        let before = cluster[0].state.workplace.lastActivity
+        let before = cluster[0].state.sessionTable.lastActivity
         cluster[0].ask(.openSession(session, agent: linter))
         cluster[0].ask(.claim(article, ClaimDetails(session: session), offline: false))
         cluster[0].ask(.report(session, ActivityReport(isActive: true, viewing: [])))
         #expect(cluster[0].lock(article)?.claim.agent == linter)
-        #expect(cluster[0].state.workplace.lastActivity == before)
+        #expect(cluster[0].state.sessionTable.lastActivity == before)
         cluster.run(.seconds(1))
         #expect(refusal(take(1)) == nil)
         cluster.settle()

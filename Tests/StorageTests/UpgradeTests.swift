@@ -16,11 +16,11 @@ import Wire
         let home = try TestHome()
         try FileManager.default.removeItem(atPath: home.database)
         let told = try notice("told", stamp: 8, of: home.member, at: 10)
-        let untold = try notice("untold", stamp: 9, of: home.member, at: 20)
+        let unannounced = try notice("untold", stamp: 9, of: home.member, at: 20)
         let held = try claim("held", stamp: 12, by: home.member)
-        try write(home, [(told, true), (untold, false)], held)
+        try write(home, [(told, true), (unannounced, false)], held)
         let boot = try home.boot()
-        #expect(boot.notices == [untold])
+        #expect(boot.notices == [unannounced])
         #expect(boot.ownClaims == [held])
         #expect(boot.ceiling == LamportStamp(clamping: 99))
         #expect(boot.facts == [home.founded.genesis])
@@ -28,7 +28,7 @@ import Wire
             claim: held.id, article: held.article, winner: nil, reason: .expired,
             at: WallTime(millisecondsSinceEpoch: 30))
         let next = try home.rebooted(after: [
-            .notice(told), .notice(dropped), .noticeSeen(untold.claim),
+            .notice(told), .notice(dropped), .noticeSeen(unannounced.claim),
         ])
         #expect(next.notices == [dropped], "notices delivered before the upgrade are not repeated")
     }

@@ -24,13 +24,13 @@ public struct WatchMemory: Sendable {
     public mutating func news(_ event: Event) -> [Event] {
         switch event.name {
         case .snapshot:
-            let picture = Snapshot(event)
+            let newest = Snapshot(event)
             let emitted = (event.actions ?? []).filter { actions.insert($0.emission) }
             guard hasBegun else {
-                (reported, hasBegun) = (picture, true)
+                (reported, hasBegun) = (newest, true)
                 return [event]
             }
-            current = picture
+            current = newest
             return emitted.map(Event.emitted)
         // These events are not reported to users.
         case .seen, .refreshed: return []

@@ -11,7 +11,7 @@ final class NewsroomMirror: Sendable {
 
     /// The newsroom at one moment.
     struct View: Sendable {
-        fileprivate(set) var picture = Snapshot()
+        fileprivate(set) var snapshot = Snapshot()
         /// The folders that each member watches, or watched when it went.
         fileprivate(set) var folders: [String: [String]] = [:]
         fileprivate var connectivity: Connectivity?
@@ -20,18 +20,18 @@ final class NewsroomMirror: Sendable {
 
         var isLive: Bool { awaySince == nil }
 
-        func lock(of article: String) -> Lock? { picture.lock(of: article) }
+        func lock(of article: String) -> Lock? { snapshot.lock(of: article) }
 
         /// A colleague's lock that keeps this editor out; nil for one that is only last known.
         func colleaguesLock(of article: String) -> Lock? {
             guard isLive, let lock = lock(of: article), !lock.holder.isSelf, lock.keepsOthersOut,
-                connectivity == .connected || picture.member(lock.holder.member)?.state == .here
+                connectivity == .connected || snapshot.member(lock.holder.member)?.state == .here
             else { return nil }
             return lock
         }
 
         /// Takes a lock from an answer, which may be ahead of the events.
-        mutating func note(_ lock: Lock?) { picture.note(lock) }
+        mutating func note(_ lock: Lock?) { snapshot.note(lock) }
     }
 
     private let state = Mutex((view: View(), reports: [Report]()))
@@ -65,7 +65,7 @@ final class NewsroomMirror: Sendable {
     private static func apply(_ event: Event, to view: inout View) {
         view.connectivity = event.daemon?.connectivity ?? view.connectivity
         for member in event.presence ?? [] { view.folders[member.member] = member.folders }
-        view.picture.follow(event)
+        view.snapshot.follow(event)
         if event.name == .snapshot { view.awaySince = nil }
     }
 }

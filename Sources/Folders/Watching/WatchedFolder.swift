@@ -149,7 +149,7 @@ final class WatchedFolder {
 
     private func findHeldFiles() {
         guard let tree else { return }
-        let held = context.newsroom.picture.heldArticles.filter {
+        let held = context.newsroom.snapshot.heldArticles.filter {
             files[$0] == nil && folder.remainder(of: $0) != nil
         }
         let earlier = exchange(&unresolved, with: [:])

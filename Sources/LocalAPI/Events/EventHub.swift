@@ -58,13 +58,13 @@ public final class EventHub: Sendable {
         var lastID: String { run + "-" + String(count) }
 
         mutating func next(for key: UInt64) -> Cursor.Step {
-            if let told = readers[key]?.beginning.popLast() { return .send(told) }
+            if let outgoing = readers[key]?.beginning.popLast() { return .send(outgoing) }
             guard let reader = readers[key], var place = reader.place else { return .end }
             defer { readers[key]?.place = place }
             while place < end ?? count {
-                let told = log[log.count - (count - place)]
+                let outgoing = log[log.count - (count - place)]
                 place += 1
-                if told.event.map(reader.wants) == true { return .send(told) }
+                if outgoing.event.map(reader.wants) == true { return .send(outgoing) }
             }
             return end == nil ? .wait : .end
         }

@@ -95,8 +95,9 @@ final class StreamHandler: ChannelInboundHandler {
         defer { isDraining = false }
         while !hasEnded, context.channel.isWritable {
             switch cursor.next() {
-            case .send(let told):
-                context.writeAndFlush(wrapOutboundOut(.body(.byteBuffer(told.lines))), promise: nil)
+            case .send(let outgoing):
+                context.writeAndFlush(
+                    wrapOutboundOut(.body(.byteBuffer(outgoing.lines))), promise: nil)
             case .wait: return
             case .end: end(context)
             }

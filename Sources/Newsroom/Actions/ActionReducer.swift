@@ -19,7 +19,7 @@ extension NewsroomState {
             id: StampID(lamport: clock.tick(), member: member), type: type, payload: payload,
             emitted: now.wall)
         out.write([.ownAction(action)])
-        out.answer(.emitted(action.id), resting: .onAllWrites)
+        out.answer(.emitted(action.id), barrier: .onAllWrites)
     }
 
     /// Replicates this member's action once it is durable. Transactions complete in stamp order, so
@@ -28,8 +28,8 @@ extension NewsroomState {
         // The next run publishes it, along with this member's other stored entries.
         guard !isStopping else { return }
         let slot = actionWindow.append(action, at: moment)
-        let said = write(.action(action), .action(slot), &out)
-        push([said] + overwrite(actionWindow.makeRoom(), &out), except: nil, &out)
+        let written = write(.action(action), .action(slot), &out)
+        push([written] + overwrite(actionWindow.makeRoom(), &out), except: nil, &out)
     }
 
     /// Rewrites the whole window with the original stamps, for a new instance or above a new floor.

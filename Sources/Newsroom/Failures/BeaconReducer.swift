@@ -22,7 +22,7 @@ extension NewsroomState {
             version: version, digestHint: digestHint, port: port,
             isGoodbye: isStopping || monitor.sleepAnnounced != nil,
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
-            twin: cloneWatch.report, wall: now.wall, activity: workplace.activity(at: moment))
+            twin: cloneWatch.report, wall: now.wall, activity: sessionTable.activity(at: moment))
         detector.noteOwn(beacon, at: moment)
         return beacon
     }

@@ -139,7 +139,7 @@ extension NewsroomState {
             let lock = lockTable.lock(of: article)
             return out.answer(lock.map { .refused($0, .heldByOther) } ?? .free)
         }
-        guard workplace.hasOpen(article, report.session) else { return out.answer(.superseded) }
+        guard sessionTable.hasOpen(article, report.session) else { return out.answer(.superseded) }
         if report.state == .unsaved, !report.cannotSave { noteSaving(of: article) }
         if track(report, in: &mine) { amend(mine, &out) }
         out.answer(.reported(mine))
@@ -150,7 +150,7 @@ extension NewsroomState {
     mutating func track(_ report: ChangeReport, revision: Text? = nil, in mine: inout Claim) -> Bool
     {
         let (isYielding, now) = (handovers.yields[mine.article] != nil, now.wall)
-        let sessions = workplace.sessions(with: mine.article)
+        let sessions = sessionTable.sessions(with: mine.article)
         return track(&mine) {
             $0.apply(
                 report, revision: revision, isYielding: isYielding, sessions: sessions, at: now)
@@ -163,7 +163,7 @@ extension NewsroomState {
         var tracker = handovers.trackers[mine.article] ?? ChangeTracker()
         change(&tracker)
         handovers.trackers[mine.article] = tracker
-        let summary = tracker.summary(of: workplace.sessions(with: mine.article))
+        let summary = tracker.summary(of: sessionTable.sessions(with: mine.article))
         return exchange(&mine.changes, with: summary) != summary
     }
 
@@ -172,7 +172,7 @@ extension NewsroomState {
         for claim in claims where claim.isHeld && claim.changes != nil {
             handovers.trackers[claim.article] = ChangeTracker(
                 continuing: claim.changes,
-                sessions: workplace.sessions(with: claim.article))
+                sessions: sessionTable.sessions(with: claim.article))
         }
     }
 }

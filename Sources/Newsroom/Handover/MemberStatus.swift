@@ -69,7 +69,7 @@ extension NewsroomState {
     }
 
     mutating func withdrawFoldersIfUnwatched(_ out: inout Outbox) {
-        guard let folderSession, workplace.sessions[folderSession] == nil else { return }
+        guard let folderSession, sessionTable.sessions[folderSession] == nil else { return }
         setFolders([], of: nil, &out)
     }
 

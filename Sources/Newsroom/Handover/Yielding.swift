@@ -44,7 +44,7 @@ extension NewsroomState {
 
     /// Defers a take-over until the holder has saved. Returns false if there is no reason to wait.
     mutating func awaitYield(
-        of lock: Claim, _ details: ClaimDetails, offline: Bool, _ insistence: TakeoverMode,
+        of lock: Claim, _ details: ClaimDetails, offline: Bool, _ takeoverMode: TakeoverMode,
         _ out: inout Outbox
     ) -> Bool {
         guard let request = out.request, lock.isUnsaved, detector.isReachable(lock.member),
@@ -53,11 +53,11 @@ extension NewsroomState {
         var next = details
         next.yieldedBy = lock.member
         // The save makes an idle holder appear active, which must not trigger a confirmation.
-        if insistence < .confirmed { next.from = lock.member }
+        if takeoverMode < .confirmed { next.from = lock.member }
         handovers.takeovers.append(
             Handovers.Takeover(
                 request: request, article: lock.article,
-                command: .take(lock.article, next, offline: offline, max(insistence, .confirmed)),
+                command: .take(lock.article, next, offline: offline, max(takeoverMode, .confirmed)),
                 started: moment, yieldRequest: YieldRequest(claim: lock.id, lamport: clock.tick())))
         publishStatus(&out)
         return true

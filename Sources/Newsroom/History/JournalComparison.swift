@@ -73,8 +73,9 @@ struct JournalComparison: Hashable, Sendable {
             isLast = page.isLast
             return .compare(page.marks)
         case (.changesRequest(let asked, let places), .changes(let journal, let changes)):
-            let told = Set(changes.map(\.place))
-            guard asked == journal, told.count == changes.count, told.isSubset(of: places) else {
+            let received = Set(changes.map(\.place))
+            guard asked == journal, received.count == changes.count, received.isSubset(of: places)
+            else {
                 break
             }
             // A response lists the changes in order until it is full. A change omitted before its

@@ -58,13 +58,13 @@ extension NewsroomState {
         for claimant in Set(acks.map(\.claim.member)).sorted() {
             let own = acks.filter { $0.claim.member == claimant }
             if let link = linkTable.direct(to: claimant) {
-                out.send(.plainAcks(own, by: member), to: [link], resting: .onAllWrites)
+                out.send(.plainAcks(own, by: member), to: [link], barrier: .onAllWrites)
             } else {
                 others += own
             }
         }
         if !others.isEmpty {
-            out.add(.multicast(.plainAcks(others, by: member)), resting: .onAllWrites)
+            out.add(.multicast(.plainAcks(others, by: member)), barrier: .onAllWrites)
         }
     }
 

@@ -10,9 +10,9 @@ extension NewsroomState {
         inbox.store(notice)
         // Mark the loss as reported, even if peers still remember the claim.
         pastRuns.recall(mine.id)
-        workplace.lose(mine)
+        sessionTable.lose(mine)
         out.write([.notice(notice)])
-        out.add(.notify(.lost(notice)), resting: .onAllWrites)
+        out.add(.notify(.lost(notice)), barrier: .onAllWrites)
     }
 
     /// Deletes this member's claims that are older than the horizon, leaving no tombstones, and
@@ -28,7 +28,7 @@ extension NewsroomState {
         var seen: [StampID] = []
         for id in ids {
             if inbox.markSeen(lossOf: id) {
-                workplace.markLossSeen(of: id)
+                sessionTable.markLossSeen(of: id)
                 out.write([.noticeSeen(id)])
             } else if cloneWatch.see(id) {
                 noteClone(of: id.member, &out)
@@ -46,28 +46,28 @@ extension NewsroomState {
             }
             seen.append(id)
         }
-        out.answer(.seen(seen), resting: .onAllWrites)
-        if !seen.isEmpty { out.add(.notify(.seen(seen)), resting: .onAllWrites) }
+        out.answer(.seen(seen), barrier: .onAllWrites)
+        if !seen.isEmpty { out.add(.notify(.seen(seen)), barrier: .onAllWrites) }
     }
 
     /// The reported losses that the editor has not seen, oldest first.
     public var unseenNotices: [Notice] {
-        let untold = gate.heldNotices
+        let unannounced = gate.heldNotices
         // order-free: sorted
-        return inbox.notices.values.filter { !untold.contains($0.claim) }
+        return inbox.notices.values.filter { !unannounced.contains($0.claim) }
             .sorted { ($0.at, $0.claim) < ($1.at, $1.claim) }
     }
 
     /// All unseen notices: first the changes that others made to this membership, then losses,
     /// answers, clones and forks, oldest first.
     public var unseen: [Announcement] {
-        let untold = gate.heldNotices
+        let unannounced = gate.heldNotices
         let lost = unseenNotices.map { ($0.at, $0.claim, Announcement.lost($0)) }
         // order-free: sorted below
-        let heard = inbox.answers.values.filter { !untold.contains($0.id) }
+        let heard = inbox.answers.values.filter { !unannounced.contains($0.id) }
             .map { ($0.at, $0.id, Announcement.answered($0)) }
         let cloned = cloneWatch.unseen.map { ($0.at, $0.id, Announcement.cloned($0)) }
-        let forked = revisions.unseenForks(for: member).filter { !untold.contains($0.own.id) }
+        let forked = revisions.unseenForks(for: member).filter { !unannounced.contains($0.own.id) }
             .map { ($0.at, $0.own.id, Announcement.revisionForked($0)) }
         return unseenFacts.map { .membership(member, $0) }
             + (lost + heard + cloned + forked).sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)

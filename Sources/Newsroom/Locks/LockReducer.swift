@@ -35,7 +35,7 @@ extension NewsroomState {
     }
 
     mutating func take(
-        _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ insistence: TakeoverMode,
+        _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ takeoverMode: TakeoverMode,
         _ out: inout Outbox
     ) {
         if answerOwnPending(article, details, &out) { return }
@@ -54,9 +54,9 @@ extension NewsroomState {
             && !continuesOnThisDevice(from: lock, details)
         {
             out.answer(.refused(lock, .cutOff))
-        } else if let reason = objection(to: details, taking: lock, insistence) {
+        } else if let reason = objection(to: details, taking: lock, takeoverMode) {
             out.answer(.refused(lock, reason))
-        } else if !awaitYield(of: lock, details, offline: offline, insistence, &out) {
+        } else if !awaitYield(of: lock, details, offline: offline, takeoverMode, &out) {
             var details = details
             details.isTakeover = true
             createClaim(article, details, naming: [lock.id], &out)
@@ -93,7 +93,7 @@ extension NewsroomState {
         if let name, isLock { track(ChangeReport(.saved), revision: name, in: &mine) }
         mine.handoverNote = note
         let released = withdraw(mine, leavingTo: heir, &out)
-        for id in workplace.disown(mine.article) {
+        for id in sessionTable.disown(mine.article) {
             out.add(.notify(.moved(mine.article, of: id, to: .nowhere)))
         }
         if isAnswered { out.answer(.released(released.claim)) }
@@ -124,7 +124,7 @@ extension NewsroomState {
             details.isTakeover
             || last.map { $0.isHeld && $0.member != member && !isOrphaned($0) } ?? false
         let names = out.rules.names(self, article, named)
-        workplace.own(article, in: details.session)
+        sessionTable.own(article, in: details.session)
         withdrawFulfilledWait(for: article, &out)
         var claim = makeClaim(article, all, naming: names, since: now.wall)
         claim.handover = last?.nextHandover(to: member)
@@ -181,7 +181,7 @@ extension NewsroomState {
     /// allow. The ack is signed after the write (`countOwnAck`), so only one signature delays the
     /// broadcast.
     private mutating func commitClaim(_ claim: Claim, _ entry: NewsroomEntry, _ out: inout Outbox) {
-        let owners = workplace.claimOwners[claim.article].map {
+        let owners = sessionTable.claimOwners[claim.article].map {
             Record.claimOwners(claim.article, $0)
         }
         publish(

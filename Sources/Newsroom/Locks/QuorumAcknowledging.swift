@@ -146,8 +146,8 @@ extension NewsroomState {
         }
         // Refusals are unsigned, so the stamp is attributed to the link's peer. A multicast refusal
         // has no verified sender; the refuser's next beacon delivers its clock instead.
-        if let teller = source.flatMap({ linkTable.links[$0]?.member }) {
-            advanceClock(refusal.lamport, from: teller, under: out.common)
+        if let sender = source.flatMap({ linkTable.links[$0]?.member }) {
+            advanceClock(refusal.lamport, from: sender, under: out.common)
         }
         receive(refusal.entries, on: source, &out)
         // Continue only if the claim is still pending after merging the refuser's entries.

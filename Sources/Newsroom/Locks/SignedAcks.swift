@@ -18,13 +18,13 @@ extension NewsroomState {
         guard !out.acks.isEmpty else { return }
         let direct = Set(linkTable.greeted().compactMap { linkTable.links[$0]?.member })
         let others = out.acks.filter { !direct.contains($0.claim.member) }
-        if !others.isEmpty { out.add(.multicast(.acks(others)), resting: .onAllWrites) }
+        if !others.isEmpty { out.add(.multicast(.acks(others)), barrier: .onAllWrites) }
         // order-free: sorted
         for claimant in Set(out.acks.map(\.claim.member)).sorted() {
             out.send(
                 .acks(out.acks.filter { $0.claim.member == claimant }),
                 to: linkTable.links(towards: claimant, or: linkTable.greeted()),
-                resting: .onAllWrites)
+                barrier: .onAllWrites)
         }
     }
 
@@ -61,8 +61,8 @@ extension NewsroomState {
             }
         }
         guard !acks.isEmpty else { return }
-        if link == nil { out.add(.multicast(.acks(acks)), resting: .onAllWrites) }
-        out.send(.acks(acks), to: link.map { [$0] } ?? linkTable.greeted(), resting: .onAllWrites)
+        if link == nil { out.add(.multicast(.acks(acks)), barrier: .onAllWrites) }
+        out.send(.acks(acks), to: link.map { [$0] } ?? linkTable.greeted(), barrier: .onAllWrites)
     }
 
     /// Counts other members' acks and relays the new ones.

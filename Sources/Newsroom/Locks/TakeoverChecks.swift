@@ -20,7 +20,7 @@ public enum TakeoverMode: Int, Hashable, Comparable, Sendable, Codable {
 extension NewsroomState {
     /// Returns the reason for refusing a take-over in this mode; nil if it is allowed.
     func objection(
-        to details: ClaimDetails, taking lock: Claim, _ insistence: TakeoverMode
+        to details: ClaimDetails, taking lock: Claim, _ takeoverMode: TakeoverMode
     ) -> RefusalReason? {
         let isAutomatic = details.agent != nil || isAgent(member)
         // Only a person decides to leave a colleague's unsaved changes behind.
@@ -31,11 +31,11 @@ extension NewsroomState {
         guard !isOrphaned(lock), !isAgentClaim(lock), !continuesOnThisDevice(from: lock, details)
         else { return nil }
         if isAutomatic {
-            return insistence < .forced ? .agentMustForce : nil
+            return takeoverMode < .forced ? .agentMustForce : nil
         }
         // The holder may have changed while the caller was confirming.
         let isMeant = details.from.map { $0 == lock.member } ?? true
-        let isConfirmed = insistence >= .confirmed && isMeant
+        let isConfirmed = takeoverMode >= .confirmed && isMeant
         return !isConfirmed && mayBeActive(lock.member) ? .needsConfirmation : nil
     }
 

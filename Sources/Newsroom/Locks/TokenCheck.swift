@@ -69,7 +69,7 @@ extension NewsroomState {
             shown.map { claim.id == $0 } ?? (claim.member == member)
         }
         if let lock, isMeant(lock.claim) {
-            if let doubt = unverifiedReason(about: lock.claim) { return .unverified(lock, doubt) }
+            if let cause = unverifiedReason(about: lock.claim) { return .unverified(lock, cause) }
             if lock.condition == .orphaned { return .orphaned(lock) }
             let last = status(ofCopy: copy, of: article).missedRevision
             return last.map { .staleCopy(lock, last: $0) } ?? .current(lock)

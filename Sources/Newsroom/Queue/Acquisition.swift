@@ -53,10 +53,10 @@ public struct Acquisition: Hashable, Sendable {
         self.article = article
         self.entry = entry
         self.question = question
-        let owner = state.workplace.claimOwners[article]?.soleSession
+        let owner = state.sessionTable.claimOwners[article]?.soleSession
         requester =
             entry?.claimDetails
-            ?? (state.workplace.isExclusive(owner) ? ClaimDetails(session: owner) : nil)
+            ?? (state.sessionTable.isExclusive(owner) ? ClaimDetails(session: owner) : nil)
         deadline = patience.map { state.moment + $0 }
         wallDeadline = patience.map { state.now.wall.deadline(after: $0) }
     }
@@ -92,14 +92,15 @@ public struct Acquisition: Hashable, Sendable {
         let isLate = heard != nil || hasTimedOut || isPastDeadline(in: state)
         if let pending {
             if isLate { return .end(.pending(pending)) }
-            return change(to: .pending, telling: .pending(pending))
+            return change(to: .pending, reporting: .pending(pending))
         }
         if isLate { return timeOut(reporting: heard, in: state) }
         if wait != nil {
             let place = state.place(of: state.member, for: article) ?? 1
             let isBlocked = state.lockTable.lock(of: article).map(state.isUnsavedOrphan) ?? false
             return change(
-                to: .inLine(place, isBlocked: isBlocked), telling: .waiting(article, place: place))
+                to: .inLine(place, isBlocked: isBlocked), reporting: .waiting(article, place: place)
+            )
         }
         if stage == .pending, let step = enter() { return step }
         if case .inLine = stage { return .end(.leftLine) }
@@ -137,7 +138,7 @@ public struct Acquisition: Hashable, Sendable {
         return .end(expiry.map { .heard($0) } ?? state.obstacle(to: article))
     }
 
-    private mutating func change(to next: Stage, telling reply: Reply) -> Step? {
+    private mutating func change(to next: Stage, reporting reply: Reply) -> Step? {
         guard stage != next else { return nil }
         stage = next
         return .progress(reply)

@@ -20,7 +20,7 @@ extension NewsroomState {
         guard waitQueue.hasRoom(forWish: article) else {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
-        let agent = workplace.attributed(question.requester).agent
+        let agent = sessionTable.attributed(question.requester).agent
         let kept = keptWait(for: article, by: question.requester)
         // The holder would take an ask in a person's wait request for the person's own.
         if let kept, kept.wish.agent == nil, agent != nil {
@@ -34,7 +34,7 @@ extension NewsroomState {
             ?? Wait(
                 wish: WaitEntry(
                     article: article, lamport: stamp, member: member, agent: agent),
-                session: question.session, isLasting: !workplace.isExclusive(question.session),
+                session: question.session, isLasting: !sessionTable.isExclusive(question.session),
                 deadline: deadline)
         (wait.wish.ask, wait.askDeadline) = (ask, deadline)
         wait.extend(to: deadline)
@@ -47,8 +47,8 @@ extension NewsroomState {
     mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
         guard var wait = waitQueue.waits[article], let ask = wait.wish.ask,
             let holder = lockTable.lock(of: article)?.member,
-            let said = replica.entry(holder, .answer(article, member))?.payload.body,
-            case .answer(let answer) = said, answer.ask == ask.lamport
+            let answerBody = replica.entry(holder, .answer(article, member))?.payload.body,
+            case .answer(let answer) = answerBody, answer.ask == ask.lamport
         else { return }
         let heard = ReceivedAnswer(answer: answer, by: holder, at: now.wall)
         if answer.isRefusal && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
@@ -63,7 +63,7 @@ extension NewsroomState {
     mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
         inbox.store(heard)
         out.write([.answerHeard(heard)])
-        out.add(.notify(.answered(heard)), resting: .onAllWrites)
+        out.add(.notify(.answered(heard)), barrier: .onAllWrites)
     }
 
     /// Returns this member's lock on an article. If it has none, answers the request with the
@@ -180,8 +180,8 @@ extension NewsroomState {
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
             } else if out.common.isAgentRequest(self, wish) && !isAgentClaim(lock)
-                || workplace.lastActivity > question.since
-                || moment - workplace.lastActivity < NewsroomLimits.activeFor
+                || sessionTable.lastActivity > question.since
+                || moment - sessionTable.lastActivity < NewsroomLimits.activeFor
             {
                 guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
                 publishAnswer(.busy, nil, to: wish, question.ask, &out)

@@ -8,7 +8,7 @@ extension NewsroomState {
         for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
     ) {
         // A claim that outlives its session is shared with the daemon.
-        let isLasting = isLasting && !workplace.isExclusive(details.session)
+        let isLasting = isLasting && !sessionTable.isExclusive(details.session)
         var claiming = details
         if isLasting { claiming.session = nil }
         if let mine = ownPending(article) {
@@ -210,16 +210,18 @@ extension NewsroomState {
             wait != nil || heir(of: article) == member
         else { return }
         // A briefly disconnected program may reconnect in time for its turn.
-        guard workplace.isOpen(wait?.session) else { return }
+        guard sessionTable.isOpen(wait?.session) else { return }
         guard wait != nil || hasRoom(for: vacancy, under: out.common) else {
             return refuse(.gifts, of: vacancy.claim?.member ?? member)
         }
         guard waitQueue.takeTurn(for: article, at: moment) else { return }
-        var details = workplace.attributed(
+        var details = sessionTable.attributed(
             ClaimDetails(
                 desk: wait?.wish.desk, title: wait?.wish.title, note: wait?.wish.note,
                 session: wait?.session, agent: wait?.wish.agent))
-        if wait?.isLasting == true, !workplace.isExclusive(wait?.session) { details.session = nil }
+        if wait?.isLasting == true, !sessionTable.isExclusive(wait?.session) {
+            details.session = nil
+        }
         createClaim(article, details, naming: names, &out)
         countGift(article)
         if let wait, isFulfilled(wait.wish) { forgetWait(for: article, &out) }

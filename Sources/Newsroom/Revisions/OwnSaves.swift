@@ -49,7 +49,7 @@ extension NewsroomState {
                 workingCopies[article] = WorkingCopy(name: name, comparedWith: mine.revision)
             }
         }
-        if mine.isHeld, workplace.hasOpen(article, report.changes.session) {
+        if mine.isHeld, sessionTable.hasOpen(article, report.changes.session) {
             noteSaving(of: article)
             let saved = ChangeReport(
                 .saved, session: report.changes.session, sequence: report.changes.sequence)

@@ -96,7 +96,7 @@ extension NewsroomState {
         forget(dropped, &out)
         for fork in revisions.unseenForks(of: save.article, for: member)
         where !known.contains(fork.own.id) {
-            out.add(.notify(.revisionForked(fork)), resting: .onAllWrites)
+            out.add(.notify(.revisionForked(fork)), barrier: .onAllWrites)
         }
     }
 

@@ -65,14 +65,14 @@ extension NewsroomState {
     /// This newcomer's progress in joining.
     public var joinProgress: JoinProgress {
         if roster.includes(member), keyring.newsroomKey != nil { return .joined }
-        let rebuff = linkTable.lastJoinRejection
-        if let loss = facts.exclusionReason(of: member) { return .refused(loss, rebuff) }
-        if let rebuff, rebuff.refusal.isFinal,
-            moment - rebuff.since >= NewsroomLimits.joinRejectionGrace
+        let rejection = linkTable.lastJoinRejection
+        if let loss = facts.exclusionReason(of: member) { return .refused(loss, rejection) }
+        if let rejection, rejection.refusal.isFinal,
+            moment - rejection.since >= NewsroomLimits.joinRejectionGrace
         {
-            return .refused(rebuff.refusal, rebuff)
+            return .refused(rejection.refusal, rejection)
         }
-        return facts.facts.isEmpty && rebuff == nil ? .searching : .met(rebuff)
+        return facts.facts.isEmpty && rejection == nil ? .searching : .met(rejection)
     }
 
     /// Sends a newcomer the facts that it needs to redeem its invite, or the reason for refusing

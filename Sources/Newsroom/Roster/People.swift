@@ -44,10 +44,10 @@ public struct People: Sendable {
         var homonyms: Set<MemberID> = []
         // order-free: counted
         for (id, name) in names {
-            let look = ConfusableSkeleton(name.editor)
-            if look.isBlank { homonyms.insert(id) }
-            bearers[[look, ConfusableSkeleton(name.device)], default: []].append(id)
-            spellings[look, default: []].append(id)
+            let skeleton = ConfusableSkeleton(name.editor)
+            if skeleton.isBlank { homonyms.insert(id) }
+            bearers[[skeleton, ConfusableSkeleton(name.device)], default: []].append(id)
+            spellings[skeleton, default: []].append(id)
         }
         // One editor's devices spell the name identically, so a different spelling is another
         // person.

@@ -27,7 +27,7 @@ extension NewsroomState {
         let unknown = new.filter { facts.facts[$0.id] == nil }
         guard out.common.needsStaging(new, facts) else {
             adopt(unknown, from: nil, &out)
-            return out.answer(.adopted, resting: .onAllWrites)
+            return out.answer(.adopted, barrier: .onAllWrites)
         }
         out.write(unknown.map { .fact($0) })
         staged = StagedFacts(facts: unknown, request: out.request, write: gate.issued + 1)

@@ -58,7 +58,7 @@ extension NewsroomState {
             for article in left.articles { claim(article, ClaimDetails(), offline: false, &out) }
             for device in left.devices { setDeviceLink(for: device, true, &out) }
         }
-        for device in workplace.ownDevices where !roster.includes(device) {
+        for device in sessionTable.ownDevices where !roster.includes(device) {
             guard let successor = facts.successor(of: device) else { continue }
             setDeviceLink(for: device, false, &out)
             setDeviceLink(for: successor, true, &out)

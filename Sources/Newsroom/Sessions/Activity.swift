@@ -38,12 +38,12 @@ extension NewsroomState {
         guard let lock = lockTable.lock(of: article), lock.member == member,
             !isAgentClaim(lock)
         else { return }
-        workplace.recordActivity(at: moment)
+        sessionTable.recordActivity(at: moment)
     }
 
     /// Returns a member's current activity; nil if it is unknown.
     public func activity(of other: MemberID) -> Activity? {
-        if other == member { return workplace.activity(at: moment) }
+        if other == member { return sessionTable.activity(at: moment) }
         return detector.currentBeacon(of: other)?.activity
     }
 

@@ -25,19 +25,20 @@ extension NewsroomState {
         guard other != member, !isOwn || roster.includes(other) else {
             return out.answer(.forbidden)
         }
-        guard let isNew = workplace.setDeviceLink(for: other, isOwn) else {
+        guard let isNew = sessionTable.setDeviceLink(for: other, isOwn) else {
             return out.answer(.full(limit: NewsroomLimits.devices))
         }
         if isNew {
             publish(
-                [write(.devices(workplace.ownDevices), .devices, &out)],
-                recording: [.ownDevices(workplace.ownDevices)], &out)
+                [write(.devices(sessionTable.ownDevices), .devices, &out)],
+                recording: [.ownDevices(sessionTable.ownDevices)], &out)
         }
-        out.answer(.devices(workplace.ownDevices), resting: .onAllWrites)
+        out.answer(.devices(sessionTable.ownDevices), barrier: .onAllWrites)
     }
 
     /// Rewrites the devices entry for a new instance or floor.
     mutating func rewriteDevices(_ out: inout Outbox) -> [NewsroomEntry] {
-        workplace.ownDevices.isEmpty ? [] : [write(.devices(workplace.ownDevices), .devices, &out)]
+        sessionTable.ownDevices.isEmpty
+            ? [] : [write(.devices(sessionTable.ownDevices), .devices, &out)]
     }
 }

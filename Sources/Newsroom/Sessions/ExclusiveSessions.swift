@@ -21,7 +21,8 @@ extension NewsroomState {
                 over: article, with: question.requester, out.common)
         case .take(let article, let details, _, let mode):
             let refusal = conflict(over: article, with: details, out.common)
-            guard case .refused(let mine, _) = refusal, workplace.attributed(details).agent == nil,
+            guard case .refused(let mine, _) = refusal,
+                sessionTable.attributed(details).agent == nil,
                 details.takesBack != true, mine.agent != nil || mode >= .confirmed
             else { return refusal }
             // The offer keeps the line from claiming the article between the two entries.
@@ -31,8 +32,8 @@ extension NewsroomState {
         // A session that has not reconnected since a restart may be exclusive. One that has ended
         // is ignored, as older daemons ignore any session in a release.
         case .release(let article, _, _, let session?)
-        where workplace.sessions[session].map({ $0.isExclusive != false }) == true:
-            guard !workplace.hasOpen(article, session) else { return nil }
+        where sessionTable.sessions[session].map({ $0.isExclusive != false }) == true:
+            guard !sessionTable.hasOpen(article, session) else { return nil }
             if waitQueue.waits[article]?.session == session {
                 leaveLine(article, &out)
                 return .leftLine
@@ -52,9 +53,9 @@ extension NewsroomState {
     func conflict(
         over article: ArticleID, with details: ClaimDetails, _ rules: CommonRules
     ) -> Reply? {
-        let isExclusive = workplace.isExclusive(details.session)
+        let isExclusive = sessionTable.isExclusive(details.session)
         if let mine = heldClaim(of: article) {
-            guard !workplace.sessions(with: article).contains(where: { $0 == details.session }),
+            guard !sessionTable.sessions(with: article).contains(where: { $0 == details.session }),
                 isExclusive || rules.isHeldExclusively(self, mine)
             else { return nil }
             return .refused(mine, .exclusive)
@@ -71,20 +72,21 @@ extension NewsroomState {
         guard let wait = waitQueue.waits[article] else { return nil }
         let isSameSession = details.session != nil && details.session == wait.session
         let isDisplaced =
-            wait.wish.agent != nil && !isSameSession && workplace.attributed(details).agent == nil
+            wait.wish.agent != nil && !isSameSession
+            && sessionTable.attributed(details).agent == nil
         return isDisplaced ? nil : wait
     }
 
     private func isAwaitedExclusively(_ wait: Wait) -> Bool {
         guard let id = wait.session, !wait.isLasting else { return false }
-        return workplace.sessions[id]?.isExclusive ?? (wait.wish.agent != nil)
+        return sessionTable.sessions[id]?.isExclusive ?? (wait.wish.agent != nil)
     }
 
     /// Returns whether an exclusive session owns one of this member's claims. Until the sessions
     /// have reconnected after a restart, this is assumed for an agent's claim with one owner.
     public func isHeldExclusively(_ mine: Claim) -> Bool {
-        guard let id = workplace.claimOwners[mine.article]?.soleSession else { return false }
-        return workplace.sessions[id]?.isExclusive ?? (mine.agent != nil)
+        guard let id = sessionTable.claimOwners[mine.article]?.soleSession else { return false }
+        return sessionTable.sessions[id]?.isExclusive ?? (mine.agent != nil)
     }
 
     /// Returns whether a wait request was made by a program rather than a person.

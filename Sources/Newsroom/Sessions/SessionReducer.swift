@@ -5,13 +5,13 @@ extension NewsroomState {
     mutating func openSession(
         _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
     ) {
-        guard workplace.open(id, agent: agent, isExclusive: isExclusive) else {
+        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive) else {
             return out.answer(.full(limit: NewsroomLimits.sessions))
         }
-        if workplace.isExclusive(id) {
+        if sessionTable.isExclusive(id) {
             // The session was not known to be exclusive when another program joined these claims.
-            for article in workplace.claimed(in: id).sorted()
-            where workplace.claimOwners[article]?.soleSession == nil {
+            for article in sessionTable.claimed(in: id).sorted()
+            where sessionTable.claimOwners[article]?.soleSession == nil {
                 _ = close(article, in: id, &out)
             }
         }
@@ -20,18 +20,18 @@ extension NewsroomState {
 
     /// Ends a session and all its connections at its own request. Its claims are released at once.
     mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
-        guard workplace.sessions[id] != nil else { return out.answer(.noSession) }
+        guard sessionTable.sessions[id] != nil else { return out.answer(.noSession) }
         out.answer(.session(releaseAll(of: id, &out)))
     }
 
     /// Ends the leases that have expired, and the sessions whose programs have not returned.
     mutating func expireSessions(_ out: inout Outbox) {
-        for (id, article) in workplace.expiredLeases(at: moment) {
-            guard close(article, in: id, &out), workplace.isOpen(id) else { continue }
+        for (id, article) in sessionTable.expiredLeases(at: moment) {
+            guard close(article, in: id, &out), sessionTable.isOpen(id) else { continue }
             out.add(.notify(.moved(article, of: id, to: .nowhere)))
         }
-        for id in workplace.abandoned(at: moment) {
-            _ = releaseAll(of: id, except: workplace.sessions[id]?.leases ?? [:], &out)
+        for id in sessionTable.abandoned(at: moment) {
+            _ = releaseAll(of: id, except: sessionTable.sessions[id]?.leases ?? [:], &out)
         }
     }
 
@@ -39,7 +39,7 @@ extension NewsroomState {
     mutating func setLeases(of articles: [ArticleID], _ details: ClaimDetails) {
         guard let id = details.session else { return }
         for article in articles {
-            workplace.setLease(of: article, in: id, until: details.lease.map { moment + $0 })
+            sessionTable.setLease(of: article, in: id, until: details.lease.map { moment + $0 })
         }
     }
 
@@ -53,7 +53,7 @@ extension NewsroomState {
             if isAwaited { leaveLine(article, &out) }
             return leases[article] == nil && close(article, in: id, &out) || isAwaited
         }
-        if leases.isEmpty { workplace.end(id) }
+        if leases.isEmpty { sessionTable.end(id) }
         return over
     }
 
@@ -62,9 +62,9 @@ extension NewsroomState {
     private mutating func close(
         _ article: ArticleID, in id: SessionID, _ out: inout Outbox
     ) -> Bool {
-        guard let sessions = workplace.claimOwners[article]?.sessions, sessions.contains(id)
+        guard let sessions = sessionTable.claimOwners[article]?.sessions, sessions.contains(id)
         else { return false }
-        let owners = workplace.leave(article, by: id, endingIf: out.common.endsClaim)
+        let owners = sessionTable.leave(article, by: id, endingIf: out.common.endsClaim)
         if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
             let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
             if owners == nil {
@@ -83,7 +83,7 @@ extension NewsroomState {
 
     /// Returns the articles that a session holds or waits for, sorted.
     public func articles(of id: SessionID) -> [ArticleID] {
-        Set(workplace.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
+        Set(sessionTable.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
     }
 
     /// Answers a claim of an article that this member holds. A new context replaces the old one.
@@ -106,14 +106,14 @@ extension NewsroomState {
             return mine.id != earlier || lockTable.contests[article]?.deciding?.claim.id != earlier
         }
         // A claim gets a new id when a rival appears, but keeps its sessions.
-        let sessions = workplace.claimOwners[article]?.sessions ?? []
+        let sessions = sessionTable.claimOwners[article]?.sessions ?? []
         return mine.id != earlier && !sessions.contains { $0 == details.session }
     }
 
     /// Adds an owner, a session or the daemon, to this member's existing claim. Editing moves to a
     /// new session, and the previous session is notified.
     mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
-        guard let shared = workplace.share(article, with: id) else { return }
+        guard let shared = sessionTable.share(article, with: id) else { return }
         out.write([.claimOwners(article, shared.owners)])
         // The new session has not reported on its text yet.
         if var mine = lockTable.claim(of: article, by: member), mine.changes != nil,

@@ -187,8 +187,8 @@ extension NewsroomState {
         defer { out.request = nil }
         let required = command.requirements
         if let refusal = refusal(for: required) { return out.answer(refusal) }
-        if required.isWork, command.caller.flatMap({ workplace.sessions[$0]?.agent }) == nil {
-            workplace.recordActivity(at: moment)
+        if required.isWork, command.caller.flatMap({ sessionTable.sessions[$0]?.agent }) == nil {
+            sessionTable.recordActivity(at: moment)
         }
         if let article = required.article, let details = command.claimDetails,
             isSuperseded(details, of: article)
@@ -197,7 +197,7 @@ extension NewsroomState {
         }
         if let reply = resolveExclusivity(for: command, &out) { return out.answer(reply) }
         if let article = required.article, let details = command.claimDetails {
-            renewOwnClaim(of: article, workplace.attributed(details), &out)
+            renewOwnClaim(of: article, sessionTable.attributed(details), &out)
         }
         let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
         execute(command, &out)
@@ -213,7 +213,7 @@ extension NewsroomState {
             command.requirements.article.map { [$0] } ?? [], command.claimDetails
         )
         if case .claimAll(let all, let common, _) = command { (articles, details) = (all, common) }
-        guard let details = details.map(workplace.attributed), details.agent == nil,
+        guard let details = details.map(sessionTable.attributed), details.agent == nil,
             details.resumes == nil
         else { return [] }
         return articles.filter {
@@ -224,15 +224,15 @@ extension NewsroomState {
     private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
         case .claim(let article, let details, let offline):
-            claim(article, workplace.attributed(details), offline: offline, &out)
+            claim(article, sessionTable.attributed(details), offline: offline, &out)
             setLeases(of: [article], details)
-        case .take(let article, let details, let offline, let insistence):
-            take(article, workplace.attributed(details), offline: offline, insistence, &out)
+        case .take(let article, let details, let offline, let takeoverMode):
+            take(article, sessionTable.attributed(details), offline: offline, takeoverMode, &out)
             setLeases(of: [article], details)
         case .release(let article, let revision, let note, _):
             release(article, revision, note: note, &out)
         case .claimAll(let articles, let details, let offline):
-            claimAll(articles, workplace.attributed(details), offline: offline, &out)
+            claimAll(articles, sessionTable.attributed(details), offline: offline, &out)
         case .releaseAll(let articles, let note): releaseAll(articles, note: note, &out)
         case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
         case .setAway(let note):
@@ -243,7 +243,7 @@ extension NewsroomState {
             out.answer(.noted)
         case .saved(let article, let report): recordSave(of: article, report, &out)
         case .wait(let article, let details, let isLasting):
-            wait(for: article, workplace.attributed(details), isLasting: isLasting, &out)
+            wait(for: article, sessionTable.attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): unwait(article, &out)
         case .give(let article, let heir, let note): give(article, to: heir, note: note, &out)
         case .ask(let article, let question): ask(article, question, &out)
@@ -261,8 +261,8 @@ extension NewsroomState {
         case .openSession(let id, let agent, let isExclusive):
             openSession(id, agent: agent, isExclusive: isExclusive, &out)
         case .report(let id, let activity):
-            let isHeeded = workplace.applyReport(activity, of: id, at: moment)
-            out.answer(isHeeded ? .noted : .noSession)
+            let isApplied = sessionTable.applyReport(activity, of: id, at: moment)
+            out.answer(isApplied ? .noted : .noSession)
         case .endSession(let id): endSession(id, &out)
         case .vouch(let other, let isOwn): setDeviceLink(for: other, isOwn, &out)
         case .see(let notices): markNoticesSeen(notices, &out)
@@ -277,7 +277,7 @@ extension NewsroomState {
             case .admin: isAdmin
             }
         guard isAllowed else { return .forbidden }
-        guard workplace.isOpen(required.session) else { return .noSession }
+        guard sessionTable.isOpen(required.session) else { return .noSession }
         let isBarred =
             switch required.machine {
             case .any: false

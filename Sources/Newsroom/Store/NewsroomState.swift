@@ -51,7 +51,7 @@ public struct NewsroomState: Hashable, Sendable {
     /// The wait lines, with their asks and answers.
     public internal(set) var waitQueue = WaitQueue()
     /// The sessions and activity of the people and programs on this machine.
-    public internal(set) var workplace: SessionTable
+    public internal(set) var sessionTable: SessionTable
     /// This member's application actions, and how far each member's were delivered in this run.
     public internal(set) var actionWindow = ActionWindow()
     /// This node's view of which members are present.
@@ -103,7 +103,7 @@ public struct NewsroomState: Hashable, Sendable {
         facts = FactSet(newsroom: newsroom)
         now = time
         started = time.monotonic
-        workplace = SessionTable(at: time.monotonic)
+        sessionTable = SessionTable(at: time.monotonic)
         detector = FailureDetector(of: member, at: time.monotonic)
         monitor = ConnectivityMonitor(at: time.monotonic)
     }

@@ -60,7 +60,7 @@ extension NewsroomState {
             noteSaving(of: article)
             noteWorkingCopy(revision, of: article)
         case .sessionClosed(let id):
-            workplace.close(id, isWaiting: !waitQueue.awaited(in: id).isEmpty, at: moment)
+            sessionTable.close(id, isWaiting: !waitQueue.awaited(in: id).isEmpty, at: moment)
         case .journalAnswered(let answer):
             let now = now
             history?.take(answer, at: now).forEach { out.add($0) }
@@ -136,7 +136,7 @@ extension NewsroomState {
         drop(ownClaims, &out)
         out.write(waitQueue.forgetOwn())
         lockTable.forgetReleases()
-        workplace.disownAll()
+        sessionTable.disownAll()
         beginInstance(keeping: [], &out)
         detector.verify()
     }
@@ -149,7 +149,7 @@ extension NewsroomState {
         restore(boot, &out)
         let kept = keepClaims(boot, &out)
         quotas.restore(kept)
-        workplace.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
+        sessionTable.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
         restoreChanges(of: kept)
         if let last = actionWindow.restore(boot, at: now) {
             out.write([.forgetOwnActions(through: last)])

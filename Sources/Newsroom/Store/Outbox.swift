@@ -41,13 +41,13 @@ struct Outbox {
 
     mutating func follow(_ policy: LockPolicy) { rules = rulebook.lockRules(of: policy) }
 
-    mutating func add(_ effect: Effect, resting rests: DurabilityBarrier = .onNothing) {
-        effects.append((effect, rests))
+    mutating func add(_ effect: Effect, barrier: DurabilityBarrier = .onNothing) {
+        effects.append((effect, barrier))
     }
 
     /// Answers the request whose command is being executed, if there is one.
-    mutating func answer(_ reply: Reply, resting rests: DurabilityBarrier = .onNothing) {
-        if let request { add(.answer(request, reply), resting: rests) }
+    mutating func answer(_ reply: Reply, barrier: DurabilityBarrier = .onNothing) {
+        if let request { add(.answer(request, reply), barrier: barrier) }
     }
 
     mutating func release(_ effects: [Effect]) { released += effects }
@@ -55,8 +55,8 @@ struct Outbox {
     mutating func write(_ records: [Record]) { self.records += records }
 
     mutating func send(
-        _ message: Message, to links: [LinkID], resting rests: DurabilityBarrier = .onNothing
+        _ message: Message, to links: [LinkID], barrier: DurabilityBarrier = .onNothing
     ) {
-        if !links.isEmpty { add(.send(message, to: links), resting: rests) }
+        if !links.isEmpty { add(.send(message, to: links), barrier: barrier) }
     }
 }

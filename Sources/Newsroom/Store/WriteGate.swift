@@ -62,9 +62,9 @@ struct WriteGate: Hashable, Sendable {
 
     /// Returns the effect if the writes it depends on are durable. Otherwise holds it until they
     /// are.
-    mutating func pass(_ effect: Effect, _ rests: Outbox.DurabilityBarrier) -> Effect? {
+    mutating func pass(_ effect: Effect, _ barrier: Outbox.DurabilityBarrier) -> Effect? {
         var write: UInt64 =
-            switch rests {
+            switch barrier {
             case .onNothing: 0
             case .onOwnClaims: binding
             case .onAllWrites: issued
@@ -134,10 +134,10 @@ extension NewsroomState {
             "the clock must not exceed the reserved stamp ceiling")
         let write = gate.issue(out.records)
         var effects = out.released
-        for (effect, rests) in out.effects {
-            let rests = requiredBarrier(
-                of: effect, rests, isHeldBack: out.rules.persistsClaimsBeforeSending)
-            if let free = gate.pass(effect, rests) { effects.append(free) }
+        for (effect, barrier) in out.effects {
+            let barrier = requiredBarrier(
+                of: effect, barrier, isHeldBack: out.rules.persistsClaimsBeforeSending)
+            if let free = gate.pass(effect, barrier) { effects.append(free) }
         }
         for (request, command) in out.deferred { gate.hold(command, request) }
         if let write { effects.append(write) }
@@ -145,14 +145,14 @@ extension NewsroomState {
     }
 
     private func requiredBarrier(
-        of effect: Effect, _ rests: Outbox.DurabilityBarrier, isHeldBack: Bool
+        of effect: Effect, _ barrier: Outbox.DurabilityBarrier, isHeldBack: Bool
     ) -> Outbox.DurabilityBarrier {
         // An application action is durable on its author's disk before it is sent.
         if case .notify(.action) = effect { return .onNothing }
         // A survey carries no stamp, and its result is awaited only briefly.
         if case .surveyNetwork = effect { return .onNothing }
         guard clock.isDurable else { return .onAllWrites }
-        guard isHeldBack, rests == .onNothing else { return rests }
+        guard isHeldBack, barrier == .onNothing else { return barrier }
         // Once a claim's owner has ended it, voters may promise another. If the end were sent
         // before it is durable, a crash could restore the ended claim next to one that a majority
         // has acknowledged since.

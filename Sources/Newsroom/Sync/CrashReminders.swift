@@ -34,17 +34,17 @@ extension NewsroomState {
     /// it.
     mutating func recall(_ entry: NewsroomEntry, _ out: inout Outbox) {
         guard entry.instance < instance, membershipState.isActive, !isCloned(member),
-            case .claim(let said) = entry.payload.body, pastRuns.recall(said.id)
+            case .claim(let stored) = entry.payload.body, pastRuns.recall(stored.id)
         else { return }
-        let mine = lockTable.claim(of: said.article, by: member)
-        if let mine, mine.isHeld, mine.id <= said.id {
-            if !said.isHeld { return lose(mine, to: nil, .undone, &out) }
+        let mine = lockTable.claim(of: stored.article, by: member)
+        if let mine, mine.isHeld, mine.id <= stored.id {
+            if !stored.isHeld { return lose(mine, to: nil, .undone, &out) }
             // The same tenure under a later token, which peers have already seen.
-            if mine.id < said.id { claimAgain(mine, naming: [mine.id, said.id], &out) }
-        } else if said.isHeld, mine.map({ $0.id < said.id }) ?? true,
-            said.since >= pastRuns.lastAlive, said.id.lamport > lockTable.forgotten
+            if mine.id < stored.id { claimAgain(mine, naming: [mine.id, stored.id], &out) }
+        } else if stored.isHeld, mine.map({ $0.id < stored.id }) ?? true,
+            stored.since >= pastRuns.lastAlive, stored.id.lamport > lockTable.forgotten
         {
-            noteLoss(of: said, to: lockTable.lock(of: said.article), .unwritten, &out)
+            noteLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
         }
     }
 }

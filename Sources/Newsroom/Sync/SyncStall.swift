@@ -29,15 +29,15 @@ extension LinkTable {
     mutating func noteLacking(_ deltas: [NewsroomDelta], on id: LinkID, at now: Moment) {
         guard let link = links[id] else { return }
         // A stall on the peer's own entries is detected from its beacons, so keep it.
-        var standstills: [MemberID: SyncStall] = [:]
-        standstills[link.member] = link.syncStalls[link.member]
+        var syncStalls: [MemberID: SyncStall] = [:]
+        syncStalls[link.member] = link.syncStalls[link.member]
         // Entries beyond a gap are resent until the gap is closed.
         for delta in deltas where delta.member != link.member && delta.upTo > delta.from {
-            standstills[delta.member] = SyncStall(
+            syncStalls[delta.member] = SyncStall(
                 at: Progress(instance: delta.instance, version: delta.from),
                 after: link.syncStalls[delta.member], now: now)
         }
-        change(id) { $0.syncStalls = standstills }
+        change(id) { $0.syncStalls = syncStalls }
     }
 
     /// Records this node's progress with the peer's own entries; nil if it has them all.

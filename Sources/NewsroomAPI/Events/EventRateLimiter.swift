@@ -21,11 +21,11 @@ final class EventRateLimiter: Sendable {
         guard let claimant = announcement.claimant, claimant != newsroom.member else { return true }
         let now = newsroom.now.monotonic
         return state.withLock { state in
-            var told = state.windows[claimant] ?? (0, now)
-            if now - told.since >= NewsroomAPILimits.eventPeriod { told = (0, now) }
-            told.count += 1
-            state.windows[claimant] = told
-            guard told.count > NewsroomAPILimits.eventsPerMember else { return true }
+            var window = state.windows[claimant] ?? (0, now)
+            if now - window.since >= NewsroomAPILimits.eventPeriod { window = (0, now) }
+            window.count += 1
+            state.windows[claimant] = window
+            guard window.count > NewsroomAPILimits.eventsPerMember else { return true }
             state.gap = (state.gap?.first ?? now, now)
             return false
         }

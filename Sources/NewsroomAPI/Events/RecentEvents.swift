@@ -9,16 +9,16 @@ final class RecentEvents: Sendable {
     /// Encodes to the DevTools import format.
     struct Steps: Encodable, Sendable {
         /// The presence and locks before the first event.
-        var picture = Snapshot()
+        var contents = Snapshot()
         var events: [(event: Event, milliseconds: Int64)] = []
 
         func encode(to encoder: any Encoder) throws {
-            var picture = picture
-            var export = DevToolsExport(encoding: picture, at: events.first?.milliseconds ?? 0)
+            var contents = contents
+            var export = DevToolsExport(encoding: contents, at: events.first?.milliseconds ?? 0)
             for (event, milliseconds) in events {
-                picture.apply(event)
+                contents.apply(event)
                 export.add(
-                    "byline/\(event.name.rawValue)", payload: event, leadingTo: picture,
+                    "byline/\(event.name.rawValue)", payload: event, leadingTo: contents,
                     at: milliseconds)
             }
             try export.encode(to: encoder)
@@ -33,13 +33,13 @@ final class RecentEvents: Sendable {
     /// Records an event. The initial sync produces no individual events, so `caughtUp` restarts the
     /// list from a snapshot.
     func note(_ event: Event, in state: NewsroomState) {
-        let picture = event.name == .caughtUp ? Views(state: state).currentSnapshot : nil
+        let contents = event.name == .caughtUp ? Views(state: state).currentSnapshot : nil
         let milliseconds = state.now.wall.millisecondsSinceEpoch
         kept.withLock { kept in
-            if let picture { kept = Steps(picture: picture) }
+            if let contents { kept = Steps(contents: contents) }
             // The initial state counts as one step.
             if kept.events.count == DevToolsExport.mostSteps - 1 {
-                kept.picture.apply(kept.events.removeFirst().event)
+                kept.contents.apply(kept.events.removeFirst().event)
             }
             kept.events.append((event, milliseconds))
         }

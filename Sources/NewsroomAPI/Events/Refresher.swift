@@ -93,29 +93,31 @@ public struct Refresher: Service {
             }
             // Work on a copy: scanning a thousand locks would block the node's loop.
             let state = await node.read { $0 }
-            let (look, news) = await runOffLoop {
+            let (visible, news) = await runOffLoop {
                 [last] () async -> (VisibleState, VisibleChanges) in
-                let look = await self.visibleState(at: state)
-                return (look, look.changes(since: last))
+                let visible = await self.visibleState(at: state)
+                return (visible, visible.changes(since: last))
             }
-            last = look
+            last = visible
             await publish(news)
         }
     }
 
     private func visibleState(at state: NewsroomState) async -> VisibleState {
         let views = Views(state: state)
-        var look = VisibleState()
-        look.subscriptionCount = hub.subscriptionCount
-        look.daemon = await newsroom.summary(of: state)
-        look.locks.reserveCapacity(state.lockTable.contests.count)
+        var visible = VisibleState()
+        visible.subscriptionCount = hub.subscriptionCount
+        visible.daemon = await newsroom.summary(of: state)
+        visible.locks.reserveCapacity(state.lockTable.contests.count)
         for (article, contest) in state.lockTable.contests {
-            look.locks[article] = VisibleLock(article, contest, in: state)
+            visible.locks[article] = VisibleLock(article, contest, in: state)
         }
         for id in state.roster.orderedIDs {
-            look.members["\(id)"] = state.presence(of: id, editing: []).map { views.presence($0) }
+            visible.members["\(id)"] = state.presence(of: id, editing: []).map {
+                views.presence($0)
+            }
         }
-        return look
+        return visible
     }
 
     /// Publishes the changes. It reads the state again on the node's loop, so the published values

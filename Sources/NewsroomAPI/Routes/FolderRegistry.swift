@@ -50,7 +50,8 @@ final class FolderRegistry: Sendable {
     /// Returns nil if no watcher is running.
     private func folders(in state: NewsroomState) -> [FolderReport]? {
         contents.withLock { contents in
-            contents.session.flatMap { state.workplace.sessions[$0] }.map { _ in contents.folders }
+            contents.session.flatMap { state.sessionTable.sessions[$0] }.map { _ in contents.folders
+            }
         }
     }
 }

@@ -94,9 +94,9 @@ extension LocalNewsroom {
                 .pending,
                 "the claim is waiting for \(Warnings.acks(lock.missing)); save once it is held",
                 lock: lock)
-        case .unverified(let view, let doubt):
+        case .unverified(let view, let uncertainty):
             return CheckAnswer(
-                .unverified, views.explanation(of: doubt, about: view?.claim, token: shown),
+                .unverified, views.explanation(of: uncertainty, about: view?.claim, token: shown),
                 lock: view.map { views.lock($0) })
         }
     }

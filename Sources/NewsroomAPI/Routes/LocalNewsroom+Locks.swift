@@ -49,10 +49,10 @@ extension LocalNewsroom {
         if let holder = request.from { details.from = try await member(called: holder) }
         (details.skipsYield, details.takesBack) = (request.now, request.undo)
         let isConfirmed = request.confirmed == true || request.undo == true
-        let insistence: TakeoverMode =
+        let takeoverMode: TakeoverMode =
             request.force == true ? .forced : isConfirmed ? .confirmed : .asking
         return try await perform(
-            .take(try id(article), details, offline: request.offline == true, insistence),
+            .take(try id(article), details, offline: request.offline == true, takeoverMode),
             having: try revision(request.revision))
     }
 

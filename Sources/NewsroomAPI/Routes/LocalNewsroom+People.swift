@@ -58,7 +58,7 @@ extension Views {
     var devices: [Device] {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
-            let isVouched = state.workplace.ownDevices.contains(other)
+            let isVouched = state.sessionTable.ownDevices.contains(other)
             let isOffered = state.linkedDevices(by: other).contains(state.member)
             guard isVouched || isOffered else { return nil }
             return Device(
@@ -69,7 +69,7 @@ extension Views {
 
     /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
-        state.workplace.ownDevices.contains(other)
+        state.sessionTable.ownDevices.contains(other)
             && state.linkedDevices(by: other).contains(state.member)
     }
 }

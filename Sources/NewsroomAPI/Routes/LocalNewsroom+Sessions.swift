@@ -116,7 +116,7 @@ extension LocalNewsroom {
             $0.unverified = unverified.map(\.description)
         }
         let losses = state.unseenNotices.filter {
-            state.workplace.sessions(thatLost: $0.claim).contains(id)
+            state.sessionTable.sessions(thatLost: $0.claim).contains(id)
         }
         return hub.subscribe(
             startingWith: [opened] + losses.compactMap { views.event(.lost($0)) }

@@ -92,15 +92,15 @@ private actor WaitProgress {
     func next() async throws(APIError) -> LockAnswer? {
         if let answer = first.take() { return answer }
         var reply: Reply?
-        while !isOver, let look = await nextUpdate(after: reply) {
-            request = look.request
-            if case .ask(let command) = look.step {
+        while !isOver, let update = await nextUpdate(after: reply) {
+            request = update.request
+            if case .ask(let command) = update.step {
                 reply = try await newsroom.ask(command) { reply, _ in reply }
                 continue
             }
-            var answer = try look.answer?.get()
+            var answer = try update.answer?.get()
             if request.hasTimedOut { answer = answer?.afterTimeout }
-            if case .end = look.step { isOver = true } else { answer?.more = true }
+            if case .end = update.step { isOver = true } else { answer?.more = true }
             return answer
         }
         return nil

@@ -93,7 +93,7 @@ extension Views {
 
     private func held(_ claim: Claim, having revision: Text?) -> LockAnswer {
         let lock = lock(claim)
-        let doubt = lock.state == .unverified ? ", unverified" : ""
+        let suffix = lock.state == .unverified ? ", unverified" : ""
         let why =
             state.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
             ?? aloneNote
@@ -104,7 +104,7 @@ extension Views {
         }
         return LockAnswer(
             .held,
-            "you hold \(claim.article) (token \(lock.token)\(doubt))\(last ?? "")"
+            "you hold \(claim.article) (token \(lock.token)\(suffix))\(last ?? "")"
                 + (why.map { "; " + $0 } ?? ""),
             lock: lock, warning: warning(claim, having: revision))
     }

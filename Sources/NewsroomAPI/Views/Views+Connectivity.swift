@@ -43,11 +43,13 @@ extension Views {
     /// Returns why a lock is unverified, and what to do.
     ///
     /// - Parameter token: The token that the caller asked to check.
-    func explanation(of doubt: UnverifiedReason, about lock: Claim?, token: LamportStamp? = nil)
+    func explanation(
+        of uncertainty: UnverifiedReason, about lock: Claim?, token: LamportStamp? = nil
+    )
         -> String
     {
         let article = lock.map { "\($0.article)" } ?? "the article"
-        switch doubt {
+        switch uncertainty {
         case .unheardClaim:
             let token = token.map { " \($0.value)" } ?? ""
             return "this machine has not seen token\(token) yet; try again in a moment"

@@ -147,10 +147,10 @@ extension Views {
     }
 
     private func unverified(_ claim: Claim) -> Event {
-        guard let doubt = state.unverifiedReason(about: claim) else {
+        guard let uncertainty = state.unverifiedReason(about: claim) else {
             return change(.unverified, claim)
         }
-        let why = explanation(of: doubt, about: claim)
+        let why = explanation(of: uncertainty, about: claim)
         return event(.unverified, "\(claim.article) is unverified: \(why)", of: claim) {
             $0.why = why
         }
@@ -265,7 +265,7 @@ extension Views {
             $0.reason = .init(notice.reason)
             $0.why = winner?.reason?.description
             $0.since = since
-            $0.sessions = state.workplace.sessions(thatLost: notice.claim).map(\.description)
+            $0.sessions = state.sessionTable.sessions(thatLost: notice.claim).map(\.description)
             $0.session = $0.sessions?.first
             $0.notice = "\(notice.claim)"
             $0.at = timestamp(notice.at)

@@ -112,8 +112,8 @@ extension Views {
         case .stale, .otherClaim, .orphaned: (.stale, no + ", because you do not hold the article")
         case .free: (.free, no + " until you claim the article")
         case .pending: (.pending, no + " until a majority has acknowledged your claim")
-        case .unverified(let view, let doubt):
-            (.unverified, no + ": " + explanation(of: doubt, about: view?.claim))
+        case .unverified(let view, let uncertainty):
+            (.unverified, no + ": " + explanation(of: uncertainty, about: view?.claim))
         }
     }
 }

@@ -88,7 +88,7 @@ extension Views {
             $0.seconds = seconds
             $0.lock = self.lock(of: lock.article)
             $0.sessions =
-                state.workplace.claimOwners[lock.article]?.sessions.map(\.description) ?? []
+                state.sessionTable.claimOwners[lock.article]?.sessions.map(\.description) ?? []
         }
     }
 

@@ -102,7 +102,7 @@ struct Views {
         lock.handover = state.handover(before: claim).map(report)
         lock.away = away(claim.member)
         if claim.member == state.member,
-            state.workplace.claimOwners[claim.article]?.isLasting ?? true
+            state.sessionTable.claimOwners[claim.article]?.isLasting ?? true
         {
             lock.lasting = true
         }

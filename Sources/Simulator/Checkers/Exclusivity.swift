@@ -25,7 +25,7 @@ final class Exclusivity: Checker {
             ?? lossToAgent(effects, state)
         if let failure { simulation.fail(.agents, "node \(host.index) \(failure)") }
         waits[host.index] = state.waitQueue.waits
-        owners[host.index] = state.workplace.claimOwners
+        owners[host.index] = state.sessionTable.claimOwners
     }
 
     private func isExclusive(_ sessions: SessionID?...) -> Bool {
@@ -34,7 +34,7 @@ final class Exclusivity: Checker {
 
     private func sharedClaim(_ state: NewsroomState) -> String? {
         // order-free: a minimum
-        let shared = state.workplace.claimOwners.filter { _, owners in
+        let shared = state.sessionTable.claimOwners.filter { _, owners in
             (owners.isLasting || owners.sessions.count > 1)
                 && owners.sessions.contains(where: exclusive.contains)
         }.keys.min()

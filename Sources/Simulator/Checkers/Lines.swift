@@ -171,8 +171,8 @@ final class Lines: Checker {
         else { return false }
         guard let stamp = offer.wish else { return true }
         // The recipient withdrew its request, but a crash before the write restored it.
-        let said = state.replica.entry(offer.member, .wish(article))?.payload.body
-        if said == .withdrawnWish { return false }
+        let written = state.replica.entry(offer.member, .wish(article))?.payload.body
+        if written == .withdrawnWish { return false }
         return theirs.waitQueue.waits[article]?.wish.lamport == stamp
     }
 

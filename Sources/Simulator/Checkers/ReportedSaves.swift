@@ -83,7 +83,7 @@ final class ReportedSaves: Checker {
             state.lockTable.contests[typing.article]?.contenders[host.member]?.claim
         }
         let open = all.filter { typing in
-            let sessions = state.workplace.claimOwners[typing.article]?.sessions ?? []
+            let sessions = state.sessionTable.claimOwners[typing.article]?.sessions ?? []
             return claim(of: typing).map { $0.isHeld && $0.since == typing.tenure } == true
                 && typing.session.map(sessions.contains) ?? true
         }

@@ -156,7 +156,7 @@ final class Sessions: Checker {
                 guard claim.since == state.now.wall, claim.since != run.owned[claim.article]?.since,
                     let wait = waits[claim.article], let id = wait.session,
                     claim.agent == wait.wish.agent, !wait.isLasting,
-                    state.workplace.claimOwners[claim.article]?.sessions.first == id
+                    state.sessionTable.claimOwners[claim.article]?.sessions.first == id
                 else { continue }
                 claimed(claim, isNew: true, in: id, host)
             }

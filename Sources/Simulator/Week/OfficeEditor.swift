@@ -110,9 +110,9 @@ final class OfficeEditor {
                 work = nil
             }
             return "the newest text of \(article) counts as older than revision \(last.name)"
-        case .unverified(_, let doubt):
-            if doubt == .unconfirmed { claim(article, from: copy) }
-            return "\(article) is unverified: \(doubt)"
+        case .unverified(_, let uncertainty):
+            if uncertainty == .unconfirmed { claim(article, from: copy) }
+            return "\(article) is unverified: \(uncertainty)"
         case .pending: return "\(article) is pending"
         case .free, .stale, .otherClaim, .orphaned:
             let loss = losses.notices.dropFirst(current.earlierLosses).last {

@@ -67,11 +67,11 @@ extension HistoryMessage {
         journal: UInt64, fitting changes: [HistoryChange]
     ) -> HistoryMessage {
         var room = WireLimits.historyBytes
-        let told = changes.filter { $0.size <= WireLimits.historyBytes }.prefix { change in
+        let fitting = changes.filter { $0.size <= WireLimits.historyBytes }.prefix { change in
             room -= change.size
             return room >= 0
         }
-        return .changes(journal: journal, Array(told))
+        return .changes(journal: journal, Array(fitting))
     }
 }
 

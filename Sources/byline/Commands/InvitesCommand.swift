@@ -24,7 +24,7 @@ struct InvitesCommand: AsyncParsableCommand {
             [
                 Cell(String(invite.invite.prefix(12)), .strong), Cell(invite.role),
                 Cell("\(invite.usesLeft)"), Cell(invite.expires.dayAndMinute),
-                Cell(Wording.editor(invite.by.editor, isSelf: invite.by.isSelf, invite.by.kind)),
+                Cell(Phrases.editor(invite.by.editor, isSelf: invite.by.isSelf, invite.by.kind)),
             ]
         }
         try Output.table(["INVITE", "ROLE", "USES LEFT", "EXPIRES", "BY"], rows)

@@ -31,7 +31,7 @@ struct LocksCommand: AsyncParsableCommand {
         if daemon.json { return try Output.json(locks) }
         let outside = desk == nil ? await openOutside() : []
         guard !locks.isEmpty else {
-            return try Output.lines(["No article\(Wording.ofDesk(desk)) is held."] + outside)
+            return try Output.lines(["No article\(Phrases.ofDesk(desk)) is held."] + outside)
         }
         let now = Clock.now()
         let rows = locks.map { lock in
@@ -41,7 +41,7 @@ struct LocksCommand: AsyncParsableCommand {
                 Cell(Self.holder(lock, now: now)),
                 Cell(Clock.since(lock.since, now: now)),
                 Cell(Self.seenBy(lock), .faint),
-                Cell(Wording.about(lock)),
+                Cell(Phrases.about(lock)),
             ]
         }
         try Output.table(["ARTICLE", "STATE", "HOLDER", "SINCE", "SEEN BY", "ABOUT"], rows)
@@ -66,9 +66,9 @@ struct LocksCommand: AsyncParsableCommand {
     /// Returns text such as "Grace on host-2, idle 1 h".
     private static func holder(_ lock: Lock, now: Timestamp) -> String {
         guard lock.activity == .idle, lock.away == nil else {
-            return "\(lock.holder)\(Wording.away(lock.away))"
+            return "\(lock.holder)\(Phrases.away(lock.away))"
         }
-        let idle = Wording.activity(lock.activity, since: lock.lastActive, now: now)
+        let idle = Phrases.activity(lock.activity, since: lock.lastActive, now: now)
         return "\(lock.holder), \(idle)"
     }
 }

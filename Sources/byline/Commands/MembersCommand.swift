@@ -23,13 +23,13 @@ struct MembersCommand: AsyncParsableCommand {
         let areVoting = members.contains { $0.votes != nil }
         let rows = members.map { member in
             [
-                Cell(Wording.editor(member.editor, isSelf: member.isSelf, member.kind), .strong),
+                Cell(Phrases.editor(member.editor, isSelf: member.isSelf, member.kind), .strong),
                 Cell(member.device),
                 Cell(member.role + (member.provisional ? ", provisional" : "")),
                 Cell(member.joined.map(\.dayAndMinute) ?? "founder"),
                 Cell(String(member.member.prefix(12)), .faint),
             ] + (areVoting ? [Cell(member.votes == true ? "yes" : "not yet")] : [])
-                + [Cell(Wording.version(member.version, isTooOld: member.tooOld == true))]
+                + [Cell(Phrases.version(member.version, isTooOld: member.tooOld == true))]
         }
         try Output.table(
             ["EDITOR", "DEVICE", "ROLE", "JOINED", "MEMBER"] + (areVoting ? ["VOTES"] : []) + [

@@ -24,7 +24,7 @@ struct StatusCommand: AsyncParsableCommand {
             [Cell("peers"), Cell(peers(status), status.cutOff ? .warning : .good)],
             [Cell("roster"), Cell("\(status.members) in total")],
             [Cell("discovery"), Cell(status.discovery)],
-            [Cell("pending"), Cell(Wording.articles(status.pending, orElse: "nothing"))],
+            [Cell("pending"), Cell(Phrases.articles(status.pending, orElse: "nothing"))],
             [Cell("state digest"), Cell(status.stateDigest, .faint)],
             [Cell("Lamport clock"), Cell("\(status.lamport)")],
             [Cell("daemon"), Cell("\(status.version), pid \(status.pid), port \(status.port)")],
@@ -49,7 +49,7 @@ struct StatusCommand: AsyncParsableCommand {
     /// Returns a row for each version that other members run.
     private func versions(_ status: Status) -> [[Cell]] {
         let groups = Dictionary(grouping: status.peerVersions ?? []) {
-            Wording.version($0.version, isTooOld: $0.tooOld)
+            Phrases.version($0.version, isTooOld: $0.tooOld)
         }
         return groups.sorted { $0.key < $1.key }.map { version, peers in
             let names = peers.map { "\($0.editor) on \($0.device)" }.sorted()

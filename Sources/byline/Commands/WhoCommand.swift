@@ -25,22 +25,22 @@ struct WhoCommand: AsyncParsableCommand {
         let members = try await daemon.home.ask { try await $0.presence(desk: desk) }
         if daemon.json { return try Output.json(members) }
         guard !members.isEmpty else {
-            return try Output.lines(["Nobody is editing an article\(Wording.ofDesk(desk))."])
+            return try Output.lines(["Nobody is editing an article\(Phrases.ofDesk(desk))."])
         }
         let now = Clock.now()
         let ordered = members.sorted { (Self.place($0), $0.editor) < (Self.place($1), $1.editor) }
         let rows = ordered.map { member in
             [
                 Cell(
-                    Wording.editor(member.editor, isSelf: member.isSelf, member.kind)
-                        + Wording.away(member.away), .strong),
+                    Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
+                        + Phrases.away(member.away), .strong),
                 Cell(member.device),
                 Cell(member.state.rawValue, Self.style(member.state)),
                 Cell(
-                    Wording.activity(member.activity, since: member.lastActive, now: now),
+                    Phrases.activity(member.activity, since: member.lastActive, now: now),
                     member.activity == .active ? .good : .faint),
-                Cell(Wording.articles(Self.editing(member, now: now))),
-                Cell(Wording.articles(member.viewing)),
+                Cell(Phrases.articles(Self.editing(member, now: now))),
+                Cell(Phrases.articles(member.viewing)),
                 Cell(Self.heard(member, now: now), .faint),
             ]
         }
@@ -64,7 +64,7 @@ struct WhoCommand: AsyncParsableCommand {
     private static func editing(_ member: Presence, now: Timestamp) -> [String] {
         member.editing.map { article in
             let agent = member.agents.first { $0.editing.contains(article) }?.agent
-            let changes = member.changes?[article].flatMap { Wording.changes($0, now: now) }
+            let changes = member.changes?[article].flatMap { Phrases.changes($0, now: now) }
             let remarks = [agent, changes].compactMap(\.self).joined(separator: ", ")
             return remarks.isEmpty ? article : "\(article) (\(remarks))"
         }

@@ -15,9 +15,9 @@ enum StreamFollower {
     static func follow<Item: Decodable & Sendable, Result: Sendable>(
         until end: ContinuousClock.Instant? = nil, hasBegun: Bool = false,
         _ open: () async throws -> EventStream<Item>, each: (Item) async throws -> Result?,
-        telling tell: @escaping @Sendable (String) -> Void = OutageReporter.printMessage
+        reporting notify: @escaping @Sendable (String) -> Void = OutageReporter.printMessage
     ) async throws -> Result {
-        var absence = OutageReporter(tell: tell)
+        var absence = OutageReporter(notify: notify)
         var hasBegun = hasBegun
         while true {
             do {
@@ -43,11 +43,11 @@ enum StreamFollower {
 
 /// Reports once that the daemon is unavailable, and once that it is back.
 struct OutageReporter {
-    private let tell: @Sendable (String) -> Void
+    private let notify: @Sendable (String) -> Void
     private var isAway = false
 
-    init(tell: @escaping @Sendable (String) -> Void = OutageReporter.printMessage) {
-        self.tell = tell
+    init(notify: @escaping @Sendable (String) -> Void = OutageReporter.printMessage) {
+        self.notify = notify
     }
 
     @Sendable static func printMessage(_ text: String) { Output.error("byline: \(text)") }
@@ -55,13 +55,13 @@ struct OutageReporter {
     mutating func begin() {
         guard !isAway else { return }
         isAway = true
-        tell("lost the connection to the daemon; this command continues when it is back")
+        notify("lost the connection to the daemon; this command continues when it is back")
     }
 
     mutating func end() {
         guard isAway else { return }
         isAway = false
-        tell("the daemon is back")
+        notify("the daemon is back")
     }
 }
 

@@ -28,7 +28,7 @@ struct LockMonitor: Sendable {
     private func watch(_ news: AsyncStream<SessionUpdate>, onYield: (Event) -> Void) async {
         var isHeld = false
         var isInDoubt = false
-        func doubt(_ why: String) {
+        func warnUnverified(_ why: String) {
             guard !isInDoubt else { return }
             isInDoubt = true
             let doesStop = options.onUnverified == .stop
@@ -47,22 +47,22 @@ struct LockMonitor: Sendable {
             switch item {
             case .held:
                 isHeld = true
-                if lock.state == .unverified { doubt(Self.cutOff) }
+                if lock.state == .unverified { warnUnverified(Self.cutOff) }
             case .disconnected(let error):
-                doubt(error.description)
+                warnUnverified(error.description)
             case .event(let event) where event.name == .session:
                 if isHeld && event.articles?.contains(article) != true {
                     return await handleLoss(await lossDuringOutageMessage())
                 }
                 if isHeld { await responder?.markPossiblyUnsaved() }
                 if event.unverified?.contains(article) == true {
-                    doubt(Self.cutOff)
+                    warnUnverified(Self.cutOff)
                 } else {
                     trust()
                 }
             case .event(let event) where event.article == article:
                 switch event.name {
-                case .unverified where isHeld: doubt(event.why ?? Self.cutOff)
+                case .unverified where isHeld: warnUnverified(event.why ?? Self.cutOff)
                 case .verified where isHeld: trust()
                 case .yield where isHeld: onYield(event)
                 case .moved where isHeld && event.goesOn != .nowhere:
@@ -86,7 +86,7 @@ struct LockMonitor: Sendable {
 
     private func lossDuringOutageMessage() async -> String {
         let lock = try? await client.lock(of: article)
-        let who = lock.map { "; " + Wording.heldBy($0, now: Clock.now()) } ?? ""
+        let who = lock.map { "; " + Phrases.heldBy($0, now: Clock.now()) } ?? ""
         return "you lost \(article): it was released while the daemon was unavailable\(who)"
     }
 

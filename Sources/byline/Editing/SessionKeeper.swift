@@ -24,34 +24,36 @@ struct SessionKeeper: Sendable {
             String, AsyncStream<SessionUpdate>, AsyncStream<SessionUpdate>.Continuation
         ) async throws -> Int32
     ) async throws -> Int32 {
-        let (news, hearing) = AsyncStream<SessionUpdate>.makeStream()
-        async let _: Void = maintainConnection(telling: hearing)
-        let session = try await opened(news)
-        let code = try await body(session, news, hearing)
+        let (updates, continuation) = AsyncStream<SessionUpdate>.makeStream()
+        async let _: Void = maintainConnection(reporting: continuation)
+        let session = try await opened(updates)
+        let code = try await body(session, updates, continuation)
         // If the daemon is unavailable, it expires the session by itself later.
         _ = try? await client.endSession(session)
         return code
     }
 
-    private func opened(_ news: AsyncStream<SessionUpdate>) async throws -> String {
-        for await first in news {
+    private func opened(_ updates: AsyncStream<SessionUpdate>) async throws -> String {
+        for await first in updates {
             if case .disconnected(let error) = first { throw error }
             if case .event(let event) = first, let session = event.session { return session }
         }
         throw CancellationError()
     }
 
-    private func maintainConnection(telling news: AsyncStream<SessionUpdate>.Continuation) async {
+    private func maintainConnection(reporting updates: AsyncStream<SessionUpdate>.Continuation)
+        async
+    {
         var id: String?
         while !Task.isCancelled {
             do {
                 for try await event in try await client.session(id, agent: agent) {
                     if event.name == .session { id = event.session }
-                    news.yield(.event(event))
+                    updates.yield(.event(event))
                 }
             } catch let error as ClientError {
                 guard !Task.isCancelled else { return }
-                news.yield(.disconnected(error))
+                updates.yield(.disconnected(error))
             } catch {
                 return
             }

@@ -25,7 +25,7 @@ extension BatchAnswer {
         }
         let lost = results.filter { $0.outcome != .held && $0.outcome != .pending }
         guard lost.isEmpty else {
-            let names = Wording.list(lost.compactMap(\.article))
+            let names = Phrases.list(lost.compactMap(\.article))
             return BatchAnswer(
                 .refused, "you did not get \(names), but you keep the rest", answers: results)
         }

@@ -5,18 +5,18 @@ enum TerminalQRCode {
     /// Returns the lines of the QR code for `code`, or nil if the terminal cannot show it.
     static func lines(of code: String) -> [String]? {
         guard Terminal.hasColours, Terminal.isUnicode, Terminal.size?.columns ?? 0 >= width,
-            let picture = QRCode(code.filter { $0 != "-" })
+            let matrix = QRCode(code.filter { $0 != "-" })
         else { return nil }
-        return lines(of: picture)
+        return lines(of: matrix)
     }
 
     /// Renders the QR code in black on white, regardless of the terminal's colours.
-    static func lines(of picture: QRCode) -> [String] {
+    static func lines(of matrix: QRCode) -> [String] {
         stride(from: -margin, to: QRCode.size + margin, by: 2).map { row in
             let marks = (-margin..<QRCode.size + margin).map { column in
                 switch (
-                    picture.isDark(row: row, column: column),
-                    picture.isDark(row: row + 1, column: column)
+                    matrix.isDark(row: row, column: column),
+                    matrix.isDark(row: row + 1, column: column)
                 ) {
                 case (true, true): "█"
                 case (true, false): "▀"

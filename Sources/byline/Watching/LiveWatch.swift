@@ -65,7 +65,7 @@ struct LiveWatch {
             }
             changes.continuation.yield()
             return nil
-        } telling: { text in
+        } reporting: { text in
             log.add(text)
             changes.continuation.yield()
         }

@@ -46,7 +46,7 @@ struct NewsroomView {
                 Cell(lock.article, .strong),
                 Cell(lock.state.rawValue, lock.state == .held ? .good : .warning),
                 Cell("\(lock.holder)"), Cell(Clock.since(lock.since, now: now), .faint),
-                Cell(Wording.about(lock)),
+                Cell(Phrases.about(lock)),
             ]
         }
         let lines = Table.lines(
@@ -61,10 +61,10 @@ struct NewsroomView {
         for member in here.sorted(by: { $0.editor < $1.editor }) {
             let idle =
                 member.activity == .idle
-                ? " (\(Wording.activity(.idle, since: member.lastActive, now: now)))" : ""
+                ? " (\(Phrases.activity(.idle, since: member.lastActive, now: now)))" : ""
             let name =
-                Wording.editor(member.editor, isSelf: member.isSelf, member.kind)
-                + Wording.away(member.away) + idle
+                Phrases.editor(member.editor, isSelf: member.isSelf, member.kind)
+                + Phrases.away(member.away) + idle
             let text = name.withoutControls.cut(toCells: columns)
             let line = lines[lines.count - 1]
             if line.isEmpty {

@@ -58,12 +58,12 @@ struct JoinAttempt {
             linksOn: linkLoops.next())
         boot.port = try await transport.start()
         await node.start(boot, over: transport) { _, _ in }
-        let finder = DiscoveryService(
+        let discoveryService = DiscoveryService(
             node: node, newsroom: code.newsroom, member: identity.member, port: boot.port,
             options: options, logger: logger)
         let progress = await withTaskGroup(of: JoinProgress?.self) { group in
             group.addTask {
-                try? await finder.run()
+                try? await discoveryService.run()
                 return nil
             }
             group.addTask {
@@ -98,16 +98,16 @@ struct JoinAttempt {
     /// Prints progress messages once the join takes longer than people expect.
     private func reportProgress(of node: NodeActor, within limit: Duration) async {
         guard (try? await Task.sleep(for: DaemonLimits.progressDelay)) != nil else { return }
-        var told: Set<String> = []
+        var printed: Set<String> = []
         while !Task.isCancelled {
-            let sentence = await node.first { [told] state in
+            let sentence = await node.first { [printed] state in
                 JoinMessages.wait(state.joinProgress, for: limit).flatMap {
-                    told.contains($0) ? nil : $0
+                    printed.contains($0) ? nil : $0
                 }
             }
             guard let sentence else { return }
             try? StandardStream.error.write("byline: \(sentence)\n")
-            told.insert(sentence)
+            printed.insert(sentence)
         }
     }
 }

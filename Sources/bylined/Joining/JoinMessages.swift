@@ -10,9 +10,9 @@ enum JoinMessages {
         case .searching:
             "looking for a member of the newsroom on this network, for up to \(seconds(limit))"
         case .met(nil): "a member has answered; waiting to be admitted"
-        case .met(let rebuff?):
+        case .met(let rejection?):
             // Omit the address: one machine may have several, and refuses at each of them.
-            "\(refusal(rebuff.refusal, by: nil)); looking for another member"
+            "\(refusal(rejection.refusal, by: nil)); looking for another member"
         case .refused, .joined: nil
         }
     }
@@ -33,10 +33,10 @@ enum JoinMessages {
             return
                 "a member answered, but did not admit this machine within "
                 + "\(seconds(limit)); try again"
-        case .met(let rebuff?):
-            return failure(.refused(rebuff.refusal, rebuff), after: limit)
-        case .refused(let reason, let rebuff):
-            return refusal(reason, by: rebuff) + "; " + remedy(reason) + clock(rebuff)
+        case .met(let rejection?):
+            return failure(.refused(rejection.refusal, rejection), after: limit)
+        case .refused(let reason, let rejection):
+            return refusal(reason, by: rejection) + "; " + remedy(reason) + clock(rejection)
         }
     }
 
@@ -48,8 +48,8 @@ enum JoinMessages {
                 + "and specify another with --interface"
     }
 
-    private static func refusal(_ refusal: Refusal, by rebuff: JoinRejection?) -> String {
-        let member = rebuff.map { "the machine at \($0.endpoint.host)" } ?? "a member"
+    private static func refusal(_ refusal: Refusal, by rejection: JoinRejection?) -> String {
+        let member = rejection.map { "the machine at \($0.endpoint.host)" } ?? "a member"
         return switch refusal {
         case .inviteExpired: "\(member) refused this machine: the code has expired"
         case .inviteUsed: "\(member) refused this machine: the code has already been used"
@@ -77,8 +77,8 @@ enum JoinMessages {
     }
 
     /// Returns a hint if clock skew may have caused an expiry, or else an empty string.
-    private static func clock(_ rebuff: JoinRejection?) -> String {
-        guard let rebuff, rebuff.refusal == .inviteExpired, let lead = rebuff.clockLead,
+    private static func clock(_ rejection: JoinRejection?) -> String {
+        guard let rejection, rejection.refusal == .inviteExpired, let lead = rejection.clockLead,
             lead.milliseconds.magnitude > NewsroomLimits.clockTolerance.milliseconds
         else { return "" }
         return

@@ -32,7 +32,7 @@ extension Node {
         ask(AgentWorkload.ask(for: article, in: session))
     }
 
-    func owners(of article: ArticleID) -> ClaimOwners? { state.workplace.claimOwners[article] }
+    func owners(of article: ArticleID) -> ClaimOwners? { state.sessionTable.claimOwners[article] }
 }
 
 extension Reply {

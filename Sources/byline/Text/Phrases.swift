@@ -1,7 +1,7 @@
 internal import BylineClient
 
 /// Formats members and locks for text output.
-enum Wording {
+enum Phrases {
     /// Returns the version of a member's daemon, with a remark if it is too old.
     static func version(_ version: String?, isTooOld: Bool) -> String {
         (version ?? "unknown") + (isTooOld ? " (too old)" : "")

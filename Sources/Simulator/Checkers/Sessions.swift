@@ -26,6 +26,8 @@ final class Sessions: Checker {
         var owned: [ArticleID: Owned] = [:]
         /// The sessions that have connected in this run without being exclusive.
         var sharing: Set<SessionID> = []
+        /// The claims that a reply has reported in this run.
+        var answered: Set<StampID> = []
         /// The waits that end with a session, as they were after the previous event.
         var waits: [ArticleID: Wait] = [:]
 
@@ -85,13 +87,13 @@ final class Sessions: Checker {
             if open == 1 { runs[host.index]?.closed[id] = state.now.monotonic }
         default: break
         }
-        // Commands that waited for stamps can be answered together. A claim is new only for the
-        // first of them.
-        var answers: Set<StampID> = []
+        // A claim is new only in its first reply. Commands that waited for stamps can be answered
+        // together, and a session that joins a claim can rewrite it.
         for case .answer(let request, let reply) in effects {
             guard let command = host.process?.waiting[request] else { continue }
             answered(command, reply, host, at: state.now.monotonic) { claim in
-                answers.insert(claim.id).inserted && Sessions.writes(claim, effects)
+                runs[host.index]?.answered.insert(claim.id).inserted == true
+                    && Sessions.writes(claim, effects)
             }
         }
     }

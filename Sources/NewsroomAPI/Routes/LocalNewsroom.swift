@@ -227,6 +227,9 @@ public struct LocalNewsroom: Sendable {
                 "a lease must last 1 to \(Limits.leaseSeconds) seconds",
                 field: "lease")
         }
+        guard request.session != nil else {
+            throw APIError(.noSession, "a lease needs a session; open one with POST /v1/sessions")
+        }
         return .seconds(Int64(seconds))
     }
 

@@ -175,7 +175,7 @@ extension Views {
             case .elsewhere:
                 "\(article) has moved to another of your sessions until that session ends"
             case .here: "\(article) has moved back to one of your earlier sessions"
-            case .nowhere: "you gave up \(article), but one of your sessions still has it open"
+            case .nowhere: "your claim of \(article) has ended while a program still had it open"
             }
         return Event(.moved, text, of: "\(article)") {
             $0.session = session.description

@@ -19,6 +19,11 @@ struct AgentIdentity: Sendable {
     /// A text that differs for every process; empty if the process is unknown.
     var processKey: String { process?.key ?? "" }
 
+    /// Returns when the agent's process has ended.
+    func waitForExit() async throws {
+        repeat { try await Task.sleep(for: .seconds(1)) } while process?.isRunning != false
+    }
+
     /// Returns the name that colleagues see.
     ///
     /// - Parameter reported: the name that the agent's MCP client has sent.

@@ -77,12 +77,13 @@ public struct FileGuard: Sendable {
             lock = answer.lock
         }
         if let lock, let person = try await client.grantRequest(for: lock) {
-            return "\(person) asked for \(article) and holds it now; do not edit it"
+            return "\(person.plainName) asked for \(article) and holds it now; do not edit it"
         }
         if let save = try await client.missingSave(in: file) {
             try await release(article)
-            return "\(save.by) saved a newer version of \(article), which has not reached this "
-                + "machine; do not edit it until it has been synced"
+            return
+                "\(save.by.plainName) saved a newer version of \(article), which has not reached "
+                + "this machine; do not edit it until it has been synced"
         }
         let check = try await client.check(article, LockRequest { $0.claim = lock?.claim })
         guard check.outcome != .current else { return nil }
@@ -106,14 +107,21 @@ public struct FileGuard: Sendable {
                 "a majority of the newsroom has not acknowledged the claim of \(article); \(next)"
         }
         guard let lock = answer.lock else {
-            let member = answer.next?.description ?? "another program"
+            let member = answer.next?.plainName ?? "another program"
             return "\(article) is reserved for \(member); \(next)"
         }
         let holder =
             lock.holder.isSelf
             ? lock.holder.agent.map { "the agent \($0) on this machine" }
                 ?? "the user of this machine"
-            : "\(lock.holder)"
+            : lock.holder.plainName
         return "\(article) is held by \(holder) since \(lock.since.minute(now: .now)); \(next)"
+    }
+}
+
+extension Holder {
+    /// The member's names, without the name of its agent, which is free text.
+    fileprivate var plainName: String {
+        (agent == nil ? "" : "an agent of ") + "\(editor) on \(device)"
     }
 }

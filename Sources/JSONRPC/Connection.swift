@@ -37,6 +37,10 @@ public final class Connection: Sendable {
         let params: Value
     }
 
+    /// The unwritten output above which no further call is read.
+    private static let backlogBytes = 16 << 20
+
+    private let backlog = Atomic(0)
     private let framing: Framing
     private let input: Int32
     private let output: Int32
@@ -99,6 +103,7 @@ public final class Connection: Sendable {
 
     private func readFrame() -> Data? {
         while true {
+            if backlog.load(ordering: .relaxed) > Self.backlogBytes { writing.sync {} }
             do throws(RPCError) {
                 let frame = try reader.withLock { reader throws(RPCError) in try reader.next() }
                 if let frame { return frame }
@@ -123,7 +128,9 @@ public final class Connection: Sendable {
         let frame =
             framing == .lines
             ? json + [10] : Data("Content-Length: \(json.count)\r\n\r\n".utf8) + json
-        writing.async { [output] in
+        backlog.add(frame.count, ordering: .relaxed)
+        writing.async { [self] in
+            defer { backlog.subtract(frame.count, ordering: .relaxed) }
             var rest = frame[...]
             while !rest.isEmpty {
                 let count = rest.withUnsafeBytes { write(output, $0.baseAddress, $0.count) }

@@ -15,6 +15,8 @@ final class Document {
     var link: SessionLink?
     /// Whether that session has the lock or a pending claim.
     var isHeld = false
+    /// Whether that claim waits for a majority.
+    var isPending = false
     /// Whether it has joined the line.
     var isWaiting = false
     /// Whether to claim the article when possible. After a loss or a release, only a new change

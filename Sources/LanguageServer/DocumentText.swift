@@ -10,6 +10,7 @@ struct DocumentText {
     /// The file when it was last read; nil if it did not exist.
     private(set) var disk: FileContent?
     private var diskText: TextBuffer?
+    private var isDiskUTF8 = false
     /// The revision that the buffer was made from.
     private(set) var base: String?
     /// The base before the buffer last came to match the file, and when that was.
@@ -22,6 +23,9 @@ struct DocumentText {
         clean = buffer
         readDisk()
         base = disk?.revision
+        // A restarted server is sent the unsaved text. A file in another encoding cannot be
+        // compared.
+        if isDiskUTF8, buffer != nil, !matches(diskText) { (clean, isDirty) = (diskText, true) }
     }
 
     /// Whether the file has changed since the buffer was loaded or saved.
@@ -84,10 +88,13 @@ struct DocumentText {
     private mutating func readDisk() -> Bool {
         guard !FileContent.isCurrent(disk, for: file) else { return false }
         disk = FileContent(of: file, keepingUpTo: LanguageServerLimits.messageBytes)
-        diskText = disk?.bytes.map { bytes in
+        let text = disk?.bytes.map { bytes in
             let mark = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
-            return TextBuffer(String(decoding: bytes.dropFirst(mark), as: UTF8.self))
+            return String(decoding: bytes.dropFirst(mark), as: UTF8.self)
         }
+        diskText = text.map(TextBuffer.init)
+        // Decoding replaces invalid bytes with U+FFFD.
+        isDiskUTF8 = text?.unicodeScalars.contains("\u{FFFD}") == false
         disk?.bytes = nil
         return true
     }

@@ -47,6 +47,7 @@ extension LSPServer {
 
     private func update(_ document: Document) async {
         let lock = newsroom.snapshot.lock(of: document.article)
+        if lock?.isEditorsOwn == true { document.isPending = false }
         if let lock, !lock.isEditorsOwn, lock.keepsOthersOut {
             if exchange(&document.hasLapsed, with: false) {
                 lose(document, because: "it ended while the daemon was not running")
@@ -94,11 +95,10 @@ extension LSPServer {
     /// Applies a response, and returns whether the document's session now has the claim.
     @discardableResult
     func note(_ answer: LockAnswer, for document: Document) -> Bool {
-        newsroom.snapshot.note(answer.lock)
         let isOwn = answer.outcome == .pending && answer.lock?.holder.isSelf != false
         guard answer.outcome == .held || isOwn else { return false }
         (document.isHeld, document.isWaiting, document.hasLapsed) = (true, false, false)
-        (document.loss, document.problem) = (nil, nil)
+        (document.loss, document.problem, document.isPending) = (nil, nil, isOwn)
         return true
     }
 

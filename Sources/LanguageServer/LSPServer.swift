@@ -45,11 +45,10 @@ public actor LSPServer {
             await group.next()
             group.cancelAll()
         }
-        // An editor that shuts down has saved or discarded its changes. A dead one could do
-        // neither.
-        for document in documents.values where phase != .shutDown && document.closed == nil {
+        for document in documents.values where document.closed == nil {
             keepUnsavedText(of: document)
         }
+        // An editor that shuts down has saved or discarded its changes. A dead one has not.
         await finish(hasDiscardedChanges: phase == .shutDown)
         connection.flush()
         return phase == .shutDown
@@ -129,8 +128,7 @@ public actor LSPServer {
     private func handle(_ call: Call) throws(RPCError) {
         guard call.method.hasPrefix("textDocument/did") else { return }
         try requireRunning(call)
-        let parameters = try call.parameters(as: DocumentParameters.self)
-        let item = parameters.textDocument
+        let item = try call.parameters(as: DocumentParameters.self).textDocument
         if call.method == "textDocument/didOpen" { return try open(item) }
         guard !ignored.contains(item.uri) else {
             if call.method == "textDocument/didClose" { ignored.remove(item.uri) }
@@ -143,7 +141,7 @@ public actor LSPServer {
         }
         if let document = documents[item.uri], document.closed == nil {
             switch call.method {
-            case "textDocument/didChange": try change(document, parameters)
+            case "textDocument/didChange": try change(document, to: item.version, call)
             case "textDocument/didSave": didSave(document)
             case "textDocument/didClose": close(document)
             default: break
@@ -176,19 +174,23 @@ public actor LSPServer {
         }
     }
 
-    private func change(_ document: Document, _ parameters: DocumentParameters) throws(RPCError) {
-        guard let changes = parameters.contentChanges else {
-            throw .invalidParameters("textDocument/didChange: `contentChanges` is missing")
-        }
-        if let version = parameters.textDocument.version, let last = document.version,
-            version < last
-        {
+    private func change(_ document: Document, to version: Int?, _ call: Call) throws(RPCError) {
+        if let version, let last = document.version, version < last {
             throw .invalidRequest("version \(version) came after version \(last) and was ignored")
         }
-        document.version = parameters.textDocument.version
-        let isValid = changes.allSatisfy { $0.range.map { $0.start <= $0.end } ?? true }
-        document.change(isValid ? changes : nil)
-        guard isValid else { throw .invalidParameters("a change's range ends before it starts") }
+        document.version = version
+        do throws(RPCError) {
+            let changes = try call.parameters(as: ChangeParameters.self).contentChanges
+            guard changes.allSatisfy({ $0.range.map { $0.start <= $0.end } ?? true }) else {
+                throw .invalidParameters("a change's range ends before it starts")
+            }
+            document.change(changes)
+        } catch {
+            // The text has changed in an unknown way. Keep what was known of it until now.
+            keepUnsavedText(of: document)
+            document.change(nil)
+            throw error
+        }
     }
 
     private func didSave(_ document: Document) {
@@ -196,13 +198,14 @@ public actor LSPServer {
         document.lastUsed = .now
         guard document.isHeld || revision != base else { return document.isRequested = false }
         try? versions.keep(document.file, because: .saved)
+        versions.pruneUnlessWatched(at: home)
         document.unreportedSave = (revision, document.unreportedSave?.base ?? base)
         document.isRequested = true
     }
 
     private func close(_ document: Document) {
-        // She may have typed on after the copy was made, and cannot save without the lock.
-        if document.loss != nil, document.closed == nil { keepUnsavedText(of: document) }
+        // She may be closing it because she cannot save, or the terminal may have gone.
+        if document.closed == nil { keepUnsavedText(of: document) }
         document.closed = document.closed ?? .now
     }
 

@@ -53,7 +53,7 @@ struct LockView {
                 "Your lock on \(article) is unverified: a colleague may have taken it. Run `byline "
                     + "why \(article.quotedForShell)` before you save.")
         }
-        if document.isHeld, lock == nil {
+        if document.isHeld, document.isPending {
             return Diagnostic(
                 .pending, .information,
                 "Your claim of \(article) is pending until a majority acknowledges it.")

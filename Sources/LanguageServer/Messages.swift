@@ -30,7 +30,10 @@ struct DocumentParameters: Decodable, Sendable {
     }
 
     let textDocument: Item
-    let contentChanges: [ContentChange]?
+}
+
+struct ChangeParameters: Decodable {
+    let contentChanges: [ContentChange]
 }
 
 struct InitializeParameters: Decodable {

@@ -36,7 +36,9 @@ struct TextBuffer: Sendable {
 
     /// Replaces a range. Positions beyond the end of a line or of the text mean that end.
     mutating func replace(_ range: TextRange, with text: String) {
-        let (start, end) = (locate(range.start), locate(max(range.start, range.end)))
+        let start = locate(range.start)
+        var end = locate(range.end)
+        if end < start { end = start }
         let units =
             chunks[start.chunk].units[..<start.offset] + Self.normalized(text)
             + chunks[end.chunk].units[end.offset...]
@@ -51,8 +53,8 @@ struct TextBuffer: Sendable {
     /// Returns whether both have the same text. A final line break is ignored, because some editors
     /// add one.
     func hasSameText(as other: TextBuffer) -> Bool {
-        guard [0, Int(Self.lineBreak)].contains(abs(sum - other.sum)) else { return false }
-        return withoutFinalBreak == other.withoutFinalBreak
+        guard sum - finalBreak == other.sum - other.finalBreak else { return false }
+        return withoutFinalBreak.elementsEqual(other.withoutFinalBreak)
     }
 
     /// The text as a file would hold it.
@@ -61,9 +63,15 @@ struct TextBuffer: Sendable {
         return withCRLF ? bytes.flatMap { $0 == 10 ? [13, 10] : [$0] } : Array(bytes)
     }
 
-    private var withoutFinalBreak: ArraySlice<UInt16> {
-        let units = chunks.flatMap(\.units)
-        return units.dropLast(units.last == Self.lineBreak ? 1 : 0)
+    /// What a line break at the end adds to the sum.
+    private var finalBreak: Int {
+        chunks.last?.units.last == Self.lineBreak ? Int(Self.lineBreak) : 0
+    }
+
+    private var withoutFinalBreak: some Sequence<UInt16> {
+        var parts = chunks.map { $0.units[...] }
+        if finalBreak > 0 { parts[parts.count - 1].removeLast() }
+        return parts.joined()
     }
 
     private func locate(_ position: Position) -> (chunk: Int, offset: Int) {

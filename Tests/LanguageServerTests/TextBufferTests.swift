@@ -47,6 +47,13 @@ import Testing
         #expect(!buffer.hasSameText(as: TextBuffer("a\nb\n\n")))
     }
 
+    @Test func `a negative position in a long line does not trap`() {
+        var buffer = TextBuffer(String(repeating: "x", count: 20_000))
+        let (start, end) = (Position(line: -1, character: 15_000), Position(line: 0, character: 0))
+        buffer.replace(TextRange(start: start, end: end), with: "y")
+        #expect(buffer.utf8(withCRLF: false).count == 20_001)
+    }
+
     @Test func `everything can be deleted and typed again`() {
         var buffer = TextBuffer(String(repeating: "line\n", count: 10_000))
         let (start, end) = (

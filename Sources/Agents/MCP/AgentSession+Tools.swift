@@ -69,17 +69,19 @@ extension AgentSession {
     }
 
     /// Returns the session in which the agent holds a lock; nil if it does not hold it.
-    private func session(of lock: Lock?) async -> String? {
+    private func session(of lock: Lock?) async throws(ClientError) -> String? {
         guard let lock, isOwn(lock) else { return nil }
-        return held.contains(lock.article) ? await open() : lock.contextField("session")
+        return held.contains(lock.article) ? try await open() : lock.contextField("session")
     }
 
     // MARK: Getting an article
 
     private func claim(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
-        let (article, session) = (arguments.article, await open())
+        let (article, session) = (arguments.article, try await open())
         // The agent's hook may have claimed it first.
         if let lock = try await client.lock(of: article), identity.holds(lock, through: .guard) {
+            // A release would pass the article to the line, so the guard then keeps it.
+            guard lock.line.isEmpty else { return try await holding(arguments, lock, warning: nil) }
             let request = LockRequest { $0.session = lock.contextField("session") }
             _ = try await client.perform(.release, article, request)
         }
@@ -95,18 +97,23 @@ extension AgentSession {
             return result(
                 "pending", arguments, answer.lock,
                 next: "Too few members have acknowledged the claim. Do not edit yet: call wait.")
-        default: break
+        default: return try await holding(arguments, answer.lock, warning: answer.warning)
         }
+    }
+
+    private func holding(
+        _ arguments: ToolArguments, _ lock: Lock?, warning: String?
+    ) async throws(ClientError) -> ToolResult {
         guard try await client.missingSave(in: arguments.file) == nil else {
-            return staleCopy(arguments, answer.lock)
+            return staleCopy(arguments, lock)
         }
         var result = result(
-            "held", arguments, answer.lock,
+            "held", arguments, lock,
             next: """
                 Read the article now, because it may have changed. Call check before each write, \
                 saved after it, and release when you have finished.
                 """)
-        result.warning = answer.warning
+        result.warning = warning
         return result
     }
 
@@ -144,7 +151,7 @@ extension AgentSession {
             + .seconds(arguments.number("seconds") ?? AgentLimits.waitSeconds.default)
         var question: String?
         while true {
-            let session = await open()
+            let session = try await open()
             let request = LockRequest { ($0.session, $0.note) = (session, arguments.text("note")) }
             // Repeating the request keeps the place in line.
             let answer = try await client.perform(.wait, article, request)
@@ -194,7 +201,7 @@ extension AgentSession {
         _ = try await client.see([question])
         var result = waiting(arguments, reply.lock, place: nil)
         if reply.answer != .later {
-            let session = await open()
+            let session = try await open()
             _ = try await client.perform(
                 .release, arguments.article, LockRequest { $0.session = session })
             result = self.result(
@@ -210,9 +217,9 @@ extension AgentSession {
     private func release(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let article = arguments.article
         var request = LockRequest { $0.note = arguments.text("note") }
-        request.session = await session(of: try client.lock(of: article))
+        request.session = try await session(of: client.lock(of: article))
         // In an exclusive session, a release never affects another program's claim.
-        if request.session == nil { request.session = await open() }
+        if request.session == nil { request.session = try await open() }
         let answer = try await client.perform(.release, article, request)
         note(article, isHeld: false)
         guard answer.outcome.isSuccess else { return notHeld(arguments, answer.lock) }
@@ -245,7 +252,7 @@ extension AgentSession {
 
     private func saved(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let lock = try await client.lock(of: arguments.article)
-        guard let session = await session(of: lock) else { return notHeld(arguments, lock) }
+        guard let session = try await session(of: lock) else { return notHeld(arguments, lock) }
         // A file's revision is its hash, as for every other program.
         let revision = arguments.file.flatMap(VersionStore.revision) ?? arguments.text("revision")
         let request = LockRequest {

@@ -24,11 +24,30 @@ actor AgentSession {
         reportedName = reportedName ?? clientName
         // A save is recorded before the article is handed over.
         try await refresh(granting: tool != .saved)
-        var result = try await perform(tool, arguments)
+        let wasHeld = held.contains(arguments.article)
+        var result: ToolResult
+        do {
+            result = try await perform(tool, arguments)
+        } catch {
+            if Task.isCancelled, tool.isBlocking, !wasHeld { await abandon(arguments.article) }
+            throw error
+        }
+        if Task.isCancelled, tool.isBlocking, !wasHeld { await abandon(arguments.article) }
         if tool == .saved { try await refresh(granting: true) }
         let lost = exchange(&lost, with: []).subtracting(held)
         if !lost.isEmpty { result.lost = lost.sorted() }
         return result
+    }
+
+    /// Leaves the line after a cancelled call, so that the agent gets no article without knowing
+    /// it.
+    private func abandon(_ article: String) async {
+        guard let link, link.connection != nil else { return }
+        held.remove(article)
+        // Not in this task, whose cancellation would cancel the request.
+        await Task { [client] in
+            _ = try? await client.perform(.release, article, LockRequest { $0.session = link.id })
+        }.value
     }
 
     /// Releases all claims, and leaves all lines.
@@ -39,16 +58,17 @@ actor AgentSession {
     }
 
     /// Returns the session's id, and opens the session at the first use.
-    func open() async -> String {
+    func open() async throws(ClientError) -> String {
         var request = SessionRequest(
             session: SessionLink.randomID, agent: identity.name(reported: reportedName))
         request.exclusive = true
         let link = link ?? SessionLink(request, client: client)
         self.link = link
-        // Without a daemon there is nothing to wait for: the next request reports that.
         if link.connection == nil, await client.isListening() {
             await link.waitUntilOpen(for: AgentLimits.acknowledgements)
         }
+        // Outside an open exclusive session, a release could end another program's claim.
+        guard link.connection != nil else { throw .noDaemon(socket: client.socketPath) }
         return link.id
     }
 

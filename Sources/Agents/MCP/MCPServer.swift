@@ -29,6 +29,13 @@ public actor MCPServer {
     /// Serves until the client closes the connection or the task is cancelled, and then releases
     /// the agent's claims.
     public func run() async {
+        // A child of a dead agent may keep the connection open. The server continues, because the
+        // process may only have been a launcher.
+        let monitor = Task {
+            try await session.identity.waitForExit()
+            await session.end()
+        }
+        defer { monitor.cancel() }
         while let call = await connection.next() {
             guard let id = call.id else {
                 handle(call)

@@ -157,6 +157,9 @@ final class FileClaim {
         do {
             let answer = try await context.client.perform(.claim, article, request)
             context.newsroom.note(answer.lock)
+            // Her agent holds the article, so her save must not be recorded later, over the
+            // agent's.
+            if answer.refusal == .exclusive { save = nil }
             guard answer.outcome == .held else { return await fail(answer.text) }
             if heldIn == nil { context.log("holding \(article)") }
             (heldIn, failingSince, problem) = (connection, nil, nil)

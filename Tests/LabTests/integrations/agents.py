@@ -4,8 +4,9 @@ import asyncio
 import json
 import re
 import subprocess
+import sys
 
-from harness import ROOT, STORY, Peer, eventually, main, steadily
+from harness import ROOT, STORY, Peer, eventually, main, start, steadily
 from mcp import Client, StdioServerParameters
 from mcp_types import Implementation
 
@@ -153,12 +154,24 @@ def garbage(ada, grace):
     agent.notify("tools/call", wait, id="slow")
     agent.notify("tools/call", wait, id="slow")
     assert agent.response()["error"]["code"] == -32600
+    eventually("it waits", lambda: grace.lock("other")["line"])
     agent.notify("notifications/cancelled", {"requestId": "slow"})
+    eventually("it leaves", lambda: not grace.lock("other")["line"])
     assert agent.request("ping")["result"] == {}
     assert grace.sees("Ada", agent="x" * 64)["token"] == token
     agent.process.kill()
     grace.sees_free()
-    eventually("it leaves", lambda: not grace.lock("other")["line"])
+
+    # The agent dies, but another process keeps the server's input open.
+    launcher = [sys.executable, "-c", "import subprocess; subprocess.run(['byline', 'mcp'])"]
+    program = start(launcher, env=ada.environment, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
+    for method, params in (("initialize", hello), ("tools/call", claim)):
+        request = {"jsonrpc": "2.0", "id": method, "method": method, "params": params}
+        program.stdin.write(json.dumps(request).encode() + b"\n")
+    program.stdin.flush()
+    grace.sees("Ada", agent="x" * 64)
+    program.kill()
+    grace.sees_free(seconds=8)
 
 
 def hook(machine, path, conversation="first"):
@@ -200,6 +213,13 @@ async def guard(ada, grace):
     # The hook and the MCP server of one agent do not block each other.
     async with connect(ada, "coder") as agent:
         await call(agent, "check", "current")
+        eventually("Grace sees the lock", grace.lock)
+        waiting = grace.start("claim", STORY, "--wait", stdout=subprocess.DEVNULL)
+        eventually("Grace waits", lambda: ada.lock()["line"])
+        await call(agent, "claim", "held")
+        grace.byline("unwait", STORY)
+        waiting.wait(20)
+        eventually("Grace has left", lambda: not ada.lock()["line"])
         await call(agent, "claim", "held")
         assert hook(ada, ada.story).returncode == 0
         await call(agent, "release", "released")

@@ -155,8 +155,14 @@ def handover(ada, grace):
     steadily("only a new change claims it again", lambda: not ada.lock(), 1.5)
     editor.type("!")
     grace.sees("Ada", "unsaved")
+    # The client reconnects, and sends the unsaved text.
+    editor.document("didClose")
+    editor.document("didOpen", {"text": "!Mine: Grace's text.\n"})
+    steadily("it is still unsaved", lambda: ada.lock()["changes"]["state"] == "unsaved", 1.5)
+    editor.type("?")
     editor.document("didClose")
     grace.sees_free()
+    assert ada.kept_text() == b"?!Mine: Grace's text.\n"
 
 
 def takeover(ada, grace):
@@ -229,7 +235,8 @@ def garbage(ada, grace):
     far = {"line": 2**62, "character": 2**62}
     editor.document("didChange", contentChanges=[{"range": {"start": far, "end": far}, "text": "end"}])
     editor.document("didChange", {"version": 0}, contentChanges=[{"text": "First draft.\n"}])
-    editor.document("didChange")
+    editor.document("didChange", contentChanges=[{"text": "a lone surrogate: \ud800"}])
+    editor.type("This is not applied to a text that has missed a change. ")
     editor.document("didClose", {"uri": (ada.folder / "never.md").as_uri()})
     eventually("the errors are logged", lambda: len(editor.sent("window/logMessage")) == 3)
     assert grace.sees("Ada", "unsaved")["token"] == token

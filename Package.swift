@@ -269,7 +269,7 @@ let package = Package(
         .testTarget(name: "TidyTests", swiftSettings: tests),
         .testTarget(
             name: "LabTests", dependencies: ["TestSupport"],
-            exclude: ["cms", "editors", "firefox.py", "integrations", "redux", "rogue"],
+            exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"],
             swiftSettings: tests),
     ]
 )

@@ -4,14 +4,8 @@ import Testing
 
 extension LabSuite {
     /// A node in Python that was written from Protocol.md and byline.proto alone.
-    @Suite(
-        .enabled(if: IndependentNode.isAvailable, "needs the packages that scripts/test installs"))
+    @Suite(.enabled(if: Lab.canRunPythonNode, "needs the packages that scripts/test installs"))
     struct IndependentNode {
-        static let isAvailable =
-            (try? Command.run("/usr/bin/python3", "-c", "import cryptography, google.protobuf"))
-            != nil
-            && FileManager.default.isExecutableFile(atPath: "/usr/bin/protoc")
-
         @Test(arguments: ["vectors", "day", "holders"])
         func `it works with a real daemon`(scenario: String) async throws {
             try await Lab.with(hosts: 2) { lab in
@@ -28,4 +22,10 @@ extension LabSuite {
             }
         }
     }
+}
+
+extension Lab {
+    fileprivate static let canRunPythonNode =
+        (try? Command.run("/usr/bin/python3", "-c", "import cryptography, google.protobuf")) != nil
+        && FileManager.default.isExecutableFile(atPath: "/usr/bin/protoc")
 }

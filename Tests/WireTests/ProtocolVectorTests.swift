@@ -1,8 +1,8 @@
 import Foundation
+import Replication
 import Testing
 
 @testable import Newsroom
-@testable import Replication
 @testable import Wire
 
 /// Verifies the test vectors of Sources/Documentation/Protocol.md.

@@ -1,9 +1,9 @@
 import Crypto
 import Foundation
+import Replication
 import Testing
 
 @testable import Newsroom
-@testable import Replication
 @testable import Wire
 
 /// The test vectors of the manual's protocol page, and the values that the code computes from

@@ -123,6 +123,12 @@ struct Byline: AsyncParsableCommand {
 enum Program {
     static func main() {
         StandardStream.prepare()
+        // Run `prompt` synchronously: a shell is waiting for it, and starting threads is slow.
+        if CommandLine.arguments.dropFirst().first == PromptCommand.configuration.commandName,
+            let prompt = try? Byline.parseAsRoot() as? PromptCommand, (try? prompt.run()) != nil
+        {
+            return
+        }
         Task {
             await Byline.parseAndRun()
             Glibc.exit(EXIT_SUCCESS)

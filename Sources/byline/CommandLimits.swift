@@ -4,8 +4,10 @@ enum CommandLimits {
     /// The delay between attempts to reconnect to the daemon. A restart takes about a second, and
     /// the daemon then gives its sessions ten seconds to reconnect.
     static let reconnect = Duration.milliseconds(250)
-    /// How long a shell prompt or completion waits for a daemon that does not respond.
-    static let promptTimeout = Duration.milliseconds(250)
+    /// How long a shell prompt or completion waits for the daemon; too short to notice.
+    static let quickRequestMicroseconds = 40_000
+    /// The largest response that a prompt or completion reads, enough for a few thousand locks.
+    static let quickResponseBytes = 4 * 1024 * 1024
     /// The maximum width of an article id in a shell prompt.
     static let promptCells = 24
     /// The minimum interval between redraws of `byline watch`.

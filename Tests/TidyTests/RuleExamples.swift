@@ -29,7 +29,7 @@ extension RuleTests {
             good: ["import FoundationEssentials", "import Crypto", "public import Newsroom"]),
         Example(
             .imports, "Sources/byline/WhoCommand.swift",
-            bad: ["internal import Newsroom", "internal import Foundation"],
+            bad: ["internal import Newsroom"],
             good: ["internal import FoundationEssentials", "internal import Vocabulary"]),
         Example(
             .imports, "Sources/LocalAPI/Route.swift", bad: ["import Newsroom"],

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
 
-struct PromptCommand: AsyncParsableCommand {
+struct PromptCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prompt",
         abstract: "Print a summary of your locks for a shell prompt.",
@@ -18,9 +18,16 @@ struct PromptCommand: AsyncParsableCommand {
 
     @OptionGroup var home: HomeOption
 
-    func run() async throws {
-        let locks =
-            await DaemonClient.quickly(at: try home.location()) { try await $0.locks() } ?? []
+    /// The fields of a lock that the prompt needs.
+    private struct Lock: Decodable {
+        let article: String
+        let state: LockState
+        let holder: Holder
+        let line: [Waiter]
+    }
+
+    func run() throws {
+        let locks: [Lock] = QuickRequest.get("/v1/locks", at: try home.location()) ?? []
         let mine = locks.filter { $0.holder.isSelf && $0.state != .pending }
         guard let first = mine.first else { return }
         let questions = mine.flatMap(\.line).count(where: \.asks)

@@ -7,8 +7,8 @@ extension CompletionKind {
     static let articles: CompletionKind = .custom { words, _, _ in
         let command = words.dropFirst().first
         // After `--all`, only `byline give` takes an argument: the recipient.
-        if words.contains("--all") { return command == "give" ? await colleaguesHere(words) : [] }
-        let locks = await fetch(for: words) { try await $0.locks() }
+        if words.contains("--all") { return command == "give" ? colleaguesHere(words) : [] }
+        let locks: [Lock] = ask("/v1/locks", words)
         let isMine: Bool? =
             switch command {
             case "release", "give", "answer", "saved", "unsaved": true
@@ -21,21 +21,18 @@ extension CompletionKind {
     }
 
     /// Colleagues who are here.
-    static let colleagues: CompletionKind = .custom { words, _, _ in await colleaguesHere(words) }
+    static let colleagues: CompletionKind = .custom { words, _, _ in colleaguesHere(words) }
 
-    private static func colleaguesHere(_ words: [String]) async -> [String] {
-        let members = await fetch(for: words) { try await $0.presence() }
+    private static func colleaguesHere(_ words: [String]) -> [String] {
+        let members: [Presence] = ask("/v1/presence", words)
         return members.filter { !$0.isSelf && $0.state == .here }.map {
             offer($0.editor, "on \($0.device)")
         }
     }
 
-    private static func fetch<Item: Sendable>(
-        for words: [String], _ request: @escaping @Sendable (DaemonClient) async throws -> [Item]
-    ) async -> [Item] {
-        let named = words.firstIndex(of: "--home").flatMap { words.dropFirst($0 + 1).first }
-        guard let home = try? HomeLocation(home: named) else { return [] }
-        return await DaemonClient.quickly(at: home, request) ?? []
+    private static func ask<Item: Decodable>(_ path: String, _ words: [String]) -> [Item] {
+        let home = words.firstIndex(of: "--home").flatMap { words.dropFirst($0 + 1).first }
+        return (try? HomeLocation(home: home)).flatMap { QuickRequest.get(path, at: $0) } ?? []
     }
 
     /// Formats a completion in the shell's syntax, with its description if the shell shows one.

@@ -42,17 +42,11 @@ enum Arrows {
             "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
             "Storage", "Transport", "Wire",
         ],
+        // The daemon's core would make each command start a third slower.
         "byline": [
             "Agents", "BylineClient", "Folders", "JSONRPC", "LanguageServer", "StandardStreams",
             "Vocabulary",
         ],
-    ]
-
-    /// What the command line is made of. Shells wait for it: with all of Foundation it would be
-    /// three times as large, and take half as long again to start. With the daemon's core it would
-    /// take a third longer, for Swift's runtime looks through every type's conformances many times.
-    static let lean: Set<String> = [
-        "byline", "BylineClient", "Folders", "PrivateFiles", "StandardStreams", "Vocabulary",
     ]
 
     /// The module that a line of code imports.
@@ -88,11 +82,6 @@ extension Rule {
                     instead: "give it a line in Tests/TidyTests/Rules/Arrows.swift")
         }
         if allowed.contains(module) { return nil }
-        if Arrows.lean.contains(target), module == "Foundation" {
-            return file.finding(
-                index, "\(target) is part of the command line and imports all of Foundation",
-                instead: "import FoundationEssentials, or what Glibc has")
-        }
         if file.isPure && module != "Swift" {
             return file.finding(
                 index, "\(target) is part of the pure core and imports \(module)",

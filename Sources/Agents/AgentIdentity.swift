@@ -79,6 +79,15 @@ extension DaemonClient {
         return answer
     }
 
+    /// Ends an exclusive session's claim or place in line, and never another program's.
+    @discardableResult
+    func release(
+        _ article: String, in session: String, note: String? = nil
+    ) async throws(ClientError) -> LockAnswer {
+        let request = LockRequest { ($0.session, $0.exclusive, $0.note) = (session, true, note) }
+        return try await perform(.release, article, request)
+    }
+
     /// Gives an agent's article to the first person who has asked for it.
     ///
     /// - Returns: that person; nil if nobody has asked.

@@ -71,7 +71,7 @@ public struct FileGuard: Sendable {
             }
             let answer = try await client.claimAndSettle(article, request)
             guard answer.outcome == .held else {
-                if answer.outcome == .pending { try await release(article) }
+                if answer.outcome == .pending { try await client.release(article, in: session) }
                 return Self.refusal(answer, of: article)
             }
             lock = answer.lock
@@ -80,7 +80,7 @@ public struct FileGuard: Sendable {
             return "\(person.plainName) asked for \(article) and holds it now; do not edit it"
         }
         if let save = try await client.missingSave(in: file) {
-            try await release(article)
+            try await client.release(article, in: session)
             return
                 "\(save.by.plainName) saved a newer version of \(article), which has not reached "
                 + "this machine; do not edit it until it has been synced"
@@ -90,13 +90,6 @@ public struct FileGuard: Sendable {
         return
             "the lock on \(article) cannot be confirmed (\(check.outcome.rawValue)); do not edit "
             + "it now, and ask the user to run `byline why \(article.quotedForShell)`"
-    }
-
-    /// Releases the guard's claim. Its session is exclusive, so no other claim is affected.
-    private func release(_ article: String) async throws(ClientError) {
-        guard let lock = try await client.lock(of: article), lock.contextField("session") == session
-        else { return }
-        _ = try await client.perform(.release, article, LockRequest { $0.session = session })
     }
 
     /// The agent reads this as an instruction, so it has no title or note of a colleague.

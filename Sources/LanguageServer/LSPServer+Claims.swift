@@ -157,10 +157,14 @@ extension LSPServer {
 
     /// Ends a document's session. The lock stays if another program has the article open.
     private func end(_ document: Document, hasDiscardedChanges: Bool) async {
-        // The editor may have saved and quit before the claim was made.
-        if document.unreportedSave != nil, !document.isHeld, await client.isListening() {
-            await link(of: document).waitUntilOpen(for: LanguageServerLimits.daemonResponse)
+        // The editor may have saved and quit before the claim was made or acknowledged.
+        let deadline = ContinuousClock.now + LanguageServerLimits.daemonResponse
+        while document.unreportedSave != nil, .now < deadline, await client.isListening() {
+            (document.isRequested, document.nextAttempt) = (true, .now)
             await update(document)
+            guard document.unreportedSave != nil,
+                (try? await Task.sleep(for: .milliseconds(20))) != nil
+            else { break }
         }
         guard let link = document.link else { return }
         if document.isHeld { await report(document) }

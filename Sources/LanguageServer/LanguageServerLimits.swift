@@ -23,7 +23,7 @@ public enum LanguageServerLimits {
     static let lateChange = Duration.seconds(2)
     /// How long a request waits for a session to open, and how long the server tries to release its
     /// locks when it exits.
-    static let daemonResponse = Duration.seconds(2)
+    static let daemonResponse = Duration.seconds(3)
     /// The delay that the code action "later" promises.
     static let laterMinutes = 10
 }

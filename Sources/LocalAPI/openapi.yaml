@@ -120,7 +120,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }
@@ -653,7 +653,7 @@ components:
         desk: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, wait: the section; at most 64 bytes' }
         title: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, wait: the headline; at most 256 bytes' }
         note: { $ref: '#/components/schemas/Text', maxLength: 256, description: 'claim, take, wait: a note for colleagues, shown in the line and with the claim; release, give: a note for the next holder; at most 256 bytes' }
-        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: an exclusive session releases only its own claim or place in line; saved, changes: the reporting session' }
+        session: { type: [string, 'null'], pattern: '^[0-9a-f]{32}$', description: 'claim, take, wait, ask: the session whose end also ends the claim or request; release: see `exclusive`; saved, changes: the reporting session' }
         agent: { $ref: '#/components/schemas/Text', maxLength: 64, description: 'claim, take, wait, ask: the name of the agent that makes the request, at most 64 bytes; defaults to the session''s agent' }
         revision: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'claim, take, wait: the revision of the caller''s copy, which causes a warning if another revision was saved last; release, saved: the CMS''s name for the saved revision, passed on to the next holder; check: the revision on which the text to be saved is based; at most 128 bytes' }
         offline: { type: [boolean, 'null'], default: false, description: 'claim, take: allows claiming a colleague''s article while this machine is cut off, or is alone and does not know that the holder has left' }
@@ -674,6 +674,7 @@ components:
         base: { $ref: '#/components/schemas/Text', maxLength: 128, description: 'saved: the revision on which the text is based; defaults to the revision that the holder last reported' }
         context: { description: 'claim: any JSON of at most 1,024 bytes, which every member sees in the lock' }
         resume: { $ref: '#/components/schemas/ClaimID', description: 'claim: the session''s earlier claim; refused with `superseded` if anyone, this member included, has begun another tenure since' }
+        exclusive: { type: [boolean, 'null'], default: false, description: 'release: end only the claim or place in line of the exclusive `session`, even if that session has ended' }
         lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
         cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }

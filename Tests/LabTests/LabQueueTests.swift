@@ -236,7 +236,7 @@ extension LabSuite {
                 let refused = try await ignored.end(within: .seconds(34))
                 #expect(
                     refused.status == 3 && refused.errors.contains("is working on"), "\(refused)")
-                #expect(refused.errors.contains("has 30 s to answer"), "\(refused)")
+                #expect(refused.errors.contains("have 30 s to answer"), "\(refused)")
                 try await holder(lab, is: "Ada")
             }
         }

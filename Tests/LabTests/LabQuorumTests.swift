@@ -62,7 +62,7 @@ extension LabSuite {
             )
             #expect(try lab[1].lock("story")?.missing?.count == 1)
             let table = try lab[1].byline("locks").output
-            #expect(table.contains("pending") && table.contains("needs 1 of"), "\(table)")
+            #expect(table.contains("pending") && table.contains("needs 1 more from"), "\(table)")
             #expect(try lab[1].who().first { $0.isSelf }?.editing.isEmpty == true)
         }
 

@@ -216,10 +216,11 @@ import Testing
         #expect(cluster[2].lock(article) == nil)
     }
 
-    @Test(arguments: policies)
-    func `its release leaves a person's wait and claim`(policy: LockPolicy) {
+    @Test(arguments: policies, [false, true])
+    func `its release leaves a person's wait and claim`(policy: LockPolicy, hasEnded: Bool) {
         let (cluster, agent) = awaited(policy)
         cluster[0].wait(for: article)
+        if hasEnded { cluster[0].ask(.endSession(agent)) }
         let release = Command.release(article, session: agent)
         cluster[0].ask(release)
         cluster[1].release(article)

@@ -82,8 +82,7 @@ extension AgentSession {
         if let lock = try await client.lock(of: article), identity.holds(lock, through: .guard) {
             // A release would pass the article to the line, so the guard then keeps it.
             guard lock.line.isEmpty else { return try await holding(arguments, lock, warning: nil) }
-            let request = LockRequest { $0.session = lock.contextField("session") }
-            _ = try await client.perform(.release, article, request)
+            try await client.release(article, in: lock.contextField("session") ?? session)
         }
         let request = LockRequest {
             ($0.session, $0.note) = (session, arguments.text("note"))
@@ -201,9 +200,7 @@ extension AgentSession {
         _ = try await client.see([question])
         var result = waiting(arguments, reply.lock, place: nil)
         if reply.answer != .later {
-            let session = try await open()
-            _ = try await client.perform(
-                .release, arguments.article, LockRequest { $0.session = session })
+            try await client.release(arguments.article, in: open())
             result = self.result(
                 "declined", arguments, reply.lock,
                 next: "The holder keeps it. Do not edit it, and do not ask again: call wait.")
@@ -216,11 +213,9 @@ extension AgentSession {
 
     private func release(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let article = arguments.article
-        var request = LockRequest { $0.note = arguments.text("note") }
-        request.session = try await session(of: client.lock(of: article))
-        // In an exclusive session, a release never affects another program's claim.
-        if request.session == nil { request.session = try await open() }
-        let answer = try await client.perform(.release, article, request)
+        let own = try await open()
+        let session = try await session(of: client.lock(of: article)) ?? own
+        let answer = try await client.release(article, in: session, note: arguments.text("note"))
         note(article, isHeld: false)
         guard answer.outcome.isSuccess else { return notHeld(arguments, answer.lock) }
         return result(

@@ -46,7 +46,7 @@ actor AgentSession {
         held.remove(article)
         // Not in this task, whose cancellation would cancel the request.
         await Task { [client] in
-            _ = try? await client.perform(.release, article, LockRequest { $0.session = link.id })
+            _ = try? await client.release(article, in: link.id)
         }.value
     }
 
@@ -67,7 +67,6 @@ actor AgentSession {
         if link.connection == nil, await client.isListening() {
             await link.waitUntilOpen(for: AgentLimits.acknowledgements)
         }
-        // Outside an open exclusive session, a release could end another program's claim.
         guard link.connection != nil else { throw .noDaemon(socket: client.socketPath) }
         return link.id
     }

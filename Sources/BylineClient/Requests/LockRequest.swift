@@ -90,6 +90,9 @@ public struct LockRequest: Codable, Hashable, Sendable {
     /// For a claim in a session: the seconds after which it ends. Until then it lasts even if the
     /// session has no connection. Another claim in that session replaces or removes the lease.
     public var lease: Int?
+    /// For a release: whether ``session`` is exclusive, so that only its own claim or place in line
+    /// ends. Otherwise a release ends the member's claim, whichever program has made it.
+    public var exclusive: Bool?
     /// The state of the program's text, in a report of changes or after a save.
     public var changes: ChangeState?
     /// Answers a yield: the changes cannot be saved now.

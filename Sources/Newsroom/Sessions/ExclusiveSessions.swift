@@ -29,10 +29,9 @@ extension NewsroomState {
             let offer = ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
             releaseOwnClaim(mine, to: offer, &out)
             return nil
-        // A session that has not reconnected since a restart may be exclusive. One that has ended
-        // is ignored, as older daemons ignore any session in a release.
+        // A session that has ended, or has not reconnected since a restart, may be exclusive.
         case .release(let article, _, _, let session?)
-        where sessionTable.sessions[session].map({ $0.isExclusive != false }) == true:
+        where sessionTable.sessions[session]?.isExclusive != false:
             guard !sessionTable.hasOpen(article, session) else { return nil }
             if waitQueue.waits[article]?.session == session {
                 leaveLine(article, &out)

@@ -21,7 +21,8 @@ extension LocalNewsroom {
                 perform(
                     .release(
                         try id(article), revision: try revision(request.revision),
-                        note: try note(request.note), session: try sessionID(request.session)),
+                        note: try note(request.note),
+                        session: request.exclusive == true ? try sessionID(request.session) : nil),
                     respond)
             },
             Route(.check, check),

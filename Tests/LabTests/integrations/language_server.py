@@ -115,7 +115,8 @@ def lifecycle(ada, grace):
     editor.document("didSave")
     editor.quit()
     eventually("all is released", lambda: not grace.byline("locks"), 8)
-    assert grace.byline("claim", STORY, "--wait")["lock"]["lastRevision"]["revision"] == ada.revision()
+    grace.byline("claim", STORY, "--wait")
+    grace.sees_save(ada)
 
 
 def handover(ada, grace):

@@ -11,6 +11,9 @@ enum DeadCode {
         "channelRead", "channelReadComplete", "channelWritabilityChanged", "decodeLast",
         "didTerminate", "errorCaught", "handlerAdded", "handlerRemoved", "produceMore",
         "unownedExecutor", "userInboundEventTriggered", "validate",
+        // Editors and agents read these fields, or pass this flag.
+        "supported", "openClose", "textDocumentSync", "codeActionProvider",
+        "executeCommandProvider", "stdio",
     ]
 
     /// The modules that other packages import. Their public declarations count as used.

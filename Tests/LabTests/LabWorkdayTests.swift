@@ -65,9 +65,14 @@ extension LabSuite {
                 _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
                 try lab.mute(1)
                 try await lab[1].awaitCheck("story", "6 cutOff", within: .seconds(9))
-                #expect(try lab[1].sees("Grace") == "here")
-                #expect(try lab[1].status().cutOffReason == "unheard")
-                #expect(try lab[1].checkSave("story").answer.text.contains("receives its messages"))
+                // At about this time the links break, and peers are quiet until their next beacon.
+                try await eventually("she hears Grace, and knows that nobody hears her") {
+                    let check = try lab[1].checkSave("story")
+                    #expect(check.summary == "6 cutOff")
+                    return try check.answer.text.contains("receives its messages")
+                        && lab[1].sees("Grace") == "here"
+                        && lab[1].status().cutOffReason == "unheard"
+                }
                 try await eventually("Grace can claim the orphan", within: .seconds(22)) {
                     #expect(try lab[1].check("story", nil) != 0)
                     return try lab[2].claim("story").outcome == "held"

@@ -120,7 +120,7 @@ paths:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
       summary: Releases this member's lock or pending claim, and optionally records the last saved revision.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { note: { $ref: '#/components/schemas/LockRequest/properties/note' }, revision: { $ref: '#/components/schemas/LockRequest/properties/revision' }, session: { type: [string, 'null'], description: 'With `exclusive`: the id of the session. Otherwise it is ignored' }, exclusive: { $ref: '#/components/schemas/LockRequest/properties/exclusive' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/LockAnswer', description: '`released`' }

@@ -41,6 +41,10 @@ final class Lab {
             for host in lab.hosts { try host.launch() }
             try await lab.meet()
             if policy == "quorum" { try await lab.vote() }
+            // A daemon that sees the others may not have synced yet, and would refuse a take-over.
+            try await eventually("nobody is cut off", within: .seconds(15)) {
+                try lab.hosts.allSatisfy { try $0.status().cutOffReason == nil }
+            }
             try await body(lab)
         }
     }

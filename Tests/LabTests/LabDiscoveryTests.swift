@@ -39,8 +39,10 @@ extension LabSuite {
                 }
                 return all ? text.lowercased() : nil
             }
+            // A random tag or address may contain the hexadecimal digits "ada".
+            let words = seen.replacing(/fe80:[0-9a-f:]+|[0-9a-f]{4,}/, with: " ")
             for secret in ["ada", "grace", "linus", "daily", "budget", "politics", "deficit"] {
-                #expect(!seen.contains(secret), "mDNS gives away \(secret): \(seen)")
+                #expect(!words.contains(secret), "mDNS gives away \(secret): \(seen)")
             }
         }
 

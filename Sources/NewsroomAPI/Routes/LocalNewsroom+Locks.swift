@@ -22,7 +22,7 @@ extension LocalNewsroom {
                     .release(
                         try id(article), revision: try revision(request.revision),
                         note: try note(request.note),
-                        session: request.exclusive == true ? try sessionID(request.session) : nil),
+                        session: try exclusiveSession(of: request)),
                     respond)
             },
             Route(.check, check),
@@ -39,6 +39,17 @@ extension LocalNewsroom {
             },
             Route(.ask, ask), Route(.answer, answer),
         ]
+    }
+
+    /// Returns the session to which a release is limited; nil if it ends the member's claim.
+    private func exclusiveSession(of request: LockRequest) throws(APIError) -> SessionID? {
+        guard request.exclusive == true else { return nil }
+        guard let session = request.session.flatMap(SessionID.init) else {
+            throw APIError(
+                .noSession,
+                "an exclusive release needs a `session`; use the id of the claim's session")
+        }
+        return session
     }
 
     private func take(

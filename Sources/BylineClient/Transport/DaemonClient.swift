@@ -100,6 +100,22 @@ public final class DaemonClient: Sendable {
         try await fetch("/v1/members")
     }
 
+    /// Returns which member hears which, and by which path (`GET /v1/links`).
+    public func links() async throws(ClientError) -> [MemberLinks] {
+        try await fetch("/v1/links")
+    }
+
+    /// Returns the configured addresses of other daemons (`GET /v1/peers`).
+    public func peers() async throws(ClientError) -> [ConfiguredPeer] {
+        try await fetch("/v1/peers")
+    }
+
+    /// Replaces the configured addresses until the daemon stops (`POST /v1/peers`). The settings
+    /// file is not changed.
+    public func setPeers(_ addresses: [String]) async throws(ClientError) -> [ConfiguredPeer] {
+        try await fetch("/v1/peers", PeersRequest(peers: addresses))
+    }
+
     /// Returns a single-use link that gives one browser access to the board (`POST
     /// /v1/board/links`).
     public func boardLink() async throws(ClientError) -> BoardLink {

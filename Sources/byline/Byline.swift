@@ -65,7 +65,7 @@ struct Byline: AsyncParsableCommand {
                     InitCommand.self, InviteCommand.self, InvitesCommand.self, UninviteCommand.self,
                     JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
                     RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
-                    StatusCommand.self, DaemonCommand.self, ConfigCommand.self,
+                    StatusCommand.self, DaemonCommand.self, ConfigCommand.self, PeersCommand.self,
                 ]),
         ])
 

@@ -26,6 +26,7 @@ struct Bylined: AsyncParsableCommand {
         version: "bylined \(Version.current)",
         subcommands: [
             InitCommand.self, JoinCommand.self, ReplayCommand.self, SettingsCommand.self,
+            DoctorCommand.self,
         ])
 
     @Option(

@@ -142,6 +142,8 @@ public enum NewsroomLimits {
     public static let hintsPerHost = 4
     /// Unverified addresses per member: IPv4 and IPv6 on a few networks.
     public static let hintsPerMember = 8
+    /// Configured addresses: one for every member of a newsroom without multicast or mDNS.
+    public static let configuredPeers = 64
     /// Sessions, open or disconnected: many times one editor's tabs and commands.
     public static let sessions = 1_024
     /// Claims and releases lost in a crash of which a member is reminded. Only a program makes more
@@ -352,4 +354,23 @@ public enum NewsroomLimits {
     static let savesPerMember = 8_192
     /// How long an article's revisions are kept after its last save, as its history is by default.
     package static let revisionsKept = Span.days(90)
+}
+
+/// The limits for observing paths and relaying acks.
+extension NewsroomLimits {
+    /// The fewest beacons from which a loss rate is computed.
+    static let lossSamples = 4
+    /// How long a dial can take to fail: the transport's timeout, with a margin.
+    static let dialDuration = Span.seconds(4)
+    /// How long a failed dial is reported. It is longer than the longest pause between dials.
+    static let failedDialShown = Span.seconds(60)
+    /// How long a member must be heard without a sync before `status` warns: several dials.
+    static let unsyncedAfter = Span.seconds(10)
+    /// The links that a relayed ack may cross, which ends a routing loop. A path between two
+    /// home offices through two sites has about four.
+    public static let ackHops = 8
+    /// The pause before relayed acks are repeated.
+    static let ackRetryPause = Span.seconds(3)
+    /// How long they are repeated. A claim stays unestablished while a majority is absent.
+    static let ackRetriesLast = Span.seconds(30)
 }

@@ -41,8 +41,12 @@ import Wire
                 open(id, to: lower, at: endpoint(1), isDialled: !isLowersDial, in: &high)
             }
             let surplus = LinkID(isFirstLowers ? 2 : 1)
-            #expect(low.prune(after: LinkID(2), of: lower, isBehind: false) == surplus)
-            #expect(high.prune(after: LinkID(2), of: higher, isBehind: false) == surplus)
+            #expect(
+                low.prune(after: LinkID(2), of: lower, isBehind: false, isCovered: { _ in true })
+                    == surplus)
+            #expect(
+                high.prune(after: LinkID(2), of: higher, isBehind: false, isCovered: { _ in true })
+                    == surplus)
         }
     }
 
@@ -51,8 +55,12 @@ import Wire
         var table = LinkTable()
         open(1, to: member(1), at: endpoint(1), isDialled: true, run: 1, in: &table)
         open(2, to: member(1), at: endpoint(1), isDialled: false, run: 2, in: &table)
-        #expect(table.prune(after: LinkID(2), of: member(0), isBehind: false) == LinkID(1))
-        #expect(table.prune(after: LinkID(1), of: member(0), isBehind: false) == nil)
+        #expect(
+            table.prune(after: LinkID(2), of: member(0), isBehind: false, isCovered: { _ in true })
+                == LinkID(1))
+        #expect(
+            table.prune(after: LinkID(1), of: member(0), isBehind: false, isCovered: { _ in true })
+                == nil)
     }
 
     @Test("Links to two machines with one key both stay, and the newer run's is used")
@@ -60,7 +68,9 @@ import Wire
         var table = LinkTable()
         open(1, to: member(1), at: endpoint(1), isDialled: true, run: 1, in: &table)
         open(2, to: member(1), at: endpoint(2), isDialled: false, run: 2, in: &table)
-        #expect(table.prune(after: LinkID(2), of: member(0), isBehind: false) == nil)
+        #expect(
+            table.prune(after: LinkID(2), of: member(0), isBehind: false, isCovered: { _ in true })
+                == nil)
         #expect(table.direct(to: member(1)) == LinkID(2))
     }
 
@@ -73,11 +83,15 @@ import Wire
             open(UInt64(index), to: member(index), at: endpoint(index), isDialled: true, in: &table)
         }
         let id = LinkID(UInt64(last))
-        #expect(table.prune(after: id, of: member(0), isBehind: false) == id)
-        #expect(table.prune(after: id, of: member(0), isBehind: true) == nil)
-        let surplus = table.caughtUp(on: id, using: &random)
+        #expect(
+            table.prune(after: id, of: member(0), isBehind: false, isCovered: { _ in true }) == id)
+        #expect(
+            table.prune(after: id, of: member(0), isBehind: true, isCovered: { _ in true }) == nil)
+        let surplus = table.caughtUp(on: id, using: &random, isCovered: { _ in true })
         #expect(surplus != nil && surplus != id)
-        #expect(table.caughtUp(on: id, using: &random) == nil, "that is asked once")
+        #expect(
+            table.caughtUp(on: id, using: &random, isCovered: { _ in true }) == nil,
+            "that is asked once")
     }
 
     @Test("Each member is dialled at one address, and a linked member is not dialled")

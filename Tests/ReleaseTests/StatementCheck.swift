@@ -55,7 +55,7 @@ struct StatementCheck {
                 instance: beacon.instance, counter: beacon.counter, lamport: beacon.lamport,
                 version: beacon.version, digestHint: beacon.digestHint, port: beacon.port,
                 isGoodbye: beacon.isGoodbye, echoes: beacon.echoes, twin: beacon.twin,
-                wall: beacon.wall, activity: activity
+                wall: beacon.wall, activity: activity, paths: beacon.paths
             ).statement
         }
     }

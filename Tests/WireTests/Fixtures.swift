@@ -267,7 +267,9 @@ extension Newsroom.Message {
         case .facts(let facts): facts.map(\.statement)
         case .deltas(let deltas): deltas.flatMap(\.entries).map(\.payload.statement)
         case .ackRefusal(let refusal): refusal.entries.map(\.payload.statement)
-        case .plainAcks, .hello, .digest, .beaconRequest, .newsroomKey, .refused: []
+        case .plainAcks, .relayedAcks, .downReport, .hello, .digest, .beaconRequest, .newsroomKey,
+            .refused:
+            []
         // History is verified before it enters a journal, not when it is decoded.
         case .history: []
         }

@@ -74,7 +74,8 @@ struct MessageTests {
             switch message {
             case .hello, .facts, .newsroomKey, .refused:
                 #expect(try house.decode(bytes, from: .stranger) == message)
-            case .entries, .beacons, .heardBeacons, .plainAcks, .acks, .ackRefusal, .deltas,
+            case .entries, .beacons, .heardBeacons, .plainAcks, .relayedAcks, .downReport, .acks,
+                .ackRefusal, .deltas,
                 .digest,
                 .beaconRequest, .history:
                 #expect(throws: WireError.notForStrangers) {

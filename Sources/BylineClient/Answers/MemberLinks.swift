@@ -20,7 +20,8 @@ public struct MemberPath: Codable, Hashable, Sendable {
     public let via: PathKind
     /// Whether the two have a TCP link. In a healthy newsroom, not every pair has one.
     public let linked: Bool
-    /// Whether the last attempts to connect to that member by TCP failed, at all of its addresses.
+    /// Whether an attempt to connect to that member by TCP failed in the last minute, although it
+    /// was heard. Daemons make such an attempt only when they need a link.
     public let dialFails: Bool
     /// The percentage of that member's multicast beacons that were lost in about the last minute.
     /// It is nil before the first few beacons, and for a sender before 0.5.0. A colleague reports

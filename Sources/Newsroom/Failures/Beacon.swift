@@ -31,6 +31,8 @@ public final class Beacon: Hashable, Sendable, Codable {
     public let wall: WallTime
     /// The activity of the sender's users; nil from a daemon that does not report it.
     public let activity: Activity?
+    /// How the sender hears the other members; nil from a daemon before 0.5.0.
+    public let paths: PathReport?
     /// The signed bytes.
     public let statement: SignedStatement
 
@@ -39,7 +41,7 @@ public final class Beacon: Hashable, Sendable, Codable {
         member: MemberID, instance: Instance, counter: UInt64, lamport: LamportStamp,
         version: Version, digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
         twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity?,
-        statement: SignedStatement
+        paths: PathReport? = nil, statement: SignedStatement
     ) {
         self.member = member
         self.instance = instance
@@ -53,6 +55,7 @@ public final class Beacon: Hashable, Sendable, Codable {
         self.twin = twin
         self.wall = wall
         self.activity = activity
+        self.paths = paths
         self.statement = statement
     }
 }

@@ -5,6 +5,7 @@ extension NewsroomState {
     /// Multicasts this member's beacon, and sends it over links to peers that multicast misses.
     mutating func sendBeacon(_ out: inout Outbox) {
         guard !isOutsider else { return }
+        pathTable.countMulticast()
         let beacon = makeBeacon(out.signing)
         out.add(.multicast(.beacons([beacon])))
         // Every link gets the first beacon, a goodbye, and a report of a duplicate key, which the
@@ -22,7 +23,8 @@ extension NewsroomState {
             version: version, digestHint: digestHint, port: port,
             isGoodbye: isStopping || monitor.sleepAnnounced != nil,
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
-            twin: cloneWatch.report, wall: now.wall, activity: sessionTable.activity(at: moment))
+            twin: cloneWatch.report, wall: now.wall, activity: sessionTable.activity(at: moment),
+            paths: pathReport)
         detector.noteOwn(beacon, at: moment)
         return beacon
     }
@@ -62,6 +64,7 @@ extension NewsroomState {
             let address = Endpoint(host: endpoint.host, port: beacon.port)
             linkTable.addresses.learn(address, member: beacon.member, at: moment)
         }
+        pathTable.note(beacon, from: endpoint, gap: roster.goneAfter, at: moment)
         let isDirect = source.flatMap { linkTable.links[$0]?.member } == beacon.member
         var heard = moment - ago
         var isRecent = true
@@ -127,6 +130,7 @@ extension NewsroomState {
         monitor.hear(other, at: heard, isArrival: changes.members.contains(other))
         guard changes.members.contains(other) else { return }
         format1Peers.remove(other)
+        acknowledgeReturn(of: other, &out)
         // The holder is back, so its locks that were announced as orphaned are announced again.
         out.touched.formUnion(lastAnnounced.orphans(of: other))
         // Earlier dials failed because the member was away, so skip their backoff.

@@ -20,6 +20,8 @@ public struct Address: Hashable, Sendable {
 public struct AddressBook: Hashable, Sendable {
     /// The addresses.
     public private(set) var addresses: [Endpoint: Address] = [:]
+    /// The addresses of the `peer` setting.
+    private(set) var configured: [Endpoint] = []
     /// The reported addresses of each member.
     private var endpointsOf: [MemberID: Set<Endpoint>] = [:]
     /// The addresses from mDNS that belong to no known member.
@@ -36,7 +38,8 @@ public struct AddressBook: Hashable, Sendable {
         let known = addresses[endpoint]
         // Every beacon repeats its address.
         if let known, known.isKept || !isKept, member == nil || member == known.member { return }
-        if known == nil, addresses.count >= NewsroomLimits.addresses { return }
+        let isFull = addresses.count >= NewsroomLimits.addresses
+        if known == nil, isFull, !configured.contains(endpoint) { return }
         nextDue = .distantPast
         var address = known ?? Address(isKept: false, nextDial: now)
         address.isKept = address.isKept || isKept
@@ -47,6 +50,25 @@ public struct AddressBook: Hashable, Sendable {
             endpointsOf[member, default: []].insert(endpoint)
         }
         addresses[endpoint] = address
+    }
+
+    /// Replaces the configured addresses, makes them due, and returns those that were removed.
+    mutating func configure(_ endpoints: [Endpoint], at now: Moment) -> [Endpoint] {
+        let removed = configured.filter { !endpoints.contains($0) }
+        for endpoint in removed { forget(endpoint) }
+        configured = []
+        for endpoint in endpoints where !configured.contains(endpoint) {
+            configured.append(endpoint)
+            learn(endpoint, isKept: true, at: now)
+            addresses[endpoint]?.nextDial = now
+            nextDue = .distantPast
+        }
+        return removed
+    }
+
+    /// Returns the sorted addresses at which a member was reached, or from which it dialled.
+    func confirmedEndpoints(of member: MemberID) -> [Endpoint] {
+        (endpointsOf[member] ?? []).filter { addresses[$0]?.isKept == true }.sorted()
     }
 
     /// Adds an address from mDNS, which anyone can send. Returns false if a limit is reached. It
@@ -117,7 +139,7 @@ public struct AddressBook: Hashable, Sendable {
         // A restarted daemon listens on another port of the same host, so its old address is dead.
         // order-free: each address on its own
         for other in endpointsOf[member] ?? []
-        where other.host == endpoint.host && other != endpoint {
+        where other.host == endpoint.host && other != endpoint && !configured.contains(other) {
             forget(other)
         }
         addresses[endpoint]?.isDialling = false

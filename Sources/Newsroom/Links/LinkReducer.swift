@@ -10,6 +10,7 @@ extension NewsroomState {
             linkTable.addresses.forget(endpoint)
             return out.add(.close(id))
         }
+        if isDialled { pathTable.noteDial(of: other) }
         // Links of non-members do not reduce the number available to members.
         let beside = roster.includes(other) ? NewsroomLimits.strangersLinks : 0
         guard linkTable.links.count < NewsroomLimits.links + beside else {
@@ -62,11 +63,9 @@ extension NewsroomState {
     mutating func dialFailed(_ endpoint: Endpoint, isRefused: Bool, _ out: inout Outbox) {
         let address = linkTable.addresses.addresses[endpoint]
         linkTable.addresses.failed(endpoint, at: moment, most: longestDialPause(address))
-        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
-        guard isRefused, let other = address?.member, address?.isKept == true,
-            let peer = detector.peers[other], peer.isSuspect, !linkTable.isLinked(to: other)
-        else { return }
-        markDown(of: other, saysGoodbye: false, &out)
+        guard let other = address?.member else { return }
+        pathTable.noteFailedDial(to: endpoint, of: other, at: moment)
+        if isRefused { noteRefusal(by: other, at: endpoint, &out) }
     }
 
     /// Returns the maximum dial backoff for an address. It is short for a member that is heard,
@@ -134,9 +133,10 @@ extension NewsroomState {
         noteAcknowledgement(by: link.member, sent: link.since, received: moment)
         acknowledgeAgain(to: id, &out)
         let isBehind = detector.peers[link.member]?.behindSince != nil
-        if let surplus = linkTable.prune(after: id, of: member, isBehind: isBehind) {
-            end(surplus, &out)
-        }
+        let covered = linkedMembersOnMulticast
+        let surplus = linkTable.prune(
+            after: id, of: member, isBehind: isBehind, isCovered: covered.contains)
+        if let surplus { end(surplus, &out) }
         // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == digestHint {
             detector.noteSync()

@@ -190,7 +190,11 @@ public struct LinkTable: Hashable, Sendable {
     }
 
     /// Keeps one link per member and limits the dialled links. Returns the link to close, if any.
-    mutating func prune(after id: LinkID, of member: MemberID, isBehind: Bool) -> LinkID? {
+    ///
+    /// - Parameter isCovered: returns whether a member is heard by multicast.
+    mutating func prune(
+        after id: LinkID, of member: MemberID, isBehind: Bool, isCovered: (MemberID) -> Bool
+    ) -> LinkID? {
         guard let link = links[id] else { return nil }
         let lower = min(member, link.member)
         for (other, twin) in links.sorted(by: { $0.key < $1.key })
@@ -219,13 +223,28 @@ public struct LinkTable: Hashable, Sendable {
             return nil
         }
         let dialled = links.values.filter { $0.isDialled && $0.isGreeted }.count  // order-free
-        return link.isDialled && dialled > NewsroomLimits.activeLinks ? id : nil
+        guard link.isDialled, dialled > NewsroomLimits.activeLinks else { return nil }
+        let spare = leastNeeded(among: greeted().filter { links[$0]?.isDialled == true }, isCovered)
+        return spare.contains(id) ? id : spare.first
+    }
+
+    /// Returns the links that are the best to close. A link that multicast cannot replace may be
+    /// the only path to another site, and is most likely that if its address was configured.
+    private func leastNeeded(among ids: [LinkID], _ isCovered: (MemberID) -> Bool) -> [LinkID] {
+        let needs = ids.map { id in
+            guard let link = links[id], !isCovered(link.member) else { return 0 }
+            return addresses.configured.contains(link.endpoint) ? 2 : 1
+        }
+        let least = needs.min()
+        return zip(ids, needs).filter { $1 == least }.map(\.0)
     }
 
     /// Records that a link over the limit has delivered its entries, and returns another link to
     /// close instead. This one stays, because it may be the only path between two halves of the
     /// newsroom.
-    mutating func caughtUp(on id: LinkID, using random: inout SplitMix64) -> LinkID? {
+    mutating func caughtUp(
+        on id: LinkID, using random: inout SplitMix64, isCovered: (MemberID) -> Bool
+    ) -> LinkID? {
         guard links[id]?.isCatchingUp == true else { return nil }
         links[id]?.isCatchingUp = false
         // order-free: sorted
@@ -233,7 +252,8 @@ public struct LinkTable: Hashable, Sendable {
             link.isDialled && link.isGreeted && !link.isEnding && !link.isCatchingUp
         }.keys.sorted()
         guard dialled.count > NewsroomLimits.activeLinks else { return nil }
-        return dialled.filter { $0 != id }.randomElement(using: &random)
+        return leastNeeded(among: dialled.filter { $0 != id }, isCovered).randomElement(
+            using: &random)
     }
 
     /// Chooses the addresses to dial: unknown daemons, members that are not heard, and a few more.

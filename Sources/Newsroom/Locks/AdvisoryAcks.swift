@@ -43,6 +43,7 @@ extension NewsroomState {
                 }
                 out.write(lockTable.revokePromise(claim.term, of: article))
                 promise(claim, &out)
+                if needsRelay(to: claim.member) { ackRetries.begin(for: claim.member, at: moment) }
             }
             lockTable.recordSentAck(ack, of: article)
             acks.append(PlainAck(article: article, claim: claim.id))
@@ -51,16 +52,20 @@ extension NewsroomState {
     }
 
     /// Sends each claimant its acks over a direct link. Acks for claimants without a link go out in
-    /// one multicast message.
-    private func send(_ acks: [PlainAck], _ out: inout Outbox) {
+    /// one multicast message, and also to a relay if multicast does not reach the claimant.
+    private mutating func send(_ acks: [PlainAck], _ out: inout Outbox) {
         var others: [PlainAck] = []
         // order-free: sorted
         for claimant in Set(acks.map(\.claim.member)).sorted() {
             let own = acks.filter { $0.claim.member == claimant }
             if let link = linkTable.direct(to: claimant) {
                 out.send(.plainAcks(own, by: member), to: [link], barrier: .onAllWrites)
-            } else {
-                others += own
+                continue
+            }
+            others += own
+            if !isReachedByMulticast(claimant), let link = nextHop(towards: claimant, except: nil) {
+                let message = Message.relayedAcks(own, by: member, hops: NewsroomLimits.ackHops)
+                out.send(message, to: [link], barrier: .onAllWrites)
             }
         }
         if !others.isEmpty {
@@ -68,13 +73,17 @@ extension NewsroomState {
         }
     }
 
-    /// Counts a member's acks of this member's claims. Acks of other members' claims are ignored.
+    /// Handles acks that were not relayed. Acks of other members' claims are ignored.
     mutating func receive(
         _ acks: [PlainAck], by voter: MemberID, on source: LinkID?, _ out: inout Outbox
     ) {
         guard roster.includes(voter), voter != member,
             source.map({ linkTable.links[$0]?.member == voter }) ?? true
         else { return drop(.notAMember) }
+        count(acks, by: voter, &out)
+    }
+
+    mutating func count(_ acks: [PlainAck], by voter: MemberID, _ out: inout Outbox) {
         var articles: [ArticleID] = []
         for ack in acks where ack.claim.member == member {
             guard lockTable.lock(of: ack.article)?.id == ack.claim, !needsMajority else {

@@ -138,13 +138,16 @@ public struct LockTable: Hashable, Sendable {
         return queuedAcks.sorted()
     }
 
-    /// Forgets the acks sent for the unestablished locks of `holder`, or all sent acks if it is
-    /// nil. Returns their articles, sorted.
-    mutating func forgetGivenAcks(to holder: MemberID?) -> [ArticleID] {
+    /// Forgets the acks sent for the locks of `holder`, by default only for the unestablished ones.
+    /// Forgets all sent acks if `holder` is nil. Returns their articles, sorted.
+    mutating func forgetGivenAcks(
+        to holder: MemberID?, includingEstablished: Bool = false
+    ) -> [ArticleID] {
         // order-free: sorted
         let articles = givenAcks.filter { article, ack in
-            holder.map { ack.claim.member == $0 && lock(of: article)?.isEstablished == false }
-                ?? true
+            guard let holder else { return true }
+            return ack.claim.member == holder
+                && (includingEstablished || lock(of: article)?.isEstablished == false)
         }.keys.sorted()
         for article in articles { givenAcks[article] = nil }
         return articles

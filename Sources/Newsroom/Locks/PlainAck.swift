@@ -1,5 +1,5 @@
 /// A member's unsigned confirmation that a claim decides its article, under the `advisory` policy.
-/// It is neither signed nor relayed, because a forgery gains no more than a take-over would. Under
+/// It needs no signature, because a forgery gains no more than a take-over would. Under
 /// the `quorum` policy safety depends on acks, so an ``Ack`` is signed.
 public struct PlainAck: Hashable, Sendable, Codable {
     /// The article.

@@ -75,6 +75,8 @@ extension NewsroomState {
         for other in detector.forgetOutsiders(roster) {  // order-free: a list
             clockPushes.forget(other)
             quotas.forget(other)
+            pathTable.forget(other)
+            downProbes.forget(other)
             equivocations.forget(other)
             monitor.acknowledgements.forget(other)
             if lastAnnounced.note(departureOf: other) { out.add(.notify(.memberGone(other))) }

@@ -45,6 +45,8 @@ public indirect enum Event: Hashable, Sendable, Codable {
     case woke
     /// mDNS reported these addresses since the last tick.
     case discovered([Hint])
+    /// The configured addresses of other daemons have changed to these.
+    case peersConfigured([Endpoint])
     /// All writes up to this number are durable. The records are those that were just persisted.
     case written(UInt64, [Record])
     /// The transaction with these records, which ends with this write, failed. The records are

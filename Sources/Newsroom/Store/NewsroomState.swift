@@ -56,6 +56,12 @@ public struct NewsroomState: Hashable, Sendable {
     public internal(set) var actionWindow = ActionWindow()
     /// This node's view of which members are present.
     public internal(set) var detector: FailureDetector
+    /// How the other members' beacons arrive.
+    var pathTable = PathTable()
+    /// The probes of members that peers have reported as crashed.
+    var downProbes = DownProbes()
+    /// When to repeat relayed acks.
+    var ackRetries = AckRetries()
     /// Whether this node is connected, alone or cut off.
     var monitor: ConnectivityMonitor
     /// What this node may have missed while it was away.

@@ -53,6 +53,7 @@ extension NewsroomState {
         // After a longer sleep, the gap in time has already triggered the resume.
         case .woke: if monitor.sleepAnnounced != nil { resume(after: .zero, &out) }
         case .discovered(let hints): discovered(hints, &out)
+        case .peersConfigured(let endpoints): configurePeers(endpoints, &out)
         case .written(let write, let records): written(write, records, &out)
         case .refused(let write, let records): refused(write, records, &out)
         case .gathered: flushQueuedAcks(&out)
@@ -104,6 +105,7 @@ extension NewsroomState {
         expireSessions(&out)
         withdrawFoldersIfUnwatched(&out)
         retryPendingClaims(&out)
+        retryRelayedAcks(&out)
         remind(&out)
         keepDurable(&out)
         if peerCache.isDue(every: roster.beaconPeriod, at: moment) {
@@ -211,9 +213,7 @@ extension NewsroomState {
             }
             clock.merge(facts.voters.current?.configuration.floor ?? .zero)
         }
-        for endpoint in boot.namedPeers {
-            linkTable.addresses.learn(endpoint, isKept: true, at: moment)
-        }
+        _ = linkTable.addresses.configure(boot.namedPeers, at: moment)
         for endpoint in boot.peers.keys.sorted() {
             linkTable.addresses.learn(endpoint, member: boot.peers[endpoint], at: moment)
         }

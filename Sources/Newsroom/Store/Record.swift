@@ -98,6 +98,8 @@ public enum Record: Hashable, Sendable, Codable {
     case forgetOwnActions(through: LamportStamp)
     /// A member was reached at this address.
     case peer(MemberID, Endpoint)
+    /// Deletes the record of an address.
+    case forgetPeer(Endpoint)
     /// The newsroom key.
     case newsroomKey(NewsroomKey)
     /// The daemon was running at this time.

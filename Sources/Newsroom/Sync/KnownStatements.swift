@@ -22,7 +22,9 @@ extension NewsroomState {
         // An entry signed by this member's key may come from another machine with the same key.
         case .entry(let entry):
             entry.member != member && replica.knows(entry) && !replica.contradicts(entry)
-        case .beacon(let beacon): detector.isStale(beacon)
+        case .beacon(let beacon):
+            detector.isStale(beacon)
+                && pathTable.receptions[beacon.member]?.awaitsDatagram(of: beacon) != true
         case .ack(let ack):
             lockTable.tally(of: ack.claim, for: ack.article).map {
                 !facts.voters.isNewerAck(ack, besides: $0.acks[ack.member])

@@ -90,8 +90,8 @@ public enum Refusal: UInt32, Hashable, Sendable, Codable {
     case factsMissing = 9
 }
 
-/// A message between nodes. Datagrams carry `entries`, `beacons`, `plainAcks`, `acks` and
-/// `ackRefusal`. Links carry every kind.
+/// A message between nodes. Datagrams carry `entries`, `beacons`, `plainAcks`, `acks`,
+/// `ackRefusal` and `downReport`. Links carry every kind.
 public enum Message: Hashable, Sendable, Codable {
     /// New entries, pushed as they are written.
     case entries([NewsroomEntry])
@@ -101,6 +101,8 @@ public enum Message: Hashable, Sendable, Codable {
     case heardBeacons([Beacon], ago: Span)
     /// A member's acks of deciding claims (policy `advisory`).
     case plainAcks([PlainAck], by: MemberID)
+    /// Such acks on their way through relays. They may cross `hops` links, including this one.
+    case relayedAcks([PlainAck], by: MemberID, hops: Int)
     /// The sender's own or relayed acks of pending claims (policy `quorum`).
     case acks([Ack])
     /// The sender's own or a relayed refusal to acknowledge a pending claim.
@@ -116,6 +118,8 @@ public enum Message: Hashable, Sendable, Codable {
     /// Requests the newest beacon of these members and, with `follows`, their next beacons for a
     /// while. It is a direct probe if it names the receiver, and an indirect probe otherwise.
     case beaconRequest([MemberID], follows: Bool)
+    /// This instance of a member seems to have crashed.
+    case downReport(MemberID, Instance)
     /// The newsroom key, sent to a member.
     case newsroomKey(NewsroomKey)
     /// The sender is closing the link for this reason.
@@ -131,7 +135,7 @@ extension Message {
         switch self {
         case .entries(let entries): entries.isEmpty
         case .beacons(let beacons), .heardBeacons(let beacons, _): beacons.isEmpty
-        case .plainAcks(let acks, _): acks.isEmpty
+        case .plainAcks(let acks, _), .relayedAcks(let acks, _, _): acks.isEmpty
         case .acks(let acks): acks.isEmpty
         case .deltas(let deltas): deltas.isEmpty
         default: false

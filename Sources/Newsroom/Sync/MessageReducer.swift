@@ -9,6 +9,7 @@ extension NewsroomState {
         case .plainAcks(let acks, let voter): receive(acks, by: voter, on: nil, &out)
         case .acks(let acks): receive(acks, on: nil, &out)
         case .ackRefusal(let refusal): receive(refusal, on: nil, &out)
+        case .downReport(let other, let instance): probeReported(other, instance, &out)
         default: drop(.outOfPlace)
         }
     }
@@ -34,6 +35,9 @@ extension NewsroomState {
         case .heardBeacons(let beacons, let ago):
             receive(link.isEnding ? [] : beacons, from: nil, on: id, ago: ago, &out)
         case .plainAcks(let acks, let voter): receive(acks, by: voter, on: id, &out)
+        case .relayedAcks(let acks, let voter, let hops):
+            receive(relayed: acks, by: voter, hops: hops, on: id, &out)
+        case .downReport(let other, let instance): probeReported(other, instance, &out)
         case .acks(let acks): receive(acks, on: id, &out)
         case .ackRefusal(let refusal): receive(refusal, on: id, &out)
         case .digest(let digest, let factsDigest):
@@ -126,8 +130,11 @@ extension NewsroomState {
         if let link = direct {
             let progress = replica.namespaces[beacon.member]?.progress ?? .zero
             linkTable.noteBehind(at: isBehind ? progress : nil, on: link, now: moment)
-            if !isBehind, let surplus = linkTable.caughtUp(on: link, using: &random) {
-                end(surplus, &out)
+            if !isBehind, linkTable.links[link]?.isCatchingUp == true {
+                let covered = linkedMembersOnMulticast
+                let surplus = linkTable.caughtUp(
+                    on: link, using: &random, isCovered: covered.contains)
+                if let surplus { end(surplus, &out) }
             }
             if isBehind { linkTable.oweDigest(on: link) }
             if isBehind || !isAlike { requestSync(on: link, &out) }

@@ -11,6 +11,11 @@ extension LocalNewsroom {
     var memberRoutes: [Route] {
         [
             Route(.get, "/v1/members") { _ in await node.read { Views(state: $0).members } },
+            Route(.get, "/v1/links") { _ in
+                // Work on a copy, because the answer grows with the square of the members.
+                let state = await node.read { $0 }
+                return await runOffLoop { Views(state: state).links }
+            },
             Route(.promote) { request in
                 let member = try await named(request)
                 return try await change(.promotion, of: member, request) { _ in .grant(member) }

@@ -123,15 +123,12 @@ extension Views {
     private static func remedy(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
-        case .unheard: "Check that this machine can send to UDP and TCP port 7947"
-        case .syncing: "Check that TCP port 7947 is open"
+        case .unheard, .syncing, .unreachable, .hearsNobody: "Run `byline doctor` to find the cause"
         case .noMajority:
-            "Claims stay pending until a majority is reachable. Check the network, and "
-                + "that enough daemons are running"
+            "Claims stay pending until a majority is reachable. If enough daemons are running, "
+                + "run `byline doctor`"
         case .suspectedPartition:
-            "Check the network. If they have all left, run `byline daemon restart`"
-        case .unreachable: "Check the firewalls for port 7947, and the Wi-Fi for client isolation"
-        case .hearsNobody: "Check the network, and that UDP and TCP port 7947 are open"
+            "Run `byline doctor`. If they have all left, run `byline daemon restart`"
         }
     }
 }

@@ -47,6 +47,7 @@ public enum Warnings {
         }
         sentences += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
         sentences += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
+        if let warning = unsyncable(in: state) { sentences.append(warning) }
         if state.isDiskRefusing {
             sentences.append(
                 "this machine cannot write to its disk; free some space and check the log. "
@@ -185,6 +186,22 @@ public enum Warnings {
                 persists, tell an admin
                 """
         }
+    }
+
+    /// Returns a warning about the members that are heard, but with which no sync is possible.
+    private static func unsyncable(in state: NewsroomState) -> String? {
+        let members = state.unsyncableMembers
+        guard !members.isEmpty else { return nil }
+        let names = members.prefix(NewsroomAPILimits.namedMembers).map { other in
+            let address = state.addresses(of: other).first.map { " (\($0))" } ?? ""
+            return "\(Views(state: state).holder(other))\(address)"
+        }
+        let rest = members.count > names.count ? " and \(members.count - names.count) others" : ""
+        return """
+            this machine hears \(names.joined(separator: ", "))\(rest) but cannot sync, because \
+            TCP connections fail. Either side may show a held article as free. Run `byline doctor` \
+            to find the firewall that blocks them
+            """
     }
 
     private static func admins(in state: NewsroomState, missingSince since: WallTime) -> String {

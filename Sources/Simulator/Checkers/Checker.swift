@@ -45,7 +45,8 @@ extension Observation {
         switch event {
         case .datagram(.beacons, _), .message(_, .beacons), .message(_, .heardBeacons),
             .message(_, .beaconRequest),
-            .message(_, .digest), .message(_, .history), .dialFailed, .discovered, .linkDown,
+            .message(_, .digest), .message(_, .history), .dialFailed, .peersConfigured, .discovered,
+            .linkDown,
             .networkSurveyed, .networkIdentified:
             return nil
         case .tick where effects.isEmpty, .written where effects.isEmpty: return nil

@@ -52,7 +52,7 @@ final class Honesty: Checker {
             for delta in deltas where delta.member == host.member {
                 for entry in delta.entries { wrote(entry, host, simulation) }
             }
-        case .plainAcks(let acks, _):
+        case .plainAcks(let acks, host.member), .relayedAcks(let acks, host.member, _):
             for ack in acks where !isByzantineClaim(ack.claim, simulation) {
                 // A node only acknowledges claims that it knows.
                 let contest = host.process?.state.lockTable.contests[ack.article]

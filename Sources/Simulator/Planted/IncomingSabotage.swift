@@ -220,6 +220,6 @@ extension Beacon {
             member: member, instance: instance ?? self.instance, counter: counter ?? self.counter,
             lamport: lamport ?? self.lamport, version: version, digestHint: digestHint, port: port,
             isGoodbye: isGoodbye, echoes: echoes, twin: keepsTwin ? twin : nil, wall: wall,
-            activity: activity, statement: statement)
+            activity: activity, paths: paths, statement: statement)
     }
 }

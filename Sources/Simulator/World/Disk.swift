@@ -99,6 +99,7 @@ package struct Disk: Equatable {
             {
                 peers[oldest.key] = nil
             }
+        case .forgetPeer(let endpoint): peers[endpoint] = nil
         case .newsroomKey(let key): stored.newsroomKey = key
         case .factSeen(let fact):
             guard factIDs.contains(fact), !stored.seenFacts.contains(fact) else { return }

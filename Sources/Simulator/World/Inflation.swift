@@ -27,7 +27,7 @@ extension Simulation {
                     lamport: Simulation.ahead(of: clock, &random), version: beacon.version,
                     digestHint: beacon.digestHint, port: beacon.port, isGoodbye: beacon.isGoodbye,
                     echoes: beacon.echoes, twin: beacon.twin, wall: beacon.wall,
-                    activity: activity)
+                    activity: activity, paths: beacon.paths)
             })
     }
 

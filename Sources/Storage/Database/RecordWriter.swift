@@ -81,6 +81,10 @@ struct RecordWriter {
             try run("DELETE FROM own_actions WHERE lamport <= ?", [Int64(stamp.value)])
         case .peer(let member, let endpoint):
             try persistPeer(member, at: endpoint)
+        case .forgetPeer(let endpoint):
+            try run(
+                "DELETE FROM peers WHERE host = ? AND port = ?",
+                [endpoint.host, Int64(endpoint.port)])
         case .newsroomKey(let key): try persist(key)
         case .memory(let change): try write(change)
         }

@@ -1,3 +1,4 @@
+internal import FoundationEssentials
 internal import Newsroom
 internal import Replication
 
@@ -18,6 +19,21 @@ enum BeaconCodec {
             twin: field.hasTwin ? try DuplicateIdentityReport(field: field.twin) : nil,
             wall: WallTime(millisecondsSinceEpoch: field.wall),
             activity: field.hasActivity ? try Activity(field: field.activity) : nil,
+            paths: field.hasPaths ? PathReport(field: field.paths) : nil,
             statement: parsed.statement)
+    }
+}
+
+extension PathReport {
+    var field: Byline_V1_Paths {
+        .filled {
+            $0.multicasts = multicasts
+            $0.roster = roster
+            $0.codes = Data(codes)
+        }
+    }
+
+    fileprivate init(field: Byline_V1_Paths) {
+        self.init(multicasts: field.multicasts, roster: field.roster, codes: Array(field.codes))
     }
 }

@@ -16,6 +16,13 @@ extension MessageCodec {
             case .plainAcks(let acks, let voter):
                 $0.plainAcks.member = voter.field
                 $0.plainAcks.acks = acks.map(\.field)
+            case .relayedAcks(let acks, let voter, let hops):
+                $0.plainAcks.member = voter.field
+                $0.plainAcks.acks = acks.map(\.field)
+                $0.plainAcks.hops = UInt32(clamping: hops)
+            case .downReport(let member, let instance):
+                $0.downReport.member = member.field
+                $0.downReport.instance = instance.field
             case .acks(let acks): $0.acks.acks = acks.map(\.statement.field)
             case .facts(let facts): $0.facts.facts = facts.map(\.statement.field)
             case .deltas(let deltas): $0.deltas.deltas = deltas.map(\.field)
@@ -34,6 +41,21 @@ extension MessageCodec {
             case .history(let message): message.fill(&$0)
             }
         }
+    }
+}
+
+extension Message {
+    init(field: Byline_V1_PlainAcks) throws(WireError) {
+        guard field.acks.count <= WireLimits.statementsPerMessage else { throw .tooMany }
+        let acks = try field.acks.map(PlainAck.init(field:))
+        let voter = try MemberID(field: field.member)
+        let hops = min(Int(clamping: field.hops), NewsroomLimits.ackHops)
+        self = hops == 0 ? .plainAcks(acks, by: voter) : .relayedAcks(acks, by: voter, hops: hops)
+    }
+
+    init(field: Byline_V1_DownReport) throws(WireError) {
+        guard field.hasInstance else { throw .malformed }
+        self = .downReport(try MemberID(field: field.member), try Instance(field: field.instance))
     }
 }
 

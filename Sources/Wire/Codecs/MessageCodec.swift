@@ -83,10 +83,8 @@ public struct MessageCodec: Sendable {
                 try each(of: field.acks) { codec, one throws(WireError) in
                     try codec.ack(one, isKnown)
                 })
-        case .plainAcks(let field):
-            guard field.acks.count <= WireLimits.statementsPerMessage else { throw .tooMany }
-            return .plainAcks(
-                try field.acks.map(PlainAck.init(field:)), by: try MemberID(field: field.member))
+        case .plainAcks(let field): return try Message(field: field)
+        case .downReport(let field): return try Message(field: field)
         case .facts(let field):
             return .facts(try facts(field.facts, isKnown))
         case .deltas(let field):
@@ -130,7 +128,8 @@ extension MessageCodec {
         // `decode` reports this as a message of a later version.
         case nil: true
         case .entries, .beacons, .plainAcks, .acks, .ackRefusal, .deltas, .digest, .beaconRequest,
-            .historyMarksRequest, .historyMarks, .historyChangesRequest, .historyChanges:
+            .downReport, .historyMarksRequest, .historyMarks, .historyChangesRequest,
+            .historyChanges:
             false
         }
     }

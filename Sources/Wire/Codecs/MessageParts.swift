@@ -38,6 +38,10 @@ extension MessageCodec {
             groups(of: acks, limit: limit - Cost.ackHead, Cost.of).map {
                 .plainAcks($0, by: voter)
             }
+        case .relayedAcks(let acks, let voter, let hops):
+            groups(of: acks, limit: limit - Cost.ackHead, Cost.of).map {
+                .relayedAcks($0, by: voter, hops: hops)
+            }
         case .acks(let acks):
             groups(of: acks, limit: limit) { Cost.of($0.statement) }.map(Message.acks)
         case .facts(let facts):
@@ -48,7 +52,7 @@ extension MessageCodec {
         case .ackRefusal(let refusal):
             // Entries that do not fit also arrive by sync, but the refusal is sent only here.
             [fitted(refusal, limit: limit)]
-        case .hello, .digest, .beaconRequest, .newsroomKey, .refused:
+        case .hello, .digest, .beaconRequest, .downReport, .newsroomKey, .refused:
             [message]  // bounded by the number of members, far below the frame limit
         case .history: [message]  // responses are already sized to fit
         }
@@ -112,8 +116,8 @@ private enum Cost {
     /// The overhead of a delta: two ids, an instance and two versions.
     static let deltaHead = 96
 
-    /// The overhead of a member's acks: the member's id.
-    static let ackHead = 34
+    /// The overhead of a member's acks: the member's id and the hop limit.
+    static let ackHead = 36
 
     /// Returns the size of the article id plus the claim's member and stamp and two lengths.
     static func of(_ ack: PlainAck) -> Int { ack.article.text.utf8.count + 56 }

@@ -1007,11 +1007,46 @@ nonisolated struct Byline_V1_Beacon: @unchecked Sendable {
   /// Clears the value of `activity`. Subsequent reads from it will return its default value.
   mutating func clearActivity() {_uniqueStorage()._activity = nil}
 
+  /// Unset from daemons before 0.5.0.
+  var paths: Byline_V1_Paths {
+    get {_storage._paths ?? Byline_V1_Paths()}
+    set {_uniqueStorage()._paths = newValue}
+  }
+  /// Returns true if `paths` has been explicitly set.
+  var hasPaths: Bool {_storage._paths != nil}
+  /// Clears the value of `paths`. Subsequent reads from it will return its default value.
+  mutating func clearPaths() {_uniqueStorage()._paths = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// How the sender of a beacon hears the other members. It decides no lock.
+nonisolated struct Byline_V1_Paths: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The number of beacons that the sender has multicast, including this one if it is multicast.
+  /// Receivers compute their loss rate from it.
+  var multicasts: UInt64 = 0
+
+  /// The first 4 bytes of the SHA-256 of the sorted member keys, as a number.
+  var roster: UInt32 = 0
+
+  /// One byte for each of those members, in that order; empty if there are more than 64.
+  ///   bits 0-1  its beacons arrive: 0 not at all, 1 through relays, 2 over a link, 3 by multicast
+  ///   bit 2     the two have a link
+  ///   bit 3     a dial to it failed within the last minute, although it was heard
+  ///   bits 4-7  0 if the loss of its multicast is unknown, else 1 + the loss in fourteenths
+  var codes: Data = Data()
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
 }
 
 /// Reports another daemon that uses the sender's key.
@@ -1620,7 +1655,7 @@ nonisolated struct Byline_V1_KeyBox: Sendable {
 }
 
 /// The payload of a datagram or of a link's frame. Datagrams carry `entries`, `beacons`, `acks`,
-/// `plain_acks` and `ack_refusal`. Links carry every kind.
+/// `plain_acks`, `ack_refusal` and `down_report`. Links carry every kind.
 nonisolated struct Byline_V1_Envelope: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1724,6 +1759,14 @@ nonisolated struct Byline_V1_Envelope: Sendable {
     set {message = .plainAcks(newValue)}
   }
 
+  var downReport: Byline_V1_DownReport {
+    get {
+      if case .downReport(let v)? = message {return v}
+      return Byline_V1_DownReport()
+    }
+    set {message = .downReport(newValue)}
+  }
+
   var historyMarksRequest: Byline_V1_HistoryMarksRequest {
     get {
       if case .historyMarksRequest(let v)? = message {return v}
@@ -1771,6 +1814,7 @@ nonisolated struct Byline_V1_Envelope: Sendable {
     case refused(Byline_V1_Refused)
     case ackRefusal(Byline_V1_AckRefusal)
     case plainAcks(Byline_V1_PlainAcks)
+    case downReport(Byline_V1_DownReport)
     case historyMarksRequest(Byline_V1_HistoryMarksRequest)
     case historyMarks(Byline_V1_HistoryMarks)
     case historyChangesRequest(Byline_V1_HistoryChangesRequest)
@@ -1823,7 +1867,7 @@ nonisolated struct Byline_V1_Acks: Sendable {
   init() {}
 }
 
-/// A member's acknowledgements of deciding claims (policy advisory). Unsigned, and never relayed.
+/// A member's acknowledgements of deciding claims (policy advisory). They are unsigned.
 nonisolated struct Byline_V1_PlainAcks: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1833,6 +1877,10 @@ nonisolated struct Byline_V1_PlainAcks: Sendable {
   var member: Data = Data()
 
   var acks: [Byline_V1_PlainAck] = []
+
+  /// If not 0, the acks are relayed to their claimants, and may cross this many links, including the
+  /// one on which they arrive; at most 8. Never set in a datagram.
+  var hops: UInt32 = 0
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2099,6 +2147,32 @@ nonisolated struct Byline_V1_BeaconRequest: Sendable {
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
+}
+
+/// Reports that a member's daemon seems to have crashed: its link broke, and a dial was refused. The
+/// receiver verifies that with a dial of its own.
+nonisolated struct Byline_V1_DownReport: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var member: Data = Data()
+
+  /// The run that has ended.
+  var instance: Byline_V1_Instance {
+    get {_instance ?? Byline_V1_Instance()}
+    set {_instance = newValue}
+  }
+  /// Returns true if `instance` has been explicitly set.
+  var hasInstance: Bool {self._instance != nil}
+  /// Clears the value of `instance`. Subsequent reads from it will return its default value.
+  mutating func clearInstance() {self._instance = nil}
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _instance: Byline_V1_Instance? = nil
 }
 
 /// The secret from which the datagram keys are derived. It is sent only to members, over a link.
@@ -3520,7 +3594,7 @@ nonisolated extension Byline_V1_Action: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Beacon"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}instance\0\u{1}counter\0\u{1}lamport\0\u{1}version\0\u{3}digest_hint\0\u{1}port\0\u{1}goodbye\0\u{1}echoes\0\u{1}twin\0\u{1}wall\0\u{2}\u{a}activity\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}instance\0\u{1}counter\0\u{1}lamport\0\u{1}version\0\u{3}digest_hint\0\u{1}port\0\u{1}goodbye\0\u{1}echoes\0\u{1}twin\0\u{1}wall\0\u{2}\u{a}activity\0\u{1}paths\0")
 
   fileprivate class _StorageClass {
     var _instance: Byline_V1_Instance? = nil
@@ -3534,6 +3608,7 @@ nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _twin: Byline_V1_Twin? = nil
     var _wall: Int64 = 0
     var _activity: Byline_V1_Activity? = nil
+    var _paths: Byline_V1_Paths? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -3555,6 +3630,7 @@ nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._Me
       _twin = source._twin
       _wall = source._wall
       _activity = source._activity
+      _paths = source._paths
     }
   }
 
@@ -3584,6 +3660,7 @@ nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 9: try { try decoder.decodeSingularMessageField(value: &_storage._twin) }()
         case 10: try { try decoder.decodeSingularInt64Field(value: &_storage._wall) }()
         case 20: try { try decoder.decodeSingularMessageField(value: &_storage._activity) }()
+        case 21: try { try decoder.decodeSingularMessageField(value: &_storage._paths) }()
         default: break
         }
       }
@@ -3629,6 +3706,9 @@ nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._Me
       try { if let v = _storage._activity {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 20)
       } }()
+      try { if let v = _storage._paths {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 21)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -3649,10 +3729,51 @@ nonisolated extension Byline_V1_Beacon: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._twin != rhs_storage._twin {return false}
         if _storage._wall != rhs_storage._wall {return false}
         if _storage._activity != rhs_storage._activity {return false}
+        if _storage._paths != rhs_storage._paths {return false}
         return true
       }
       if !storagesAreEqual {return false}
     }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_Paths: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Paths"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}multicasts\0\u{1}roster\0\u{1}codes\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.multicasts) }()
+      case 2: try { try decoder.decodeSingularFixed32Field(value: &self.roster) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.codes) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.multicasts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.multicasts, fieldNumber: 1)
+    }
+    if self.roster != 0 {
+      try visitor.visitSingularFixed32Field(value: self.roster, fieldNumber: 2)
+    }
+    if !self.codes.isEmpty {
+      try visitor.visitSingularBytesField(value: self.codes, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_Paths, rhs: Byline_V1_Paths) -> Bool {
+    if lhs.multicasts != rhs.multicasts {return false}
+    if lhs.roster != rhs.roster {return false}
+    if lhs.codes != rhs.codes {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4694,7 +4815,7 @@ nonisolated extension Byline_V1_KeyBox: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension Byline_V1_Envelope: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Envelope"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entries\0\u{1}beacons\0\u{1}acks\0\u{1}hello\0\u{1}facts\0\u{1}digest\0\u{1}deltas\0\u{3}beacon_request\0\u{3}newsroom_key\0\u{1}refused\0\u{3}ack_refusal\0\u{3}plain_acks\0\u{4}\u{1c}history_marks_request\0\u{3}history_marks\0\u{3}history_changes_request\0\u{3}history_changes\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entries\0\u{1}beacons\0\u{1}acks\0\u{1}hello\0\u{1}facts\0\u{1}digest\0\u{1}deltas\0\u{3}beacon_request\0\u{3}newsroom_key\0\u{1}refused\0\u{3}ack_refusal\0\u{3}plain_acks\0\u{3}down_report\0\u{4}\u{1b}history_marks_request\0\u{3}history_marks\0\u{3}history_changes_request\0\u{3}history_changes\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4858,6 +4979,19 @@ nonisolated extension Byline_V1_Envelope: SwiftProtobuf.Message, SwiftProtobuf._
           self.message = .plainAcks(v)
         }
       }()
+      case 13: try {
+        var v: Byline_V1_DownReport?
+        var hadOneofValue = false
+        if let current = self.message {
+          hadOneofValue = true
+          if case .downReport(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.message = .downReport(v)
+        }
+      }()
       case 40: try {
         var v: Byline_V1_HistoryMarksRequest?
         var hadOneofValue = false
@@ -4968,6 +5102,10 @@ nonisolated extension Byline_V1_Envelope: SwiftProtobuf.Message, SwiftProtobuf._
     case .plainAcks?: try {
       guard case .plainAcks(let v)? = self.message else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+    }()
+    case .downReport?: try {
+      guard case .downReport(let v)? = self.message else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 13)
     }()
     case .historyMarksRequest?: try {
       guard case .historyMarksRequest(let v)? = self.message else { preconditionFailure() }
@@ -5094,7 +5232,7 @@ nonisolated extension Byline_V1_Acks: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension Byline_V1_PlainAcks: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PlainAcks"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}acks\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}acks\0\u{1}hops\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5104,6 +5242,7 @@ nonisolated extension Byline_V1_PlainAcks: SwiftProtobuf.Message, SwiftProtobuf.
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBytesField(value: &self.member) }()
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.acks) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.hops) }()
       default: break
       }
     }
@@ -5116,12 +5255,16 @@ nonisolated extension Byline_V1_PlainAcks: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.acks.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.acks, fieldNumber: 2)
     }
+    if self.hops != 0 {
+      try visitor.visitSingularUInt32Field(value: self.hops, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: Byline_V1_PlainAcks, rhs: Byline_V1_PlainAcks) -> Bool {
     if lhs.member != rhs.member {return false}
     if lhs.acks != rhs.acks {return false}
+    if lhs.hops != rhs.hops {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5572,6 +5715,45 @@ nonisolated extension Byline_V1_BeaconRequest: SwiftProtobuf.Message, SwiftProto
   static func ==(lhs: Byline_V1_BeaconRequest, rhs: Byline_V1_BeaconRequest) -> Bool {
     if lhs.members != rhs.members {return false}
     if lhs.follows != rhs.follows {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension Byline_V1_DownReport: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".DownReport"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}member\0\u{1}instance\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.member) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._instance) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.member.isEmpty {
+      try visitor.visitSingularBytesField(value: self.member, fieldNumber: 1)
+    }
+    try { if let v = self._instance {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: Byline_V1_DownReport, rhs: Byline_V1_DownReport) -> Bool {
+    if lhs.member != rhs.member {return false}
+    if lhs._instance != rhs._instance {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

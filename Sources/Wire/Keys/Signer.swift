@@ -96,7 +96,8 @@ public struct Signer: Signing {
     public func signBeacon(
         instance: Instance, counter: UInt64, lamport: LamportStamp, version: Version,
         digestHint: UInt64, port: UInt16, isGoodbye: Bool, echoes: [BeaconMark],
-        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity
+        twin: DuplicateIdentityReport?, wall: WallTime, activity: Activity,
+        paths: PathReport? = nil
     ) -> Beacon {
         let field = Byline_V1_Beacon.filled {
             $0.instance = instance.field
@@ -110,11 +111,12 @@ public struct Signer: Signing {
             if let twin { $0.twin = twin.field }
             $0.wall = wall.millisecondsSinceEpoch
             $0.activity = activity.field
+            if let paths { $0.paths = paths.field }
         }
         return Beacon(
             member: member, instance: instance, counter: counter, lamport: lamport,
             version: version, digestHint: digestHint, port: port, isGoodbye: isGoodbye,
-            echoes: echoes, twin: twin, wall: wall, activity: activity,
+            echoes: echoes, twin: twin, wall: wall, activity: activity, paths: paths,
             statement: statement(.beacon(field)))
     }
 

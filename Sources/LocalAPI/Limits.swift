@@ -54,6 +54,16 @@ enum Limits {
     static let boardTokenWriteInterval: TimeInterval = 3_600
     /// Maximum number of valid tokens: one per tab, plus some abandoned ones.
     static let boardTokens = 64
+    /// Maximum concurrent connections to the metrics port, which strangers can reach. More wait in
+    /// the backlog.
+    static let metricsConnections = 16
+    /// How long a connection to the metrics port lasts at most: half of Prometheus's default
+    /// timeout, so that a scrape can outwait stalled connections.
+    static let metricsConnectionLifetime = TimeAmount.seconds(5)
+    /// How long the metrics port reuses a response.
+    static let metricsAge = Duration.milliseconds(500)
+    /// The delay between attempts to listen on the metrics port.
+    static let metricsRetryDelay = Duration.seconds(5)
     /// Maximum characters of the caller's input that an error message quotes.
     static let quotedCharacters = 64
 }

@@ -12,6 +12,10 @@ public struct TransportConfiguration: Sendable {
     /// one port.
     public static let usualPort: UInt16 = 7947
 
+    /// The TCP ports for further daemons on a machine, such as other users'. The firewall profiles
+    /// open them too.
+    public static let furtherPorts: ClosedRange<UInt16> = 7950...7957
+
     /// The member's private key. Its public key is this node's `MemberID`.
     public var identity: Curve25519.Signing.PrivateKey
 

@@ -82,6 +82,14 @@ struct Bylined: AsyncParsableCommand {
         transform: { try WebOrigin($0) })
     var allowedOrigins: [WebOrigin] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "Serve read-only metrics for Prometheus on this TCP port. Default: off.",
+            discussion: "Without an address, only this machine's programs can connect.",
+            valueName: "[address:]port"),
+        transform: { try MetricsAddress($0) })
+    var metrics: MetricsAddress?
+
     static func main() async {
         StandardStream.prepare()
         do {

@@ -26,6 +26,8 @@ struct Daemon {
     /// A separate event loop for links, because any host can start a TLS handshake.
     private let linkLoops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
+    private var ports: LinkPorts { LinkPorts(configured: options.network.port) }
+
     /// Runs until SIGTERM or SIGINT.
     func run() async throws {
         let home = try Home.open(at: location.state)
@@ -87,9 +89,13 @@ struct Daemon {
             ports: options.noBoard ? [] : options.boardPort.map { [$0] } ?? Board.defaultPorts,
             allowing: options.allowedOrigins, home: location.state)
         let (listening, settle) = AsyncStream<Void>.makeStream()
+        let metrics = options.metrics.map { MetricsServer(address: $0, logger: logger) }
+        let portWarning = ports.warning(listeningOn: port)
+        if let portWarning { logger.warning("\(portWarning)") }
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: board, history: history,
-            home: location, discovery: { discoveryService.backend })
+            home: location, discovery: { discoveryService.backend },
+            portWarnings: { [portWarning, metrics?.warning].compactMap(\.self) })
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
@@ -110,13 +116,21 @@ struct Daemon {
         // and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom)
         let buttons = notifier.map { ButtonService(notifier: $0, socket: location.socket) }
-        var services = ServiceGroupConfiguration(
-            services: [
+        let exporter = metrics.map { MetricsService(server: $0, newsroom: newsroom) }
+        try await run(
+            [
                 discoveryService, NodeService(node: node, hub: hub),
                 SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
-            ] + ([buttons, reporter] as [(any Service)?]).compactMap(\.self),
-            gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+                exporter, buttons, reporter,
+            ], closing: sinks)
+    }
+
+    /// Runs the services that are not nil until SIGTERM or SIGINT.
+    private func run(_ all: [(any Service)?], closing sinks: EventSinks) async throws {
+        var services = ServiceGroupConfiguration(
+            services: all.compactMap(\.self), gracefulShutdownSignals: [.sigterm, .sigint],
+            logger: logger)
         services.maximumGracefulShutdownDuration = DaemonLimits.shutdownTimeout
         do {
             try await ServiceGroup(configuration: services).run()
@@ -127,25 +141,16 @@ struct Daemon {
         await sinks.close()
     }
 
-    /// Starts listening on the configured port, or else on the default port, which firewalls can
-    /// allow. If the default port is in use, for example by a second daemon, uses any free port.
+    /// Starts listening on the first of the daemon's ports that is free.
     private func startTransport(
         _ node: NodeActor, as identity: Wire.Identity
     ) async throws -> (NetworkTransport, UInt16) {
-        func transport(port: UInt16) throws -> NetworkTransport {
-            try node.makeTransport(
+        try await ports.first { port in
+            let transport = try node.makeTransport(
                 port: port, identity: identity, interfaces: options.network.interfaces,
                 linksOn: linkLoops.next())
+            return (transport, try await transport.start())
         }
-        let usual = try transport(port: options.network.port ?? TransportConfiguration.usualPort)
-        do {
-            return (usual, try await usual.start())
-        } catch {
-            guard options.network.port == nil else { throw error }
-            logger.notice("\(error); listening on another port")
-        }
-        let other = try transport(port: 0)
-        return (other, try await other.start())
     }
 }
 

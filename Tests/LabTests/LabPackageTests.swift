@@ -48,7 +48,11 @@ extension LabSuite {
                 try await eventually("a new login starts it", within: .seconds(20)) {
                     try machine.login("ada", "systemctl --user is-active bylined").status == 0
                 }
+                let code = try machine.login("ada", "byline invite").lastWord
+                try machine.administer("echo \(code) | byline daemon install --peer 127.0.0.1:7947")
+                let spare = try machine.alwaysOnStatus().pid
                 try await upgrade(machine, holding: token)
+                #expect(try machine.alwaysOnStatus().pid != spare, "the upgrade restarts it")
                 try await openDocument(on: machine)
                 try await crash(machine)
 
@@ -58,6 +62,9 @@ extension LabSuite {
                 #expect(!commands.contains("folder watch"), "the watcher is stopped: \(commands)")
                 let purge = try machine.administer("apt-get purge --yes byline 2>&1")
                 #expect(purge.contains("~/.local/state/byline"), "\(purge)")
+                #expect(purge.contains("/var/lib/byline"), "\(purge)")
+                try machine.administer("test -f /var/lib/byline/identity.key")
+                #expect(try machine.administer("find /etc/systemd -name 'byline*'") == "")
                 let home = try machine.login("ada", "ls ~/.local/state/byline")
                 #expect(home.output.contains("identity.key"), "\(home)")
             }

@@ -41,6 +41,9 @@ struct Machine {
         try succeed("exec", "bash", "-ec", command)
     }
 
+    /// Runs a shell command as root, which may fail.
+    func attempt(_ command: String) throws -> Outcome { try run(["exec", "bash", "-ec", command]) }
+
     /// Logs an editor in and runs a command in the shell of that login.
     func login(_ editor: String, _ command: String) throws -> Outcome {
         try run(["login", editor, command])

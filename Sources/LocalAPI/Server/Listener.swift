@@ -7,15 +7,21 @@ internal import ServiceLifecycle
 /// sockets and all their connections live on the API's event loop.
 struct Listener: Sendable {
     let responder: Responder
-    let owner: PeerCheck.Owner
+    /// Finds a connection's user, who must be the daemon's; nil to serve everyone.
+    let owner: PeerCheck.Owner?
+    /// The maximum number of concurrent connections.
+    var capacity = Limits.connections
+    /// The time after which a connection is closed, even if it is in use; nil for no limit.
+    var lifetime: TimeAmount?
 
-    /// Serves this user's connections until graceful shutdown, which ends streams and lets other
+    /// Serves connections until graceful shutdown, which ends streams and lets other
     /// responses finish.
     ///
     /// - Parameter bind: binds the bootstrap to each address, and returns the listening channels.
     func run(_ bind: (ServerBootstrap) async throws -> [any Channel]) async throws {
         let eventLoop = responder.api.eventLoop
-        let connections = NIOLoopBoundBox.makeBoxSendingValue(Connections(), eventLoop: eventLoop)
+        let connections = NIOLoopBoundBox.makeBoxSendingValue(
+            Connections(capacity: capacity), eventLoop: eventLoop)
         let channels = try await bind(
             ServerBootstrap(group: eventLoop)
                 .serverChannelOption(.backlog, value: Limits.backlog)
@@ -47,11 +53,17 @@ struct Listener: Sendable {
         limits.maxHeaderFieldSize = Limits.headerBytes
         limits.maxHeaderListSize = Limits.headerBytes
         limits.maxHeaderFieldCount = Limits.headers
-        let parsers: [any RemovableChannelHandler] = [
-            PeerCheck(logger: responder.api.logger, owner: owner),
+        var parsers: [any RemovableChannelHandler] = [
             ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits)),
             IdleStateHandler(readTimeout: responder.api.streams.pace.idle),
         ]
+        if let owner {
+            parsers.insert(PeerCheck(logger: responder.api.logger, owner: owner), at: 0)
+        }
+        if let lifetime {
+            let end = channel.eventLoop.scheduleTask(in: lifetime) { channel.close(promise: nil) }
+            channel.closeFuture.whenComplete { _ in end.cancel() }
+        }
         try channel.pipeline.syncOperations.addHandlers(
             [HTTPResponseEncoder()] + parsers + [RequestHandler(responder, after: parsers)])
     }
@@ -62,16 +74,19 @@ private final class Connections: ChannelDuplexHandler {
     typealias InboundIn = any Channel
     typealias OutboundIn = Never
 
+    private let capacity: Int
     private var open: [ObjectIdentifier: any Channel] = [:]
     /// One context for each listening socket.
     private var sockets: [ChannelHandlerContext] = []
+
+    init(capacity: Int) { self.capacity = capacity }
 
     func handlerAdded(context: ChannelHandlerContext) { sockets.append(context) }
 
     func handlerRemoved(context: ChannelHandlerContext) { sockets.removeAll { $0 === context } }
 
     func read(context: ChannelHandlerContext) {
-        if open.count < Limits.connections { context.read() }
+        if open.count < capacity { context.read() }
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {

@@ -134,7 +134,9 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
             let isUpgrade = request.method == .CONNECT || request.headers.contains(name: "upgrade")
             let goesOn = request.isKeepAlive && request.version == .http1_1 && !isUpgrade
             if !goesOn { (isEnding, waiting, reading) = (true, [], nil) }
-            if isEnding, waiting.isEmpty { head.headers.add(name: "Connection", value: "close") }
+            if isEnding, waiting.isEmpty {
+                head.headers.replaceOrAdd(name: "Connection", value: "close")
+            }
             head.headers.add(name: "Content-Length", value: String(bytes.readableBytes))
             context.write(wrapOutboundOut(.head(head)), promise: nil)
             // RFC 9110, section 9.3.2: after HEAD, a client would read a body as the next response.

@@ -1,51 +1,75 @@
+internal import BylineClient
 internal import LocalAPI
 internal import Newsroom
 internal import Node
+internal import Storage
 
 extension LocalNewsroom {
-    /// The route that serves the daemon's metrics to a monitoring system.
+    /// The route that serves the daemon's metrics to its own user.
     var metricsRoute: Route {
         Route(text: "/metrics") { _ in
-            let state = await node.read { $0 }
-            let here = state.membersHere.count
-            var figures = PrometheusMetrics()
-            figures.add("members", .gauge, "Members of the newsroom.", state.roster.members.count)
-            figures.add(
-                "members_here", .gauge, "Members that are reachable, including this one.", here)
-            figures.add("locks", .gauge, "Articles that are locked.", state.locks.count)
-            figures.add(
-                "cut_off", .gauge, "1 while this machine is cut off.",
-                state.isCutOff ? 1 : 0)
-            figures.add(
-                "event_streams", .gauge, "Programs and pages subscribed to events.", hub.count)
-            figures.add(
-                "count", .counter, "Counters of `byline status --json`, by name.",
-                await counters(state))
-            return figures.text
+            await runOffLoop { await metrics(identifyingMembers: true) }
         }
+    }
+
+    /// Returns the metrics for the metrics port. They identify no member and no article.
+    public func anonymousMetrics() async -> String { await metrics(identifyingMembers: false) }
+
+    private func metrics(identifyingMembers: Bool) async -> String {
+        let state = await node.read { $0 }
+        let counters = await counters(state)
+        var metrics = PrometheusText()
+        metrics.add(
+            "build_info", .gauge, "The daemon's version.", by: "version", [Version.current: 1])
+        metrics.add(
+            "uptime_seconds", .gauge, "Time since the daemon started.",
+            state.uptime.milliseconds / 1_000)
+        metrics.add(
+            "warnings", .gauge, "Warnings that `byline status` shows.",
+            await summary(of: state).warnings.count)
+        metrics.addConnectivity(of: state)
+        metrics.addMembers(of: state)
+        metrics.add("locks", .gauge, "Articles that are locked.", state.locks.count)
+        metrics.add("event_streams", .gauge, "Programs and pages subscribed to events.", hub.count)
+        metrics.add(
+            "disk_failing", .gauge, "1 while the daemon cannot write to its disk.",
+            state.isDiskRefusing ? 1 : 0)
+        metrics.add(
+            "journal_waiting_changes", .gauge, "Changes that the history has failed to write.",
+            journal?.blockedChanges ?? 0)
+        metrics.add(counters: counters)
+        // Untyped, because it mixes counters and gauges.
+        metrics.add(
+            "count", .untyped, "Deprecated: the counters of `byline status --json`, by name.",
+            by: "name",
+            counters.filter { identifyingMembers || !$0.key.hasPrefix(Self.clockAdvancePrefix) })
+        return metrics.text
     }
 }
 
-/// Metrics in the Prometheus text format (0.0.4).
-private struct PrometheusMetrics {
-    enum Kind: String { case counter, gauge }
-
-    private(set) var text = ""
-
-    mutating func add(_ name: String, _ kind: Kind, _ help: String, _ value: Int) {
-        begin(name, kind, help)
-        text += "byline_\(name) \(value)\n"
+extension PrometheusText {
+    fileprivate mutating func addConnectivity(of state: NewsroomState) {
+        let current = Views(state: state).connectivity
+        let states = [Connectivity.connected, .alone, .cutOff]
+        add(
+            "connectivity", .gauge, "1 for the state that this machine is in.", by: "state",
+            Dictionary(states.map { ($0.rawValue, $0 == current ? 1 : 0) }) { $1 })
+        add("cut_off", .gauge, "1 while this machine is cut off.", state.isCutOff ? 1 : 0)
+        add("links", .gauge, "Open TCP links to other daemons.", state.linkTable.links.count)
     }
 
-    /// - Parameter values: The values by label. Labels must not need escaping.
-    mutating func add(_ name: String, _ kind: Kind, _ help: String, _ values: [String: UInt64]) {
-        begin(name, kind, help)
-        for (label, value) in values.sorted(by: { $0.key < $1.key }) {
-            text += "byline_\(name){name=\"\(label)\"} \(value)\n"
-        }
-    }
-
-    private mutating func begin(_ name: String, _ kind: Kind, _ help: String) {
-        text += "# HELP byline_\(name) \(help)\n# TYPE byline_\(name) \(kind.rawValue)\n"
+    fileprivate mutating func addMembers(of state: NewsroomState) {
+        let (members, here) = (state.roster.orderedIDs, state.membersHere)
+        add("members", .gauge, "Members of the newsroom.", members.count)
+        add("members_here", .gauge, "Members that are reachable, including this one.", here.count)
+        add(
+            "members_cloned", .gauge, "Members whose key runs on two machines.",
+            members.count { state.isCloned($0) })
+        add(
+            "members_other_version", .gauge, "Members known to run another version of Byline.",
+            members.count { state.software(of: $0).map { $0 != Version.current } ?? false })
+        guard let voters = state.facts.voters.current?.configuration.voters else { return }
+        add("voters", .gauge, "Voters under the policy quorum.", voters.count)
+        add("voters_here", .gauge, "Voters that are reachable.", here.intersection(voters).count)
     }
 }

@@ -22,15 +22,21 @@ public struct LocalNewsroom: Sendable {
     let folders: FolderRegistry
     /// Returns the name of the discovery backend.
     let discovery: @Sendable () -> String
+    /// Returns the warnings about the daemon's listening ports.
+    let portWarnings: @Sendable () -> [String]
+
+    /// The prefix of the counters whose names end with a member's id.
+    static let clockAdvancePrefix = "clock.advance."
 
     /// Creates the API of a running node.
     ///
     /// `history` is the journal, or why it could not be opened. `discovery` returns the name of the
-    /// discovery backend in use.
+    /// discovery backend in use, and `portWarnings` the warnings about the daemon's listening ports.
     public init(
         node: NodeActor, identity: Wire.Identity, events: EventPublisher, board: Board,
         history: Result<Journal, StorageError>, home: HomeLocation,
-        discovery: @escaping @Sendable () -> String
+        discovery: @escaping @Sendable () -> String,
+        portWarnings: @escaping @Sendable () -> [String]
     ) {
         self.node = node
         self.identity = identity
@@ -39,6 +45,7 @@ public struct LocalNewsroom: Sendable {
         self.history = history
         folders = FolderRegistry(home: home)
         self.discovery = discovery
+        self.portWarnings = portWarnings
     }
 
     var hub: EventHub { events.hub }
@@ -134,7 +141,7 @@ public struct LocalNewsroom: Sendable {
             instance: "\(state.instance.start.value)-\(String(state.instance.nonce, radix: 16))",
             warnings: Warnings.sentences(about: state) + journalWarnings
                 + interfaces + sinks.hooks.problems + board.warnings
-                + folders.warnings(in: state))
+                + portWarnings() + folders.warnings(in: state))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
         return summary
@@ -294,7 +301,7 @@ public struct LocalNewsroom: Sendable {
         if let dropped = journal?.dropped, dropped > 0 { counters["drop.journal"] = dropped }
         if let refused = journal?.blockedChanges { counters["journal.waiting"] = UInt64(refused) }
         for (member, advance) in state.clockPushes.totals {  // order-free: as above
-            counters["clock.advance.\(member)"] = advance
+            counters["\(Self.clockAdvancePrefix)\(member)"] = advance
         }
         counters["links"] = UInt64(state.linkTable.links.count)
         counters["clones"] = UInt64(state.roster.orderedIDs.count { state.isCloned($0) })

@@ -14,7 +14,8 @@ struct JoinCommand: AsyncParsableCommand {
             whole message that contains it. Start your own daemon afterwards.
 
             Use --agent for a machine that only a program uses, such as a build server. Colleagues \
-            see it as an agent, and can take articles from it without confirmation.
+            see it as an agent, and can take articles from it without confirmation. For a spare \
+            machine that stays on, use `byline daemon install` instead.
 
             EXAMPLES
               byline join --name Grace
@@ -78,46 +79,20 @@ struct JoinCommand: AsyncParsableCommand {
 
     private func wholeCode() throws(Failure) -> String {
         switch code {
-        case "-"?: return try read(PastedText.readAll())
+        case "-"?: return try InviteCodeInput.find(in: PastedText.readAll())
         case let code?:
             Output.error(
                 """
                 byline: other users of this machine could read the code in the command's \
                 arguments; next time, omit it and enter it at the prompt
                 """)
-            return try read(code)
+            return try InviteCodeInput.find(in: code)
         case nil:
             guard isatty(STDIN_FILENO) == 1 else {
                 throw Failure(
                     .usage, "no code was given; pass it on standard input to `byline join -`")
             }
-            return try askForCode()
-        }
-    }
-
-    private func read(_ typed: String) throws(Failure) -> String {
-        do throws(CodeError) {
-            return CodeText.encode(try CodeText.find(in: typed, as: .join), as: .join)
-        } catch {
-            throw Failure(.usage, "\(error)")
-        }
-    }
-
-    /// Prompts until the user enters a valid code.
-    private func askForCode() throws(Failure) -> String {
-        var previous = ""
-        while true {
-            guard let typed = PastedText.prompt("Invite code: ") else {
-                throw Failure(.usage, "no code was given")
-            }
-            defer { previous = typed }
-            // The two halves of a wrapped code may be pasted one after the other.
-            if let code = try? read(previous + typed) { return code }
-            do throws(Failure) {
-                return try read(typed)
-            } catch {
-                Output.error("byline: \(error.message ?? "")")
-            }
+            return try InviteCodeInput.prompt()
         }
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import Glibc
 
 /// The `--home` option, which selects the daemon.
 struct HomeOption: ParsableArguments {
@@ -11,7 +12,15 @@ struct HomeOption: ParsableArguments {
             valueName: "dir"))
     var home: String?
 
-    func location() throws(Obstacle) -> HomeLocation { try HomeLocation(home: home) }
+    /// Returns the selected home. For the always-on member's home, root becomes the home's owner.
+    func location() throws(Obstacle) -> HomeLocation {
+        let location = try selection()
+        if geteuid() == 0 { try ServiceAccount(owning: location)?.become() }
+        return location
+    }
+
+    /// Returns the selected home, and keeps this process's privileges.
+    func selection() throws(Obstacle) -> HomeLocation { try HomeLocation(home: home).orAlwaysOn() }
 
     /// Runs `question` against the daemon, starting it through systemd if necessary. Converts
     /// client errors to a message and an exit status.
@@ -37,6 +46,13 @@ struct HomeOption: ParsableArguments {
 
     private static func failure(_ error: ClientError, _ home: HomeLocation) -> Failure {
         switch error {
+        case .noDaemon where home.isAlwaysOn, .disconnected where home.isAlwaysOn:
+            return Failure(
+                .noDaemon,
+                """
+                the always-on member does not answer; start it with `sudo byline daemon \
+                restart\(home.option)`
+                """)
         case .noDaemon:
             let remedy =
                 home.hasNewsroom

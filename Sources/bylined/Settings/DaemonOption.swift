@@ -22,7 +22,7 @@ struct DaemonOption {
         let defaults = try Bylined.parse([])
         return [
             Self("interface", .repeatable, default: "all that are up"),
-            Self("port", default: "7947, or any free port if that is in use"),
+            Self("port", default: LinkPorts.defaultDescription),
             Self("peer", .repeatable, default: "none"),
             Self("discovery", default: defaults.network.discovery.rawValue),
             Self("log-level", default: defaults.logLevel.rawValue),
@@ -32,6 +32,7 @@ struct DaemonOption {
             Self("board-port", default: "7948, or any free port if that is in use"),
             Self("no-board", .flag, default: "false"),
             Self("allow-origin", .repeatable, default: "none"),
+            Self("metrics", default: "off"),
         ]
     }
 

@@ -17,8 +17,8 @@ struct NetworkOptions: ParsableArguments {
 
     @Option(
         help: """
-            The TCP port to listen on; 0 lets the system choose. Default: 7947, or any free port \
-            if that is in use.
+            The TCP port to listen on; 0 lets the system choose. Default: \
+            \(LinkPorts.defaultDescription).
             """)
     var port: UInt16?
 

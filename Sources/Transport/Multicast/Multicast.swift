@@ -14,6 +14,10 @@ final class Multicast {
         let channel: EventLoopFuture<any Channel>
     }
 
+    /// The interval of unsolicited membership reports. A switch prunes a group after 260 s by
+    /// default (RFC 3376, 8.4), and after 130 s if it queries every minute.
+    private static let reportPeriod: TimeAmount = .seconds(60)
+
     private let configuration: TransportConfiguration
     private let eventLoop: any EventLoop
     private let sink: EventSink
@@ -29,6 +33,7 @@ final class Multicast {
     /// The names of the configured interfaces that are not up.
     private var missing: [String] = []
     private var scans: RepeatedTask?
+    private var reports: RepeatedTask?
     /// The scan that is scheduled after a kernel notification.
     private var nextScan: Scheduled<Void>?
     /// The channel for kernel notifications, or nil while it is not open.
@@ -55,6 +60,23 @@ final class Multicast {
         scans = eventLoop.scheduleRepeatedTask(initialDelay: period, delay: period) { _ in
             bound.value.listenForChanges()
             bound.value.rescan()
+        }
+        reports = eventLoop.scheduleRepeatedTask(
+            initialDelay: Self.reportPeriod, delay: Self.reportPeriod
+        ) { _ in bound.value.repeatMembershipReports() }
+    }
+
+    /// Keeps a snooping switch forwarding the groups, even if a firewall drops its queries.
+    private func repeatMembershipReports() {
+        for (path, member) in members {
+            do {
+                try member.socket.repeatMembershipReport()
+            } catch {
+                // The next interface scan opens a new socket.
+                logger.debug("cannot report the multicast membership, \(path): \(error)")
+                members[path] = nil
+                _ = Self.close(member.channel)
+            }
         }
     }
 
@@ -100,6 +122,7 @@ final class Multicast {
     func stop() -> [EventLoopFuture<Void>] {
         scans?.cancel()
         scans = nil
+        reports?.cancel()
         nextScan?.cancel()
         let leaving = members.values.map(\.channel) + [changes].compactMap(\.self)
         members = [:]

@@ -73,6 +73,40 @@ final class MulticastSocket {
         return sent >= 0
     }
 
+    /// Makes the kernel report the membership to the switch again, without leaving the group.
+    ///
+    /// A firewall that drops IGMP and MLD queries keeps the kernel from answering them, and a
+    /// snooping switch then prunes the group. The kernel also reports a change of the filter mode
+    /// (RFC 3376, 5.1; RFC 3810, 6.1), so this changes the mode and restores it at once. Leaving
+    /// and joining would reprogram the network card, and could make the switch prune the group.
+    ///
+    /// A datagram that arrives between the two system calls is lost, and anti-entropy replaces it.
+    /// No report is sent while another socket on this machine is in the group, or while the kernel
+    /// is answering IGMPv2 or MLDv1 queries.
+    ///
+    /// - Throws: if the socket may no longer receive. The caller must replace it.
+    func repeatMembershipReport() throws(TransportError) {
+        let level = group.protocol == .inet ? CInt(IPPROTO_IP) : CInt(IPPROTO_IPV6)
+        // An empty list of included sources would leave the group, so name one that nobody has.
+        let nobody = sourceFilter(MCAST_INCLUDE, unspecifiedSources: 1)
+        let everybody = sourceFilter(MCAST_EXCLUDE, unspecifiedSources: 0)
+        try descriptor.setOption(level, MCAST_MSFILTER, to: nobody)
+        try descriptor.setOption(level, MCAST_MSFILTER, to: everybody)
+    }
+
+    /// Returns the bytes of a `struct group_filter` (RFC 3678), which has room for one source.
+    private func sourceFilter(_ mode: CInt, unspecifiedSources: UInt32) -> [UInt8] {
+        var filter = group_filter()
+        filter.gf_interface = path.index
+        withUnsafeMutableBytes(of: &filter.gf_group) { bytes in
+            group.withSockAddr { bytes.copyMemory(from: .init(start: $0, count: $1)) }
+        }
+        filter.gf_fmode = UInt32(mode)
+        filter.gf_numsrc = unspecifiedSources
+        filter.gf_slist.ss_family = filter.gf_group.ss_family
+        return withUnsafeBytes(of: filter, Array.init)
+    }
+
     private static func group(
         on path: MulticastPath, port: UInt16
     ) throws(TransportError) -> SocketAddress {

@@ -10,10 +10,12 @@ final class Host: CustomStringConvertible {
     let home: URL
     /// Arguments of env(1) for the daemons that start from now on, such as `BYLINE_PORT=7950`.
     var environment: [String] = []
+    /// The first three numbers of the address at which the office reaches this host.
+    var subnet = "10.77.0"
     private var daemon: Child?
 
     var description: String { "host-\(number)" }
-    var address: String { "10.77.0.\(number)" }
+    var address: String { "\(subnet).\(number)" }
     /// The lab's directory of this host.
     var directory: URL { home.deletingLastPathComponent() }
     /// The log file of the host's daemons.

@@ -109,7 +109,7 @@ let package = Package(
             resources: [
                 "index.html", "board.css", "board.js", "articles.js", "attention.js",
                 "connection.js", "dialogs.js", "dom.js", "folders.js", "free.js", "history.js",
-                "news.js",
+                "links.js", "news.js",
                 "newsroom.js", "people.js", "words.js",
             ].map { .embedInCode("board/\($0)") } + [.embedInCode("redux/byline-redux.js")]
                 + [

@@ -82,6 +82,27 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The settings, content: { application/json: { schema: { $ref: '#/components/schemas/DaemonSettings' } } } }
+  /v1/links:
+    get:
+      summary: Lists every member, including this one, with the members that it hears and the path of each.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/MemberLinks' } } } } }
+  /v1/peers:
+    get:
+      summary: Lists the configured addresses of other daemons, and who answers at each.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Peers' }
+    post:
+      summary: Replaces the configured addresses until the daemon stops. It does not change the settings file. Unix socket only.
+      security: []
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [peers], properties: { peers: { type: array, maxItems: 64, items: { $ref: '#/components/schemas/PeerAddress' }, description: 'All addresses; duplicates count once in the result' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Peers' }
+        '400': { $ref: '#/components/responses/Error', description: 'An address has the wrong form, or there are too many (`badRequest`).' }
+        '403': { $ref: '#/components/responses/Error', description: 'An address has the right form, but is not a valid name or unicast address of a machine (`forbidden`).' }
   /v1/presence:
     get:
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
@@ -532,6 +553,7 @@ components:
     MemberAnswer: { description: The result of the request, content: { application/json: { schema: { $ref: '#/components/schemas/MemberAnswer' } } } }
     LockAnswer: { description: The result of the request, content: { application/json: { schema: { $ref: '#/components/schemas/LockAnswer' } } } }
     BatchAnswer: { description: The result for all articles, content: { application/json: { schema: { $ref: '#/components/schemas/BatchAnswer' } } } }
+    Peers: { description: The configured addresses, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/ConfiguredPeer' } } } } }
     CheckAnswer: { description: The result of the check, content: { application/json: { schema: { $ref: '#/components/schemas/CheckAnswer' } } } }
     Events:
       description: Server-Sent Events; `event` and `data.event` have the same value
@@ -562,10 +584,42 @@ components:
             properties:
               name: { type: string, description: 'The option of bylined without its dashes, such as log-level' }
               value: { type: string, description: 'Several values are separated by commas' }
-              origin: { type: string, description: '`command line`, an environment variable, the file with its line, or `default`' }
+              origin: { type: string, description: '`command line`, an environment variable, the file with its line, or `default`. For `peer`, it ends with `, changed while running` if the addresses in use differ from that source' }
         file: { type: string, description: 'The path of the settings file, which may not exist' }
-        changed: { type: array, items: { type: string }, description: 'The settings that a restart would change, because the file was edited' }
+        changed: { type: array, items: { type: string }, description: 'The settings that a restart would change, because the file was edited or POST /v1/peers replaced the addresses' }
         problem: { type: string, description: 'The error in the file that would keep the daemon from starting again' }
+    PeerAddress:
+      type: string
+      description: 'HOST, HOST:PORT, IPV6, [IPV6] or [IPV6]:PORT. The default port is 7947. A link-local IPv6 address ends with %INTERFACE. An address that GET /v1/peers lists is always accepted'
+      pattern: '^(([A-Za-z0-9_.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}(%[A-Za-z0-9_.-]{1,15})?\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?|[0-9A-Fa-f]{0,4}:[0-9A-Fa-f]{0,4}:[0-9A-Fa-f:.]{0,39}(%[A-Za-z0-9_.-]{1,15})?)$'
+    ConfiguredPeer:
+      type: object
+      required: [address, state]
+      properties:
+        address: { type: string, description: 'HOST:PORT or [IPV6]:PORT' }
+        state: { type: string, examples: [connected, connecting, unreachable, own], description: 'connecting: the first attempt has not ended; unreachable: no member answers, and the daemon keeps trying; own: the address leads to this daemon' }
+        holder: { $ref: '#/components/schemas/Holder', description: The member that was last reached at the address }
+    MemberLinks:
+      type: object
+      required: [holder, state, addresses, cloned, unsynced]
+      properties:
+        holder: { $ref: '#/components/schemas/Holder' }
+        state: { type: string, examples: [here, quiet, gone], description: 'A member that hears nobody stays gone, although its multicast may arrive' }
+        version: { type: string, description: 'The version of the member''s daemon, if it is known' }
+        addresses: { type: array, items: { type: string }, description: 'Where the member was last reached or heard, as HOST:PORT, most recent first. Empty for this member' }
+        clockLead: { type: integer, description: 'How many milliseconds the member''s clock is ahead of this machine''s, if it is known' }
+        cloned: { type: boolean, description: 'Whether two machines use the member''s key' }
+        unsynced: { type: boolean, description: 'Whether this daemon hears the member, but has been unable to sync with it for a while' }
+        hears: { type: array, items: { $ref: '#/components/schemas/MemberPath' }, description: 'How the member hears each other member. Absent if the member is not heard, runs a version before 0.5.0, or is a colleague in a newsroom of more than 64 members' }
+    MemberPath:
+      type: object
+      required: [member, via, linked, dialFails]
+      properties:
+        member: { type: string, description: The id of the member who is heard }
+        via: { type: string, examples: [multicast, link, relay, unheard], description: 'The best path. link: over TCP, while multicast does not arrive; relay: only through other members' }
+        linked: { type: boolean, description: 'Whether the two have a TCP link. In a healthy newsroom, not every pair has one' }
+        dialFails: { type: boolean, description: 'Whether the last attempts to connect to that member by TCP failed. A daemon connects only when it needs a link' }
+        multicastLoss: { type: integer, minimum: 0, maximum: 100, description: 'The percentage of that member''s multicast beacons that were lost in about the last minute. Absent before the first few beacons, and for a sender before 0.5.0. Colleagues report it in steps of 7' }
     Device:
       type: object
       required: [holder, state]

@@ -62,6 +62,12 @@ final class Browser {
         }
     }
 
+    /// Hides the window, and with it the page.
+    func minimize() throws { try ask("POST", "/window/minimize", Nothing(), for: Ignored.self) }
+
+    /// Shows a hidden window again.
+    func maximize() throws { try ask("POST", "/window/maximize", Nothing(), for: Ignored.self) }
+
     /// Kills the page's process, as when a machine runs out of memory.
     func killTab() {
         // The request fails, because the driver loses the page.

@@ -2,11 +2,15 @@ import Foundation
 import TestSupport
 import Testing
 
+private let schemathesis = ".build/python/bin/schemathesis"
+
 extension LabSuite {
     /// Schemathesis tests a running daemon against openapi.yaml.
-    @Suite struct Contract {
-        private static let schemathesis = ".build/python/bin/schemathesis"
-
+    @Suite(
+        .enabled(
+            if: FileManager.default.fileExists(atPath: schemathesis),
+            "needs PyPI's schemathesis, which scripts/test installs"))
+    struct Contract {
         /// For a token that the daemon has not seen, 503 is the documented response.
         private static let configuration = """
             [[operations]]
@@ -14,41 +18,80 @@ extension LabSuite {
             checks.not_a_server_error.expected-statuses = ["2xx", "4xx", "503"]
             """
 
-        @Test(
-            "the daemon's validation and responses conform to openapi.yaml",
-            .enabled(
-                if: FileManager.default.fileExists(atPath: schemathesis),
-                "needs PyPI's schemathesis, which scripts/test installs"))
+        /// Forwards a loopback port to the daemon's socket, which Schemathesis cannot connect to.
+        private static let relay = """
+            import asyncio, os
+            async def copy(reader, writer):
+                while data := await reader.read(65536):
+                    writer.write(data)
+                writer.close()
+            async def serve(reader, writer):
+                path = os.environ["BYLINE_HOME"] + "/byline.sock"
+                answers, requests = await asyncio.open_unix_connection(path)
+                await asyncio.gather(copy(reader, requests), copy(answers, writer))
+            async def main():
+                await (await asyncio.start_server(serve, "127.0.0.1", 7900)).serve_forever()
+            asyncio.run(main())
+            """
+
+        @Test("the daemon's validation and responses conform to openapi.yaml")
         func described() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
-                // Excluded: streams never end, a page cannot request links, and a recovery code
-                // cannot be generated.
+                // Excluded: streams never end, a page can neither request links nor change peers,
+                // and a recovery code cannot be generated.
                 let left = [
-                    "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/members/recover",
+                    "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers",
+                    "/v1/members/recover",
                 ]
-                let root = FileManager.default.currentDirectoryPath
-                let log = lab[1].directory.appendingPathComponent("schemathesis.log")
-                try Self.configuration.write(
-                    to: lab[1].directory.appendingPathComponent("schemathesis.toml"),
-                    atomically: true, encoding: .utf8)
-                let search = try Command.start(
-                    [
-                        "scripts/lab", "exec", "1",
-                        // Schemathesis writes its findings to the working directory.
-                        "env", "--chdir", lab[1].directory.path, "\(root)/\(Self.schemathesis)",
-                        "run", "\(root)/Sources/LocalAPI/openapi.yaml", "--url",
-                        "http://127.0.0.1:7948", "--header", "Authorization: Bearer \(token)",
-                        "--phases", "examples,coverage,fuzzing", "--max-examples", "40",
-                        "--generation-codec", "ascii", "--seed", "1", "--continue-on-failure",
-                    ] + left.flatMap { ["--exclude-path", $0] },
-                    lab: lab.name, output: log, errors: log)
-                try await eventually("Schemathesis is through", within: .seconds(300)) {
-                    !search.isRunning
-                }
-                let said = try Command.text(of: log)
-                #expect(search.wait() == .exit(0), "\(said)")
+                try await check(
+                    on: lab[1], port: 7948,
+                    ["--header", "Authorization: Bearer \(token)"]
+                        + left.flatMap { ["--exclude-path", $0] })
             }
+        }
+
+        @Test("the routes for peer addresses conform to openapi.yaml")
+        func peers() async throws {
+            try await Lab.withNewsroom(of: ["Ada"]) { lab in
+                // The daemon dials the generated addresses, so none may lead out of the lab.
+                let routes = try lab[1].run("sh", "-ec", "ip -4 route; ip -6 route")
+                try #require(routes.status == 0 && !routes.output.contains(" via "), "\(routes)")
+                try #require(!routes.output.contains("default"), "\(routes)")
+                let log = lab[1].directory.appendingPathComponent("relay.log")
+                let relay = try Command.start(
+                    ["scripts/lab", "exec", "1", "python3", "-c", Self.relay], lab: lab.name,
+                    output: log, errors: log)
+                defer { relay.send(SIGTERM) }
+                try await eventually("the relay answers") {
+                    try lab[1].run("curl", "-sf", "http://127.0.0.1:7900/v1/peers").status == 0
+                }
+                try await check(on: lab[1], port: 7900, ["--include-path", "/v1/peers"])
+            }
+        }
+
+        /// Runs Schemathesis on a lab host, against one of that host's loopback ports.
+        private func check(on host: Host, port: Int, _ options: [String]) async throws {
+            let root = FileManager.default.currentDirectoryPath
+            let log = host.directory.appendingPathComponent("schemathesis.log")
+            try Self.configuration.write(
+                to: host.directory.appendingPathComponent("schemathesis.toml"), atomically: true,
+                encoding: .utf8)
+            let search = try Command.start(
+                [
+                    "scripts/lab", "exec", "\(host.number)",
+                    // Schemathesis writes its findings to the working directory.
+                    "env", "--chdir", host.directory.path, "\(root)/\(schemathesis)", "run",
+                    "\(root)/Sources/LocalAPI/openapi.yaml", "--url", "http://127.0.0.1:\(port)",
+                    "--phases", "examples,coverage,fuzzing", "--max-examples", "40",
+                    "--generation-codec", "ascii", "--seed", "1", "--continue-on-failure",
+                ] + options,
+                lab: host.lab.name, output: log, errors: log)
+            try await eventually("Schemathesis is through", within: .seconds(300)) {
+                !search.isRunning
+            }
+            let said = try Command.text(of: log)
+            #expect(search.wait() == .exit(0), "\(said)")
         }
     }
 }

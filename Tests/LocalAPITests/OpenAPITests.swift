@@ -38,6 +38,8 @@ import Testing
             ("Presence", FakeNewsroom.presence(FakeNewsroom.ada, editing: [])),
             ("History", History(tenures: [], isCut: false, begins: nil)),
             ("PastTenure", FakeNewsroom.tenures[0]), ("OpenInvite", FakeNewsroom.openInvite),
+            ("ConfiguredPeer", ConfiguredPeer(address: "hub:7947", state: .own, holder: nil)),
+            ("MemberLinks", LinksTests.member(1)), ("MemberPath", LinksTests.path(1, .relay)),
         ] as [(String, any Encodable & Sendable)])
     func `each schema lists every field and marks the required ones`(
         name: String, value: any Encodable & Sendable

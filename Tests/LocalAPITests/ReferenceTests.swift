@@ -41,7 +41,7 @@ import Testing
         #expect(!help.contains("SUBCOMMANDS:"), "every command is in a group")
     }
 
-    @Test(arguments: [["byline", "folder"], ["bylined"]])
+    @Test(arguments: [["byline", "folder"], ["byline", "peers"], ["bylined"]])
     func `the Commands page has every subcommand`(command: [String]) throws {
         let help = try Command.run(
             [Command.executable(command[0]).path] + command.dropFirst() + ["--help"])

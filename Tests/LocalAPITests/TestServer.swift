@@ -33,7 +33,7 @@ struct TestServer {
     static func run(
         pace: StreamLimits = StreamLimits(), hub: EventHub = EventHub(),
         board: Board = Board(ports: []), socket: String? = nil, version: String = Version.current,
-        _ body: @Sendable (TestServer) async throws -> Void
+        routes: [Route] = [], _ body: @Sendable (TestServer) async throws -> Void
     ) async throws {
         let socket = socket ?? freshHome() + "/byline.sock"
         let home = URL(fileURLWithPath: socket).deletingLastPathComponent()
@@ -42,7 +42,7 @@ struct TestServer {
         let (listening, noteListening) = AsyncStream<Void>.makeStream()
         let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let server = LocalServer(
-            socketPath: socket, board: board, routes: newsroom.routes, logger: quiet,
+            socketPath: socket, board: board, routes: newsroom.routes + routes, logger: quiet,
             eventLoop: MultiThreadedEventLoopGroup.singleton.next(), pace: pace, version: version,
             onListening: { noteListening.yield() })
         let services = ServiceGroup(

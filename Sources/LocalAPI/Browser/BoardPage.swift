@@ -37,6 +37,7 @@ enum BoardPage {
         "folders.js": File(bytes: PackageResources.folders_js),
         "free.js": File(bytes: PackageResources.free_js),
         "history.js": File(bytes: PackageResources.history_js),
+        "links.js": File(bytes: PackageResources.links_js),
         "news.js": File(bytes: PackageResources.news_js),
         "newsroom.js": File(bytes: PackageResources.newsroom_js),
         "people.js": File(bytes: PackageResources.people_js),

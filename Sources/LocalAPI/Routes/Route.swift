@@ -54,6 +54,14 @@ public struct Route: Sendable {
         }
     }
 
+    /// Creates a JSON route that only the Unix socket serves. A browser's token is not enough.
+    public init<Answer: Encodable & Sendable>(
+        socketOnly method: Method, _ pattern: String,
+        _ body: @escaping @Sendable (Call) async throws -> Answer
+    ) {
+        self.init(method, pattern, for: .socketOnly) { try .json(await body($0)) }
+    }
+
     /// Creates a route that responds with the result of `body` as plain text.
     public init(
         text pattern: String, _ body: @escaping @Sendable (Call) async throws -> String

@@ -8,6 +8,7 @@ import { kept, redeem, takeCode } from "./connection.js";
 import { Dialogs } from "./dialogs.js";
 import { byID, setText } from "./dom.js";
 import { Folders } from "./folders.js";
+import { Links } from "./links.js";
 import { News } from "./news.js";
 import { Newsroom } from "./newsroom.js";
 import { People, log } from "./people.js";
@@ -66,6 +67,7 @@ class Board {
     this.#byline.listen(({ payload }) => this.#hear(payload));
     this.#store.subscribe(() => this.#plan());
     this.#byline.start();
+    new Links(this.#ask).start();
   }
 
   // MARK: Being connected

@@ -7,14 +7,14 @@ internal import Replication
 internal import Wire
 
 extension LocalNewsroom {
-    /// The routes for the editor's other devices and unseen notices.
+    /// The routes for the editor's other devices, unseen notices and configured peers.
     var peopleRoutes: [Route] {
         [
             Route(.get, "/v1/devices") { _ in await node.read { Views(state: $0).devices } },
             Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
             Route(.get, "/v1/notices") { _ in await node.read { Views(state: $0).unseen } },
             Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
-        ]
+        ] + peerRoutes
     }
 
     private func linkDevice(_ request: DeviceRequest) async throws(APIError) -> [Device] {

@@ -15,7 +15,7 @@ struct ConfigCommand: AsyncParsableCommand {
             This command shows the settings of the running daemon. If no daemon is running, it \
             shows the settings for the next start. A daemon that systemd starts does not inherit \
             your shell's environment, so configure it in the file. Run `byline daemon restart` to \
-            apply a change.
+            apply a change. `byline peers` changes the setting `peer` without a restart.
 
             The file is TOML, with lines such as `port = 7950`, `log-level = "debug"`, `no-notify \
             = true` and `interface = ["eth0", "wlan0"]`. Comments begin with #.
@@ -41,18 +41,18 @@ struct ConfigCommand: AsyncParsableCommand {
         if let problem = running.problem {
             throw Failure(.other, "the daemon would fail to restart: \(problem)")
         }
-        guard !running.changed.isEmpty else { return }
-        let remedy = home.hasUnit ? "run `byline daemon restart`" : "restart bylined"
+        if running.changed.contains(Setting.peer) { PeerText.warnOfDifferentFile(at: home) }
+        let changed = running.changed.filter { $0 != Setting.peer }
+        guard !changed.isEmpty else { return }
         Output.error(
             """
-            byline: warning: \(running.changed.joined(separator: ", ")) changed in the \
-            settings file after the daemon started; \(remedy) to apply the change
+            byline: warning: \(changed.joined(separator: ", ")) changed in the settings file \
+            after the daemon started; \(home.restartAdvice) to apply the change
             """)
     }
 
     private func showNextStart(at home: HomeLocation, because error: ClientError) async throws {
-        let settings: [Setting] = try await DaemonProgram.ask(
-            ["settings"] + (home.named.map { ["--home", $0] } ?? []))
+        let settings: [Setting] = try await DaemonProgram.settings(of: home)
         let cause =
             if case .noDaemon = error { "No daemon is running" } else {
                 "The daemon does not report its settings"
@@ -76,4 +76,18 @@ struct ConfigCommand: AsyncParsableCommand {
         try Output.table(["SETTING", "VALUE", "FROM"], rows)
         try Output.lines(["", footer])
     }
+}
+
+extension DaemonProgram {
+    /// Runs `bylined settings` for a home.
+    static func settings<Answer: Decodable>(
+        of home: HomeLocation, _ options: [String] = []
+    ) async throws -> Answer {
+        try await ask(["settings"] + (home.named.map { ["--home", $0] } ?? []) + options)
+    }
+}
+
+extension HomeLocation {
+    /// How to restart this home's daemon, as part of a sentence.
+    var restartAdvice: String { hasUnit ? "run `byline daemon restart`" : "restart bylined" }
 }

@@ -11,16 +11,31 @@ struct WhoCommand: AsyncParsableCommand {
             and VIEWING those that it is only reading; see `byline view`. Programs are shown as \
             agents. --desk lists only the members who are editing that desk's articles.
 
+            --links shows instead how each member hears each other member: by multicast, over TCP, \
+            relayed by others, or not at all. If it shows a fault, `byline doctor` finds the cause.
+
             EXAMPLES
               byline who
               byline who --desk sports
+              byline who --links
               byline who --json
             """)
 
     @OptionGroup var desk: DeskOption
+
+    @Flag(name: .long, help: "Show who hears whom, and by which path.")
+    var links = false
+
     @OptionGroup var daemon: DaemonOptions
 
+    func validate() throws {
+        guard !links || desk.desk == nil else {
+            throw ValidationError("--links and --desk cannot be combined; use one of them")
+        }
+    }
+
     func run() async throws {
+        guard !links else { return try await showLinks() }
         let desk = try desk.normalized
         let members = try await daemon.home.ask { try await $0.presence(desk: desk) }
         if daemon.json { return try Output.json(members) }
@@ -47,6 +62,25 @@ struct WhoCommand: AsyncParsableCommand {
         try Output.table(
             ["EDITOR", "DEVICE", "STATE", "ACTIVITY", "EDITING", "VIEWING", "LAST HEARD"], rows,
             fits: true)
+    }
+
+    private func showLinks() async throws {
+        let members = try await daemon.home.ask { client in
+            do {
+                return try await client.links()
+            } catch ClientError.api(_, let error) where error.error == .noRoute {
+                let advice = try daemon.home.location().restartAdvice
+                throw Failure(.other, "the running daemon is too old to report links; \(advice)")
+            }
+        }
+        if daemon.json { return try Output.json(members) }
+        guard members.count > 1 else {
+            return try Output.lines(["You are the only member. `byline invite` invites another."])
+        }
+        let map = LinkMap(members)
+        let table = LinkMatrix(map: map, width: Terminal.size?.columns ?? LinkMatrix.usualWidth)
+        try Output.write(table.lines.map { $0 + "\n" }.joined())
+        try Output.lines([""] + LinkFindings(map: map).lines)
     }
 
     /// Returns the sort rank: this member first, and absent members last.

@@ -49,15 +49,7 @@ struct Settings {
         at home: HomeLocation, beside typed: [String] = Array(CommandLine.arguments.dropFirst()),
         environment: [String: String] = ProcessInfo.processInfo.environment
     ) throws -> Settings {
-        var file: SettingsFile?
-        // An unreadable file is an error: the daemon must not silently run with other settings.
-        if FileManager.default.fileExists(atPath: home.settings) {
-            guard let text = try? String(contentsOfFile: home.settings, encoding: .utf8) else {
-                throw Obstacle(
-                    "\(home.settings) is not readable or is not UTF-8 text; fix or remove it")
-            }
-            file = try SettingsFile(text, at: home.settings)
-        }
+        let file = try SettingsFile(SettingsFile.text(at: home.settings), at: home.settings)
         return try Settings(beside: typed, file: file, environment: environment)
     }
 
@@ -73,6 +65,7 @@ struct Settings {
             throw Obstacle("\(origin): \(cause)")
         }
         arguments += words
-        all.append(Setting(option.name, values.joined(separator: ", "), from: origin))
+        let value = values.isEmpty ? option.defaultValue : values.joined(separator: ", ")
+        all.append(Setting(option.name, value, from: origin))
     }
 }

@@ -23,11 +23,24 @@ struct SettingsCommand: ParsableCommand {
             valueName: "dir"))
     var home: String?
 
+    /// For `byline peers`, which has no TOML parser: print the file's `peer` list instead.
+    @Flag(help: .private) var storedPeers = false
+    /// The addresses to add to that list first.
+    @Option(parsing: .singleValue, help: .private) var addPeer: [String] = []
+    /// The addresses to remove from that list first.
+    @Option(parsing: .singleValue, help: .private) var removePeer: [String] = []
+
     func run() throws {
         let home = try HomeLocation(home: home ?? daemon.home)
+        guard !storedPeers else {
+            return try print(StoredPeers.change(at: home, adding: addPeer, removing: removePeer))
+        }
         let environment = home.hasUnit ? [:] : ProcessInfo.processInfo.environment
-        let settings = try Settings.effective(at: home, beside: [], environment: environment).all
-        let text = String(decoding: try APICoding.encode(settings), as: UTF8.self)
+        try print(Settings.effective(at: home, beside: [], environment: environment).all)
+    }
+
+    private func print(_ value: some Encodable) throws {
+        let text = String(decoding: try APICoding.encode(value), as: UTF8.self)
         try StandardStream.output.write(text.escapingControls + "\n")
     }
 }

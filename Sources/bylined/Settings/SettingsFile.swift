@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import Foundation
 internal import TOMLKit
 
 /// A settings file in TOML 1.0. A value is a string, an integer, a boolean, or a list of those.
@@ -29,6 +30,16 @@ struct SettingsFile {
             entries.append(Entry(name: name, values: values, place: place))
         }
         self.entries = entries
+    }
+
+    /// Reads the file at `path`. A missing file is empty.
+    static func text(at path: String) throws(Obstacle) -> String {
+        guard FileManager.default.fileExists(atPath: path) else { return "" }
+        // An unreadable file is an error: the daemon must not silently run with other settings.
+        guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
+            throw Obstacle("\(path) is not readable or is not UTF-8 text; fix or remove it")
+        }
+        return text
     }
 
     private static func table(of lines: [Substring], at path: String) throws(Obstacle) -> TOMLTable

@@ -1,0 +1,95 @@
+internal import BylineClient
+
+/// States in sentences what a ``LinkMap`` shows.
+struct LinkFindings {
+    /// A direction between two members, as indices into the map.
+    private typealias Pair = (from: Int, to: Int)
+
+    /// How many sentences report one kind of fault, and how many names a list has.
+    private static let listed = 3
+
+    let map: LinkMap
+
+    /// The faults, remarks on what the map cannot show, and the next step.
+    var lines: [String] {
+        let colleagues = map.members.filter { !$0.holder.isSelf }
+        guard !colleagues.allSatisfy(\.isAbsent) else {
+            return ["No colleague is heard. If some are at work, run `byline doctor`."]
+        }
+        let faults = faults
+        let known = pairs { hearing($0).isDirect || hearing($0) == .relay }
+        let indirect = known.count { [.link, .relay].contains(hearing($0)) }
+        var lines = faults
+        if indirect > 0 {
+            lines.append("Multicast does not arrive on \(indirect) of \(known.count) paths.")
+        }
+        if !faults.isEmpty { return lines + ["Run `byline doctor` to find the cause."] }
+        if indirect > 0 {
+            return lines + ["That is normal over a VPN. On one network, run `byline doctor`."]
+        }
+        let isComplete = colleagues.allSatisfy { $0.isAbsent || $0.hears != nil }
+        return [
+            isComplete
+                ? "All members who are online hear each other by multicast."
+                : "The known paths show no fault."
+        ]
+    }
+
+    private var faults: [String] {
+        let oneWay = pairs(where: isOneWay)
+        let unheard = pairs { hearing($0) == .unheard && !isOneWay($0) }
+        let lossy = pairs { hearing($0).notableLoss != nil }
+        let refused = pairs { pair in
+            guard let path = map.path(from: pair.to, to: pair.from) else { return false }
+            return path.dialFails && !path.linked && !map.members[pair.to].isAbsent
+        }
+        let unsynced = map.members.indices.filter { map.members[$0].unsynced }
+        return sentences(oneWay) { "One-way hearing: nothing arrives directly \(route($0))." }
+            + sentences(unheard) { "Nothing arrives \(route($0))." }
+            + sentences(lossy) { group in
+                let worst = group.compactMap { hearing($0).notableLoss }.max() ?? 0
+                return "Up to \(worst)% of multicast is lost \(route(group))."
+            }
+            + sentences(refused) { "TCP connections fail \(route($0))." }
+            + (unsynced.isEmpty ? [] : ["Your daemon cannot sync with \(names(unsynced))."])
+    }
+
+    private func hearing(_ pair: Pair) -> LinkMap.Hearing {
+        map.hearing(from: pair.from, to: pair.to)
+    }
+
+    private func isOneWay(_ pair: Pair) -> Bool {
+        [.relay, .unheard].contains(hearing(pair)) && hearing((pair.to, pair.from)).isDirect
+    }
+
+    private func pairs(where isIncluded: (Pair) -> Bool) -> [Pair] {
+        let all = map.members.indices
+        return all.flatMap { from in all.map { (from: from, to: $0) } }.filter(isIncluded)
+    }
+
+    /// Describes the pairs in groups that share a member, so that one faulty machine takes one
+    /// sentence.
+    private func sentences(_ pairs: [Pair], _ describe: ([Pair]) -> String) -> [String] {
+        var (rest, lines) = (pairs, [String]())
+        while !rest.isEmpty, lines.count < Self.listed {
+            let groups = map.members.indices.flatMap { member in
+                [rest.filter { $0.from == member }, rest.filter { $0.to == member }]
+            }
+            let largest = groups.max { $0.count < $1.count } ?? rest
+            lines.append(describe(largest))
+            rest.removeAll { pair in largest.contains { $0 == pair } }
+        }
+        let more = rest.count == 1 ? "1 more path" : "\(rest.count) more paths"
+        return lines + (rest.isEmpty ? [] : ["The same applies to \(more)."])
+    }
+
+    private func route(_ group: [Pair]) -> String {
+        "from \(names(group.map(\.from))) to \(names(group.map(\.to)))"
+    }
+
+    private func names(_ members: [Int]) -> String {
+        let all = Set(members).sorted().map { map.names[$0] }
+        guard all.count > Self.listed else { return Phrases.list(all) }
+        return Phrases.list(all.prefix(Self.listed - 1) + ["\(all.count - Self.listed + 1) others"])
+    }
+}

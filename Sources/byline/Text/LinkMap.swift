@@ -1,0 +1,69 @@
+internal import BylineClient
+
+/// Who hears whom, arranged for display. The board's links.js follows the same rules.
+struct LinkMap {
+    /// How one member hears another.
+    enum Hearing: Equatable {
+        case itself
+        case multicast(loss: Int)
+        case link
+        case relay
+        case unheard
+        /// The speaker is not heard, and is gone from the local daemon's view too.
+        case gone
+        case unknown
+
+        var isDirect: Bool {
+            if case .multicast = self { true } else { self == .link }
+        }
+
+        /// The percentage of lost multicast, if it is too high to be ordinary Wi-Fi noise.
+        var notableLoss: Int? {
+            if case .multicast(let loss) = self, loss >= 10 { loss } else { nil }
+        }
+    }
+
+    /// The members: the local one first, and absent ones last.
+    let members: [MemberLinks]
+    /// Each member's shortest name that is unique.
+    let names: [String]
+    /// Each listener's paths, by the speaker's id.
+    private let paths: [[String: MemberPath]]
+
+    init(_ links: [MemberLinks]) {
+        func key(_ one: MemberLinks) -> (Int, String, String) {
+            (one.holder.isSelf ? 0 : one.isAbsent ? 2 : 1, one.holder.editor, one.holder.device)
+        }
+        members = links.sorted { key($0) < key($1) }
+        names = members.map(\.holder).map { holder in
+            let isUnique = links.count { $0.holder.editor == holder.editor } == 1
+            return isUnique ? holder.editor : "\(holder.editor) on \(holder.device)"
+        }
+        paths = members.map { member in
+            Dictionary((member.hears ?? []).map { ($0.member, $0) }) { first, _ in first }
+        }
+    }
+
+    /// Returns a listener's report about a speaker. Both are indices of ``members``.
+    func path(from speaker: Int, to listener: Int) -> MemberPath? {
+        paths[listener][members[speaker].holder.member]
+    }
+
+    /// Returns how a listener hears a speaker.
+    func hearing(from speaker: Int, to listener: Int) -> Hearing {
+        guard speaker != listener else { return .itself }
+        guard let path = path(from: speaker, to: listener) else { return .unknown }
+        return switch path.via {
+        case .multicast: .multicast(loss: path.multicastLoss ?? 0)
+        case .link: .link
+        case .relay: .relay
+        case .unheard: members[speaker].isAbsent ? .gone : .unheard
+        default: .unknown
+        }
+    }
+}
+
+extension MemberLinks {
+    /// Whether nothing arrives from the member. One that is gone but reports is heard one way.
+    var isAbsent: Bool { state == .gone && hears == nil }
+}

@@ -1,0 +1,62 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Foundation
+internal import Newsroom
+internal import StandardStreams
+
+/// Reads and changes the `peer` list in a home's settings file.
+enum StoredPeers {
+    /// Changes the list, and returns its canonical addresses. The file is replaced atomically, and
+    /// only if the list changes.
+    static func change(
+        at home: HomeLocation, adding added: [String], removing removed: [String]
+    ) throws -> [String] {
+        let file = URL(fileURLWithPath: home.settings)
+        try becomeOwner(of: file.deletingLastPathComponent().path)
+        let text = try SettingsFile.text(at: file.path)
+        // Do not change a file with which the daemon cannot start.
+        _ = try Settings(beside: [], file: SettingsFile(text, at: file.path), environment: [:])
+        var list = try PeerListEditor(text, at: file.path)
+        try list.change(adding: added, removing: removed)
+        guard list.text != text else { return list.addresses }
+        guard added.isEmpty || list.addresses.count <= NewsroomLimits.configuredPeers else {
+            // A `ValidationError` has the same status, but would add the usage of a hidden option.
+            try StandardStream.error.write(
+                "bylined: a daemon can have at most \(NewsroomLimits.configuredPeers) peer "
+                    + "addresses, not \(list.addresses.count); remove one first\n")
+            throw ExitCode.validationFailure
+        }
+        try write(list.text, to: file)
+        return list.addresses
+    }
+
+    /// Root may manage another user's daemon. That user must be able to read the new file, and
+    /// must not be able to redirect root's write with a symbolic link.
+    private static func becomeOwner(of directory: String) throws(Obstacle) {
+        var status = stat()
+        guard geteuid() == 0, stat(directory, &status) == 0, status.st_uid != 0 else { return }
+        guard setgroups(0, nil) == 0, setgid(status.st_gid) == 0, setuid(status.st_uid) == 0 else {
+            throw Obstacle("cannot act as the owner of \(directory); run the command as that user")
+        }
+    }
+
+    private static func write(_ text: String, to file: URL) throws(Obstacle) {
+        // A link to a repository of configuration files must remain a link.
+        let target = file.resolvingSymlinksInPath()
+        var status = stat()
+        if lstat(target.path, &status) == 0,
+            status.st_mode & S_IWUSR == 0 || status.st_mode & S_IFMT != S_IFREG
+        {
+            throw Obstacle(
+                "\(target.path) is read-only or is not a regular file; make it writable, or "
+                    + "change `peer` where the file comes from")
+        }
+        do {
+            try Data(text.utf8).write(to: target, options: .atomic)
+        } catch {
+            let code = ((error as? CocoaError)?.underlying as? POSIXError)?.code.rawValue
+            let cause = code.map { String(cString: strerror($0)) } ?? error.localizedDescription
+            throw Obstacle("cannot write \(target.path) (\(cause)); fix that, and try again")
+        }
+    }
+}

@@ -21,6 +21,19 @@ import Testing
         #expect(DNSMessage.instances(in: knownAnswer).isEmpty)
     }
 
+    @Test func `a response yields the port and the address in its additional records`() {
+        var message = Self.response()
+        message[11] = 2
+        let instance = UInt8(message.count - 6)
+        message += [0xc0, instance, 0, 33, 0, 1, 0, 0, 0, 10, 0, 7, 0, 0, 0, 0, 0x1f, 0x0e, 0]
+        message += [0, 0, 1, 0, 1, 0, 0, 0, 10, 0, 4, 10, 0, 0, 2]
+        #expect(DNSMessage.response(message).ports == ["abc": 7_950])
+        #expect(DNSMessage.response(message).addresses == [[10, 0, 0, 2]])
+        for length in message.indices {
+            #expect(DNSMessage.response(Array(message.prefix(length))).addresses.isEmpty)
+        }
+    }
+
     @Test func `a truncated response, or one with a name compression loop, yields no instances`() {
         var response = Self.response()
         for length in response.indices {

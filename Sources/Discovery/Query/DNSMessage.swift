@@ -4,40 +4,61 @@ enum DNSMessage {
     private static let serviceName = (serviceType + ".local").split(separator: ".").map {
         Array($0.utf8)
     }
-    private static let pointerType = 12
+    /// The record types PTR, SRV, A and AAAA.
+    private static let (pointerType, serverType, addressTypes) = (12, 33, [1, 28])
 
     /// A query with one question, for PTR records of class IN, and without known answers.
     static let query: [UInt8] =
         [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0] + serviceName.flatMap { [UInt8($0.count)] + $0 }
         + [0, 0, UInt8(pointerType), 0, 1]
 
-    /// Returns the service instances that a response announces. Parsing stops at a malformed
-    /// record.
-    static func instances(in message: [UInt8]) -> [String] {
+    /// The records of a response that concern Byline.
+    struct Response {
+        /// The service instances that it announces.
+        var instances: [String] = []
+        /// The TCP port of each instance that has an SRV record.
+        var ports: [String: UInt16] = [:]
+        /// The addresses in its A and AAAA records, in network order.
+        var addresses: [[UInt8]] = []
+    }
+
+    /// Returns the service instances that a response announces.
+    static func instances(in message: [UInt8]) -> [String] { response(message).instances }
+
+    /// Parses a response. Parsing stops at a malformed record.
+    static func response(_ message: [UInt8]) -> Response {
         var reader = Reader(message: message, offset: 2)
+        var response = Response()
         // A response (QR) to a standard query, without an error.
         guard let flags = reader.number(), flags & 0xf80f == 0x8000,
-            let questions = reader.number(), let answers = reader.number()
-        else { return [] }
-        reader.offset += 4
+            let questions = reader.number(), let answers = reader.number(),
+            let authorities = reader.number(), let additions = reader.number()
+        else { return response }
         for _ in 0..<questions {
-            guard reader.name() != nil else { return [] }
+            guard reader.name() != nil else { return response }
             reader.offset += 4
         }
-        var instances: [String] = []
-        for _ in 0..<answers {
+        for index in 0..<answers + authorities + additions {
             guard let owner = reader.name(), let type = reader.number(), reader.number() != nil,
                 let lifetime = reader.number(bytes: 4), let length = reader.number()
             else { break }
             var data = reader
             reader.offset += length
             // A lifetime of 0 is a goodbye (RFC 6762, section 10.1).
-            guard type == pointerType, lifetime > 0, owner == serviceName,
+            guard lifetime > 0 else { continue }
+            if type == pointerType, index < answers, owner == serviceName,
                 let label = data.name()?.first
-            else { continue }
-            instances.append(String(decoding: label, as: UTF8.self))
+            {
+                response.instances.append(String(decoding: label, as: UTF8.self))
+            } else if type == serverType, Array(owner.dropFirst()) == serviceName,
+                data.number(bytes: 4) != nil, let port = data.number()
+            {
+                response.ports[String(decoding: owner[0], as: UTF8.self)] = UInt16(port)
+            } else if addressTypes.contains(type), reader.offset <= message.count {
+                response.addresses.append(Array(message[data.offset..<reader.offset]))
+            }
         }
-        return instances
+        return response
     }
 
     private struct Reader {

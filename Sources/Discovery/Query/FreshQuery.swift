@@ -15,30 +15,56 @@ public enum FreshQuery {
     ///   address.
     public static func responders(among memberTags: [String], on interfaces: [String]) -> [String] {
         guard !memberTags.isEmpty else { return [] }
+        let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
+        var answered: Set<String> = []
+        ask(on: interfaces) { datagram, _ in
+            let instances = DNSMessage.instances(in: datagram.message)
+            answered.formUnion(
+                instances.map(InstanceNames.prefix(ofInstance:)).filter(wanted.contains))
+        }
+        return memberTags.filter { answered.contains(InstanceNames.prefix(memberTag: $0)) }
+    }
+
+    /// Returns the daemons of all newsrooms that answer, including those on this machine. It blocks
+    /// like ``responders(among:on:)``.
+    public static func sightings(on interfaces: [String]) -> Set<QueryAnswer> {
+        var answers: Set<QueryAnswer> = []
+        ask(on: interfaces) { datagram, socket in
+            let response = DNSMessage.response(datagram.message)
+            // A reflector repeats the answers of another network under its own address.
+            let addresses = response.addresses.filter { $0.count == datagram.address.count }
+            guard addresses.isEmpty || addresses.contains(datagram.address) else { return }
+            for instance in response.instances where answers.count < DiscoveryLimits.services {
+                answers.insert(
+                    QueryAnswer(
+                        prefix: InstanceNames.prefix(ofInstance: instance), host: datagram.host,
+                        port: response.ports[instance], isUnicast: !socket.joinsGroup))
+            }
+        }
+        return answers
+    }
+
+    private static func ask(
+        on interfaces: [String], _ received: (QuerySocket.Datagram, QuerySocket) -> Void
+    ) {
         let sources = interfaces.compactMap { name in
             LocalAddress.current(on: [name]).min { $0.bytes.count < $1.bytes.count }
         }
         let ordinary = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
         let all = ordinary + sources.compactMap { QuerySocket(from: $0, joinsGroup: false) }
-        guard !all.isEmpty else { return [] }
-        let wanted = Set(memberTags.map(InstanceNames.prefix(memberTag:)))
-        var answered: Set<String> = []
+        guard !all.isEmpty else { return }
         let start = ContinuousClock.now
         for (senders, time) in [
             (all, DiscoveryLimits.queryRepeat), (ordinary, DiscoveryLimits.queryTime),
         ] {
             for socket in senders { socket.send(DNSMessage.query) }
-            receive(on: all, until: start + time) { instance in
-                let prefix = InstanceNames.prefix(ofInstance: instance)
-                if wanted.contains(prefix) { answered.insert(prefix) }
-            }
+            receive(on: all, until: start + time, received)
         }
-        return memberTags.filter { answered.contains(InstanceNames.prefix(memberTag: $0)) }
     }
 
     private static func receive(
         on sockets: [QuerySocket], until deadline: ContinuousClock.Instant,
-        _ found: (String) -> Void
+        _ received: (QuerySocket.Datagram, QuerySocket) -> Void
     ) {
         var requests = sockets.map { pollfd(fd: $0.descriptor, events: Int16(POLLIN), revents: 0) }
         while case let left = (deadline - .now) / .milliseconds(1), left > 0 {
@@ -46,7 +72,7 @@ public enum FreshQuery {
                 continue
             }
             for (socket, request) in zip(sockets, requests) where request.revents != 0 {
-                DNSMessage.instances(in: socket.receive() ?? []).forEach(found)
+                if let datagram = socket.receive() { received(datagram, socket) }
             }
         }
     }

@@ -8,7 +8,18 @@ final class QuerySocket {
     /// `IP_MULTICAST_ALL` (ip(7)).
     private static let multicastAll: CInt = 49
 
+    /// A received message and its sender.
+    struct Datagram {
+        let message: [UInt8]
+        /// The sender's address in numeric form. A link-local IPv6 address ends in `%interface`.
+        let host: String
+        /// The same address in network order.
+        let address: [UInt8]
+    }
+
     let descriptor: CInt
+    /// Whether answers arrive by multicast.
+    let joinsGroup: Bool
     /// A `struct sockaddr_in` or `sockaddr_in6`.
     private let group: [UInt8]
 
@@ -25,6 +36,7 @@ final class QuerySocket {
             source.isIPv6
             ? bytes(of: UInt32(0)) + Self.ipv6Group + index : Self.ipv4Group + bytes(of: UInt64(0))
         group = start + rest
+        self.joinsGroup = joinsGroup
         descriptor = socket(family, type, 0)
         guard descriptor >= 0 else { return nil }
         var options: [(level: CInt, name: CInt, value: [UInt8])]
@@ -64,10 +76,22 @@ final class QuerySocket {
     }
 
     /// Returns the next datagram, or nil if none is waiting.
-    func receive() -> [UInt8]? {
+    func receive() -> Datagram? {
         var buffer = [UInt8](repeating: 0, count: DiscoveryLimits.messageBytes)
-        let count = recv(descriptor, &buffer, buffer.count, 0)
-        return count < 0 ? nil : Array(buffer[..<count])
+        var host = [CChar](repeating: 0, count: Int(NI_MAXHOST))
+        var (sender, size) = (group, socklen_t(group.count))
+        let count = sender.withUnsafeMutableBytes { bytes in
+            let address = bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self)
+            let count = recvfrom(descriptor, &buffer, buffer.count, 0, address, &size)
+            getnameinfo(address, size, &host, socklen_t(host.count), nil, 0, NI_NUMERICHOST)
+            return count
+        }
+        guard count >= 0 else { return nil }
+        let text = host.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
+        let isIPv6 = sender.count == MemoryLayout<sockaddr_in6>.size
+        return Datagram(
+            message: Array(buffer[..<count]), host: String(decoding: text, as: UTF8.self),
+            address: Array(sender[isIPv6 ? 8..<24 : 4..<8]))
     }
 
     private func withGroup<Result>(

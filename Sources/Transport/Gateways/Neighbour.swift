@@ -7,6 +7,8 @@ struct Neighbour {
     private static let (addressKey, linkAddressKey, cacheKey): (UInt16, UInt16, UInt16) = (1, 2, 3)
     /// `NUD_NOARP` and `NUD_PERMANENT`: the kernel never confirms such entries.
     private static let staticStates: UInt16 = 0x40 | 0x80
+    /// `NUD_PROBE`.
+    private static let probeState: UInt16 = 0x10
 
     let interface: UInt32
     let address: [UInt8]
@@ -15,6 +17,8 @@ struct Neighbour {
     /// The time since the neighbour was last confirmed reachable, excluding time that this machine
     /// slept. Nil for a static entry.
     let confirmedAgo: Duration?
+    /// Whether the kernel has asked the neighbour to confirm the entry, and has no answer yet.
+    let isProbed: Bool
 
     static func all() -> [Neighbour] { RouteNetlink.dump(.neighbours).compactMap(Neighbour.init) }
 
@@ -33,5 +37,6 @@ struct Neighbour {
         let ticks = entry.attributes[Self.cacheKey]?.integer(as: UInt32.self)
         let age = ticks.map { Duration.seconds($0) / sysconf(CInt(_SC_CLK_TCK)) }
         confirmedAgo = state & Self.staticStates == 0 ? age : nil
+        isProbed = state & Self.probeState != 0
     }
 }

@@ -1,0 +1,124 @@
+internal import FoundationEssentials
+internal import Glibc
+
+/// A snapshot of this machine's networks, for diagnosis. It sends no packets.
+public struct NetworkMap: Sendable {
+    /// A LAN to which this machine is attached.
+    public struct Network: Hashable, Sendable {
+        /// The interface's name.
+        public let interface: String
+        /// This machine's address.
+        public let address: String
+        /// The subnet, such as `10.0.0.0/24`.
+        public let subnet: String
+    }
+
+    /// The way that packets to a host take.
+    public enum Route: Hashable, Sendable {
+        /// The host is this machine.
+        case own
+        /// The host is on one of the LANs.
+        case direct(Network)
+        /// The host's address is in a LAN's subnet, but the route leads to another interface, or
+        /// nowhere.
+        case diverted(Network, to: String?)
+        /// The host is behind a router or a tunnel on this interface, or there is no route.
+        case remote(via: String?)
+    }
+
+    /// The name prefixes of the bridges that container and virtual machine managers create.
+    private static let virtualBridges = ["docker", "br-", "virbr", "lxcbr", "lxdbr", "podman"]
+
+    /// The LANs, with IPv4 before IPv6. Tunnels and the bridges of containers are not among them.
+    public var networks: [Network] { subnets.map(\.network) }
+    /// The names of the tunnels that are up.
+    public let tunnels: [String]
+    private var subnets: [(network: Network, range: KernelRoute)] = []
+    private var ownAddresses: [[UInt8]] = []
+    private let interfaces: [NetworkInterface]
+
+    /// Reads the kernel's interfaces and addresses.
+    public init() {
+        interfaces = (try? NetworkInterface.scan()) ?? []
+        let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
+        let tunnels = connected.filter(Self.isTunnel).map(\.name)
+        self.tunnels = tunnels
+        let lans = connected.filter { interface in
+            !tunnels.contains(interface.name)
+                && (interface.gateway != nil
+                    || !Self.virtualBridges.contains(where: interface.name.hasPrefix))
+        }.sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
+            .prefix(TransportLimits.interfaces)
+        let addresses = Self.addresses()
+        ownAddresses = addresses.map(\.bytes)
+        for size in [4, 16] {
+            for lan in lans {
+                for own in addresses where own.interface == lan.name && own.bytes.count == size {
+                    let range = KernelRoute(
+                        destination: zip(own.bytes, own.mask).map { $0 & $1 },
+                        prefixLength: own.mask.reduce(0) { $0 + $1.nonzeroBitCount },
+                        interface: lan.index, gateway: nil)
+                    let network = Network(
+                        interface: lan.name, address: own.text, subnet: range.subnet)
+                    subnets.append((network, range))
+                }
+            }
+        }
+    }
+
+    /// Returns the route to a numeric address. A host name counts as remote.
+    public func route(to host: String) -> Route {
+        guard let (address, zone) = Self.parse(host) else { return .remote(via: nil) }
+        if ownAddresses.contains(address) || host.hasPrefix("127.") { return .own }
+        let route = KernelRoute.to(address, on: zone)
+        let name = interfaces.first { $0.index == route?.interface }?.name
+        let homes = subnets.filter {
+            $0.range.contains(address) && (zone == 0 || zone == $0.range.interface)
+        }.map(\.network)
+        guard let home = homes.first else { return .remote(via: name) }
+        return homes.first { $0.interface == name }.map(Route.direct) ?? .diverted(home, to: name)
+    }
+
+    /// Returns the route to another address of an IPv4 network, or nil if it has no room for one.
+    public func route(into network: Network) -> Route? {
+        guard let range = subnets.first(where: { $0.network == network })?.range,
+            var address = addressBytes(network.address), address.count == 4,
+            range.prefixLength <= 30
+        else { return nil }
+        // A host's address ends in the bits 01 or 10, unlike that of the subnet or its broadcast.
+        address[3] = address[3] & ~3 | (address[3] & 3 == 1 ? 2 : 1)
+        return route(to: address.map(String.init).joined(separator: "."))
+    }
+
+    /// Splits a numeric address into its bytes and the index of its zone, which is 0 without one.
+    static func parse(_ host: String) -> (address: [UInt8], zone: UInt32)? {
+        let parts = host.split(separator: "%").map(String.init)
+        return parts.first.flatMap(addressBytes).map {
+            ($0, parts.count > 1 ? if_nametoindex(parts[1]) : 0)
+        }
+    }
+
+    private static func isTunnel(_ interface: NetworkInterface) -> Bool {
+        let directory = "/sys/class/net/\(interface.name)"
+        let type = try? String(contentsOfFile: "\(directory)/type", encoding: .utf8)
+        // Ethernet and Wi-Fi have the type `ARPHRD_ETHER`, and so has a VPN's tap device.
+        return interface.reach == .pointToPoint || type.map { $0 != "1\n" } ?? false
+            || access("\(directory)/tun_flags", F_OK) == 0
+    }
+
+    private static func addresses()
+        -> [(interface: String, text: String, bytes: [UInt8], mask: [UInt8])]
+    {
+        var head: UnsafeMutablePointer<ifaddrs>?
+        guard getifaddrs(&head) == 0, let head else { return [] }
+        defer { freeifaddrs(head) }
+        return sequence(first: head) { $0.pointee.ifa_next }.compactMap { pointer in
+            let entry = pointer.pointee
+            guard let text = entry.ifa_addr.flatMap({ numericHost(of: $0) }),
+                let mask = entry.ifa_netmask.flatMap({ numericHost(of: $0) }).flatMap(parse),
+                let own = parse(text)
+            else { return nil }
+            return (String(cString: entry.ifa_name), text, own.address, mask.address)
+        }
+    }
+}

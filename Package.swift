@@ -154,12 +154,19 @@ let package = Package(
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
             ],
             swiftSettings: strict),
+        .target(
+            name: "Doctor",
+            dependencies: subprocess + [
+                "BylineClient", "Discovery", "Folders", "Newsroom", "PrivateFiles", "Replication",
+                "Storage", "Transport", "Wire",
+            ],
+            swiftSettings: strict),
         .executableTarget(
             name: "bylined",
             dependencies: nio + [
-                "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
-                "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
-                "Storage", "Transport", "Wire", argumentParser, logging,
+                "BylineClient", "CSpawn", "Discovery", "Doctor", "Hooks", "LocalAPI", "Logind",
+                "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
+                "StandardStreams", "Storage", "Transport", "Wire", argumentParser, logging,
                 .product(name: "TOMLKit", package: "TOMLKit"),
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -243,6 +250,10 @@ let package = Package(
             swiftSettings: tests),
         .testTarget(
             name: "LogindTests", dependencies: ["Logind", "TestSupport", logging],
+            swiftSettings: tests),
+        .testTarget(
+            name: "DoctorTests",
+            dependencies: ["BylineClient", "Doctor", "Newsroom", "Transport"],
             swiftSettings: tests),
         .testTarget(
             name: "SimulatorTests",

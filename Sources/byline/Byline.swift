@@ -26,6 +26,7 @@ struct Byline: AsyncParsableCommand {
               byline history budget-2025          see who held it
               byline board                        open the board in the browser
               byline remove Grace                 remove a lost machine (admins only)
+              byline doctor                       find out why colleagues are not seen
 
             EXIT STATUS
               0   success
@@ -34,6 +35,7 @@ struct Byline: AsyncParsableCommand {
               4   the claim is pending until a majority acknowledges it (policy quorum)
               5   the daemon is not responding
               6   unverified: `byline check` cannot confirm that a save is safe
+              7   `byline doctor` found a problem
               64  usage error, such as an article id that contains a newline
               74  writing to standard output failed (a full disk, a closed pipe)
             """,
@@ -65,7 +67,8 @@ struct Byline: AsyncParsableCommand {
                     InitCommand.self, InviteCommand.self, InvitesCommand.self, UninviteCommand.self,
                     JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
                     RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
-                    StatusCommand.self, DaemonCommand.self, ConfigCommand.self, PeersCommand.self,
+                    StatusCommand.self, DoctorCommand.self, DaemonCommand.self, ConfigCommand.self,
+                    PeersCommand.self,
                 ]),
         ])
 

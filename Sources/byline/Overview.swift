@@ -28,7 +28,8 @@ struct Overview {
             async let members = client.presence()
             let status = try await client.status()
             let warning =
-                status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."]
+                (status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."])
+                + (status.needsDoctor ? ["Run `byline doctor` to find the cause."] : [])
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + warning
         }
@@ -95,4 +96,9 @@ struct Overview {
         }
         return lines
     }
+}
+
+extension Status {
+    /// Whether the daemon is cut off, and not merely starting.
+    fileprivate var needsDoctor: Bool { cutOff && cutOffReason != .listening && !warnings.isEmpty }
 }

@@ -27,7 +27,7 @@ enum JoinMessages {
                 is running on the machine that invited you, that both machines are on the same \
                 network, and that the firewall allows UDP and TCP port \
                 \(TransportConfiguration.usualPort). If multicast is blocked, specify that \
-                machine with --peer HOST:PORT
+                machine with --peer HOST:PORT. `byline doctor` examines the network
                 """
         case .met(nil):
             return

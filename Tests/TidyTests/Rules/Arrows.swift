@@ -37,10 +37,14 @@ enum Arrows {
             "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
             "Replication", "Storage", "Transport", "Wire",
         ],
-        "bylined": [
-            "BylineClient", "CSpawn", "Discovery", "Hooks", "LocalAPI", "Logind", "Newsroom",
-            "NewsroomAPI", "Node", "Notifications", "Redux", "Replication", "StandardStreams",
+        "Doctor": [
+            "BylineClient", "Discovery", "Folders", "Newsroom", "PrivateFiles", "Replication",
             "Storage", "Transport", "Wire",
+        ],
+        "bylined": [
+            "BylineClient", "CSpawn", "Discovery", "Doctor", "Hooks", "LocalAPI", "Logind",
+            "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
+            "StandardStreams", "Storage", "Transport", "Wire",
         ],
         // The daemon's core would make each command start a third slower.
         "byline": [

@@ -1,0 +1,59 @@
+/// The result of `byline doctor`, which `bylined doctor` passes to it as JSON.
+package struct DoctorReport: Codable, Equatable, Sendable {
+    /// The outcome of a check, or the weight of a finding.
+    package enum Level: String, Codable, Sendable {
+        case ok, skipped, note, problem
+    }
+
+    /// One area that was examined.
+    package struct Check: Codable, Equatable, Sendable {
+        package let name: String
+        package let result: Level
+        package let detail: String
+
+        package init(name: String, result: Level, detail: String) {
+            self.name = name
+            self.result = result
+            self.detail = detail
+        }
+    }
+
+    /// A cause and its remedy.
+    package struct Finding: Codable, Equatable, Sendable {
+        /// The stable code, which has an entry in Doctor.md.
+        package let code: String
+        package let severity: Level
+        /// The other machines concerned, such as "Grace on host-2"; empty for this machine.
+        package let machines: [String]
+        package let cause: String
+        package let fix: String
+        /// The shell commands that `fix` refers to.
+        package let commands: [String]
+        /// The share of multicast that is lost, for the code `multicast-lost`.
+        package var lossPercent: Int?
+
+        package init(
+            code: String, severity: Level, machines: [String], cause: String, fix: String,
+            commands: [String]
+        ) {
+            self.code = code
+            self.severity = severity
+            self.machines = machines
+            self.cause = cause
+            self.fix = fix
+            self.commands = commands
+        }
+    }
+
+    /// Whether no finding is a problem.
+    package let healthy: Bool
+    package let checks: [Check]
+    /// The problems first, then the notes.
+    package let findings: [Finding]
+
+    package init(checks: [Check], findings: [Finding]) {
+        healthy = !findings.contains { $0.severity == .problem }
+        self.checks = checks
+        self.findings = findings
+    }
+}

@@ -1,0 +1,140 @@
+internal import BylineClient
+internal import Newsroom
+internal import Transport
+
+/// Firewalls, here and on colleagues' machines.
+extension Diagnosis {
+    private static let usualPort = TransportConfiguration.usualPort
+
+    var ownPort: UInt16 {
+        seen.view.flatMap { UInt16(exactly: $0.status.port) } ?? Self.usualPort
+    }
+
+    /// The LANs on which colleagues are, or are expected. A machine that reaches its colleagues
+    /// only over a VPN has none, and may keep its firewall closed.
+    var officeLANs: [Observations.LAN] {
+        let running = machines(.reachable, .firewall, .isolated, .deaf, .mute)
+        guard running.isEmpty else { return lans(of: running) }
+        if machines(.notJudged).contains(where: { $0.route != .own && !$0.isArriving }) {
+            return []
+        }
+        let known = lans(of: seen.machines)
+        return known.isEmpty && seen.settings.peers.isEmpty ? Array(seen.usedLANs.prefix(1)) : known
+    }
+
+    private func lans(of machines: [Machine]) -> [Observations.LAN] {
+        seen.usedLANs.filter { lan in
+            machines.contains { $0.network?.interface == lan.network.interface }
+        }
+    }
+
+    var firewallHere: Finding? {
+        // A rule may admit only certain senders, and then drops the test datagram.
+        let isHeard = seen.machines.contains { $0.sendsBeacons && $0.route != .own }
+        var (incoming, outgoing) = ([String](), [String]())
+        let lans = officeLANs
+        for (port, passages, arrives) in [
+            ("UDP port \(Self.usualPort)", lans.map(\.beacons), isHeard),
+            ("mDNS (UDP port \(GroupProbe.mdns.port))", lans.map(\.mdns), false),
+        ] {
+            // A block of mDNS alone has its own finding.
+            if !port.hasPrefix("UDP") && incoming.isEmpty && outgoing.isEmpty { break }
+            if passages.contains(.inputBlocked) && !arrives { incoming.append(port) }
+            if passages.contains(.outputBlocked) { outgoing.append(port) }
+        }
+        let isPortClosed = seen.ownPort.map { $0 != .open } ?? false
+        let isRefusedByColleague = machines(.reachable).contains {
+            $0.inbound?.dialFails == false && $0.outbound.map { $0.dialFails && !$0.linked } == true
+        }
+        if isDialBlocked {
+            outgoing.append("TCP connections to colleagues")
+        } else if isPortClosed || isRefusedByColleague {
+            incoming.append("TCP port \(ownPort)")
+        }
+        guard !incoming.isEmpty || !outgoing.isEmpty else { return nil }
+        let blocked = [("incoming", incoming), ("outgoing", outgoing)].filter { !$1.isEmpty }
+        let killSwitch =
+            outgoing.isEmpty || seen.tunnels.isEmpty
+            ? ""
+            : " The rules may be the kill switch of the VPN on \(seen.tunnels.listed): "
+                + "then turn on \"allow LAN access\" in its client instead."
+        return Finding(
+            .firewallHere,
+            cause: "The firewall on this machine (\(seen.firewall.tool.rawValue)) blocks "
+                + blocked.map { "\($0) \($1.listed)" }.joined(separator: ", and ")
+                + ".\(killSwitch)",
+            fix: openingAdvice,
+            commands: (incoming.isEmpty ? [] : seen.firewall.opening(ownPort))
+                + (outgoing.isEmpty ? [] : seen.firewall.opening(ownPort, isInput: false)))
+    }
+
+    var openingAdvice: String {
+        seen.firewall.tool == .nftables
+            ? "Open Byline's ports, and add the same rules to /etc/nftables.conf to keep them:"
+            : "Open Byline's ports:"
+    }
+
+    /// Whether this machine's own rules stop its connections.
+    private var isDialBlocked: Bool {
+        guard machines(.reachable).isEmpty else { return false }
+        let blocked = machines(.firewall, .isolated, .deaf).filter { $0.tcp != .open }
+        if blocked.contains(where: { $0.udp == .forbidden }) { return true }
+        let walled = machines(.firewall).filter { $0.tcp != .open }
+        if seen.ownPort.map({ $0 != .open }) ?? false { return !walled.isEmpty }
+        // Of two colleagues that have a link, at least one accepts connections.
+        let members = walled.compactMap(\.member)
+        return members.contains { one in
+            members.contains { seen.view?.path(from: one, to: $0)?.linked ?? false }
+        }
+    }
+
+    var colleagueFirewalls: [Finding] {
+        machines(.firewall).map { machine in
+            let port = machine.address?.port ?? Self.usualPort
+            let missesUDP = machine.missesMulticast && machine.udp != .refused
+            let ports =
+                (machine.tcp == .open ? [] : ["TCP port \(port)"])
+                + (missesUDP ? ["UDP port \(Self.usualPort)"] : [])
+            let unusual =
+                Firewall.profileOpens(port) ? "" : " Byline's firewall profile lacks that TCP port."
+            return Finding(
+                .firewallColleague, about: [machine.name],
+                cause: "A firewall on the machine of \(machine.label) blocks \(ports.listed), "
+                    + "although its daemon is running.\(unusual)\(doubt(about: machine))",
+                fix: "On that machine, run the line for its firewall: ufw, firewalld or nftables.",
+                commands: Firewall.openingElsewhere(port))
+        }
+    }
+
+    /// Returns the other cause that fits the evidence about a colleague's firewall, if any does.
+    private func doubt(about machine: Machine) -> String {
+        guard machine.tcp != .open else { return "" }
+        if !machine.passesUnicast {
+            return " Client isolation that began within the last minute looks the same: run "
+                + "`byline doctor` again in a minute to tell them apart."
+        }
+        if machine.outbound?.dialFails ?? false {
+            return " That machine cannot connect to this one either, so open the same ports here."
+        }
+        if machine.udp == .silent, machine.mdns != .unicast, machine.outbound?.via == .multicast {
+            return " A VPN that captures that machine's route looks the same from here; "
+                + "`byline doctor` on that machine tells them apart."
+        }
+        return machines(.reachable).isEmpty && machine.outbound?.via != .link
+            ? " If this machine's firewall restricts outgoing connections, it may be the cause "
+                + "instead." : ""
+    }
+
+    var port: [Finding] {
+        guard !Firewall.profileOpens(ownPort) else { return [] }
+        return [
+            Finding(
+                .portOutsideProfile, .note,
+                cause: "The daemon on this machine listens on TCP port \(ownPort), which Byline's "
+                    + "firewall profile does not open. That is harmless without a firewall.",
+                fix: "Remove the setting `port`, so that the daemon takes \(Self.usualPort) or one "
+                    + "of \(Firewall.furtherPorts.lowerBound) to \(Firewall.furtherPorts.upperBound)"
+                    + ". To keep the port, open it:", commands: seen.firewall.opening(ownPort))
+        ]
+    }
+}

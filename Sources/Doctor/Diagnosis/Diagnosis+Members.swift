@@ -1,0 +1,134 @@
+internal import BylineClient
+internal import Newsroom
+internal import Replication
+
+/// The members' keys, clocks and versions.
+extension Diagnosis {
+    var isOwnKeyCopied: Bool {
+        !seen.ownKeyHosts.isEmpty || links.contains { $0.holder.isSelf && $0.cloned }
+    }
+
+    /// The colleagues that are here, or whose beacons arrive.
+    var presentColleagues: [MemberLinks] {
+        links.filter { !$0.holder.isSelf && ($0.state != .gone || $0.hears != nil) }
+    }
+
+    private var links: [MemberLinks] { seen.view?.links ?? [] }
+
+    var copiedKeys: [Finding] {
+        func finding(_ machines: [String], _ cause: String) -> Finding {
+            Finding(
+                .copiedKey, about: machines,
+                cause: cause + ", because a home directory or a disk was copied. Neither may "
+                    + "claim or save while both run.",
+                fix: "On the copy, stop the daemon, move its home aside, and run `byline join` "
+                    + "with a new code from `byline invite`. If nobody knows of a copy, an admin "
+                    + "revokes the key with `byline rekey`.")
+        }
+        let others = links.filter { $0.cloned && !$0.holder.isSelf }.map { links in
+            let hosts = Set(links.addresses.compactMap { Endpoint($0)?.host })
+            let warning = seen.warnings.first { $0.contains("the key of \(links.name)") } ?? ""
+            let named = warning.split { " ,".contains($0) }.map(String.init)
+            let places = hosts.union(named.filter(\.isIPv4)).filter(\.isIPv4).sorted()
+            return finding(
+                [links.name],
+                "Two machines use the key of \(links.name)"
+                    + (places.count > 1 ? ", at \(places.listed)" : ""))
+        }
+        guard isOwnKeyCopied else { return others }
+        let twin = seen.ownKeyHosts.first.map { "the one at \($0)" } ?? "another"
+        return [finding([], "This machine and \(twin) have the same key")] + others
+    }
+
+    var clocks: [Finding] {
+        let tolerance = NewsroomLimits.clockTolerance.milliseconds.magnitude
+        let known = presentColleagues.compactMap { links in links.clockLead.map { (links.name, $0) }
+        }
+        let off = known.filter { $0.1.magnitude > tolerance }
+        let commands = [seen.firewall.asRoot("timedatectl set-ntp true")]
+        let effect = " Locks still work, but displayed times and the expiry of invites are wrong."
+        if off.count > 1, off.count * 2 > known.count, let lead = off.first?.1,
+            off.allSatisfy({ $0.1.signum() == lead.signum() })
+        {
+            let cause =
+                "This machine's clock is \(Self.length(lead)) \(lead > 0 ? "behind" : "ahead of") "
+                + "the clocks of \(off.map(\.0).listed)."
+            return [
+                Finding(
+                    .clockSkew, cause: cause + effect, fix: "Let this machine set its clock:",
+                    commands: commands)
+            ]
+        }
+        let isTie = off.count == known.count
+        return off.map { name, lead in
+            Finding(
+                .clockSkew, about: [name],
+                cause: "The clock of \(name) is \(Self.length(lead)) "
+                    + "\(lead > 0 ? "ahead of" : "behind") this machine's."
+                    + (isTie ? " No third clock shows which of the two is wrong." : "") + effect,
+                fix: isTie
+                    ? "Compare `date` on both machines, and run this on the wrong one:"
+                    : "Run this on that machine:", commands: ["sudo timedatectl set-ntp true"])
+        }
+    }
+
+    var versions: [Finding] {
+        guard let status = seen.view?.status else { return [] }
+        var findings: [Finding] = []
+        if status.version != Version.current {
+            findings.append(
+                Finding(
+                    .mixedVersions, .note,
+                    cause: "This machine has Byline \(Version.current) installed, but its daemon "
+                        + "still runs \(status.version). Some checks need the newer daemon.",
+                    fix: "Restart the daemon:", commands: restart))
+        }
+        let present = Set(seen.view?.presence.filter { $0.state != .gone }.map(\.member) ?? [])
+        let others = (status.peerVersions ?? []).filter {
+            $0.tooOld
+                || present.contains($0.member) && $0.version ?? Version.current != Version.current
+        }
+        guard !others.isEmpty else { return findings }
+        let isBroken = others.contains(where: \.tooOld)
+        let runs = others.map {
+            "\($0.editor) on \($0.device) runs "
+                + ($0.tooOld ? "a version before 0.2.0" : $0.version ?? "")
+        }
+        let newest = (others.compactMap(\.version) + [Version.current]).max {
+            Self.numbers($0).lexicographicallyPrecedes(Self.numbers($1))
+        }
+        return findings + [
+            Finding(
+                .mixedVersions, isBroken ? .problem : .note,
+                about: others.map { "\($0.editor) on \($0.device)" },
+                cause: "This machine has Byline \(Version.current), but \(runs.listed). "
+                    + (isBroken
+                        ? "A machine with a version before 0.2.0 does not see the others' locks."
+                        : "Locks work between these versions, but the older lacks some features."),
+                fix: "On each machine with an older version, install the newest package:",
+                commands: [
+                    "sudo apt install ./byline_\(newest ?? "")_amd64.deb", "byline daemon restart",
+                ])
+        ]
+    }
+
+    /// Returns the numbers of a version, or none for other text, which a member may report.
+    private static func numbers(_ version: String) -> [UInt] {
+        let parts = version.split(separator: ".").map { UInt($0) }
+        return parts.contains(nil) ? [] : parts.compactMap(\.self)
+    }
+
+    private static func length(_ milliseconds: Int64) -> String {
+        let minutes = (milliseconds.magnitude + 30_000) / 60_000
+        return minutes < 120
+            ? "\(minutes) min" : minutes < 2_880 ? "\(minutes / 60) h" : "\(minutes / 1_440) days"
+    }
+}
+
+extension MemberLinks {
+    fileprivate var name: String { "\(holder.editor) on \(holder.device)" }
+}
+
+extension String {
+    fileprivate var isIPv4: Bool { split(separator: ".").compactMap { UInt8($0) }.count == 4 }
+}

@@ -1,0 +1,69 @@
+internal import BylineClient
+internal import Transport
+
+/// This machine's interfaces and routes.
+extension Diagnosis {
+    var noNetwork: Finding? {
+        guard seen.lans.isEmpty, seen.tunnels.isEmpty else { return nil }
+        let needsNone =
+            seen.membership == .member && seen.machines.allSatisfy { $0.route == .own }
+        return Finding(
+            .noNetwork, needsNone ? .note : .problem,
+            cause: "This machine has no network: no interface is up with a carrier and an address.",
+            fix: "Plug in the cable, or connect to the Wi-Fi. To see the interfaces:",
+            commands: ["ip -brief address"])
+    }
+
+    var wrongInterface: Finding? {
+        let wanted = seen.settings.interfaces
+        let missed = machines(.onUnusedLAN)
+        let isDown = seen.usedLANs.isEmpty && !wanted.contains { seen.tunnels.contains($0) }
+        guard !wanted.isEmpty, !missed.isEmpty || isDown && wanted != ["lo"],
+            let better = (missed.first?.network ?? seen.lans.first?.network)?.interface
+        else { return nil }
+        let evidence =
+            missed.isEmpty
+            ? "which is not connected" : "but \(missed.map(\.label).listed) is heard on \(better)"
+        return Finding(
+            .wrongInterface, about: missed.map(\.name),
+            cause: "The daemon on this machine is restricted to \(wanted.listed), \(evidence).",
+            fix: "Remove the setting `interface`, or set `interface = [\"\(better)\"]` in "
+                + "\(seen.home.settings). Then restart the daemon without `--interface`.")
+    }
+
+    var divertedRoute: Finding? {
+        let diverted = machines(.diverted)
+        let heard = diverted.filter(\.isOnLAN)
+        // Without a sign of a colleague on this LAN, it may be a home network with the office's
+        // subnet, and the route may be right.
+        let isSuspect = !seen.machines.contains(where: \.isHere)
+        let affected = heard.isEmpty && isSuspect ? diverted : heard
+        let unjoined = seen.membership == .notJoined ? seen.usedLANs.map(\.route) : []
+        for case .diverted(let network, let target)? in affected.map(\.route) + unjoined {
+            let place =
+                target.map { "into \($0), a VPN or other virtual network," }
+                ?? "to a blocking route"
+            let effect =
+                affected.isEmpty
+                ? "Colleagues on this network cannot be reached."
+                : "It cannot connect to \(affected.map(\.label).listed)."
+            let isCertain = !heard.isEmpty || !affected.isEmpty && seen.view?.status.cutOff ?? true
+            let (subnet, table) = (network.subnet, TransportConfiguration.usualPort)
+            let ip = subnet.contains(":") ? "ip -6" : "ip"
+            return Finding(
+                .vpnCapturesRoute, isCertain ? .problem : .note, about: affected.map(\.name),
+                cause: "This machine sends packets for its own network \(subnet) \(place) instead "
+                    + "of to \(network.interface). \(effect)"
+                    + (heard.isEmpty
+                        ? " That is harmless if no colleague is on this network." : ""),
+                fix:
+                    "Turn on \"allow LAN access\" in the VPN client, or exclude \(subnet) from its "
+                    + "routes. Until the next reboot, these commands do the same:",
+                commands: [
+                    "\(ip) route replace \(subnet) dev \(network.interface) table \(table)",
+                    "\(ip) rule add to \(subnet) lookup \(table) priority 1",
+                ].map(seen.firewall.asRoot))
+        }
+        return nil
+    }
+}

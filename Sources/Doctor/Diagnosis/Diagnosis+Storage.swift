@@ -1,0 +1,40 @@
+internal import BylineClient
+internal import PrivateFiles
+
+/// The disk and the folders.
+extension Diagnosis {
+    var disk: [Finding] {
+        let isFull = seen.freeBytes.map { $0 < DoctorLimits.freeBytes } ?? false
+        guard isFull || seen.warnings.contains(where: { $0.contains("cannot write to its disk") })
+        else { return [] }
+        let cause =
+            isFull
+            ? "This machine's disk, which holds \(seen.home.state), is full."
+            : "The daemon on this machine cannot write to \(seen.home.state), although the disk "
+                + "has space. Your disk quota is used up, or the disk is failing."
+        return [
+            Finding(
+                .diskFull, cause: cause + " New claims stay unverified, and saves are refused.",
+                fix: "Free some space; a running daemon then recovers by itself. Do not delete "
+                    + "files in that directory. To see what is in use:",
+                commands: ["df -h \(seen.home.state.quotedForShell)"] + (isFull ? [] : ["quota -s"])
+            )
+        ]
+    }
+
+    var folders: [Finding] {
+        let reports = seen.view?.folders ?? []
+        let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
+        let findings = problems.map { Finding(.folderProblem, quoting: $0) }
+        guard seen.warnings.contains(where: { $0.contains(Self.watcherText) }) else {
+            return findings
+        }
+        return findings + [
+            Finding(
+                .folderProblem,
+                cause: "The folder watcher is not running on this machine, so opening a document "
+                    + "does not claim it.",
+                fix: "Start it:", commands: [seen.home.watcherCommand])
+        ]
+    }
+}

@@ -1,0 +1,51 @@
+internal import BylineClient
+internal import FoundationEssentials
+
+/// Turns observations into findings. It performs no I/O.
+///
+/// One fault has many symptoms, so the network's causes are tried from the nearest to the farthest,
+/// and a cause on this machine ends the search.
+struct Diagnosis {
+    let seen: Observations
+    private let verdicts: [Verdict]
+
+    init(of seen: Observations) {
+        self.seen = seen
+        verdicts = seen.machines.map { $0.verdict(in: seen) }
+    }
+
+    var report: DoctorReport {
+        let all = findings
+        var room = DoctorLimits.findingBytes
+        let shown = all.prefix { finding in
+            room -= (try? APICoding.encode(finding).count) ?? 0
+            return room >= 0
+        }
+        return DoctorReport(checks: checks(all), findings: Array(shown))
+    }
+
+    /// The problems, and then the notes.
+    var findings: [Finding] {
+        var all = disk + daemon + copiedKeys
+        let network = isOwnKeyCopied || isExcluded ? [] : network
+        all += network + versions + clocks + folders
+        if !all.has(.firewallHere) { all += port }
+        if !network.hasProblem && !all.has(.diskFull, .copiedKey) && !isExcluded { all += cutOff }
+        all += warnings(besides: all)
+        return all.filter { $0.severity == .problem } + all.filter { $0.severity != .problem }
+    }
+
+    func machines(_ wanted: Verdict...) -> [Machine] {
+        zip(seen.machines, verdicts).filter { wanted.contains($1) }.map(\.0)
+    }
+
+    private var network: [Finding] {
+        if let cause = noNetwork ?? wrongInterface ?? divertedRoute ?? firewallHere {
+            return [cause]
+        }
+        var all = colleagueFirewalls + isolation + oneWay + multicastLoss
+        all += mdns + silentColleagues
+        if !all.hasProblem { all += unsynced }
+        return all + silentPeers(besides: all)
+    }
+}

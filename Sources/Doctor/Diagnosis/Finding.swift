@@ -1,0 +1,80 @@
+internal import BylineClient
+
+/// The stable codes of findings. Each has an entry in Doctor.md, and none may ever be renamed.
+enum Code: String, CaseIterable {
+    case notJoined = "not-joined"
+    case noDaemon = "no-daemon"
+    case daemonHung = "daemon-hung"
+    case homeUnusable = "home-unusable"
+    case badSettings = "bad-settings"
+    case daemonWarning = "daemon-warning"
+    case noNetwork = "no-network"
+    case wrongInterface = "wrong-interface"
+    case vpnCapturesRoute = "vpn-captures-route"
+    case firewallHere = "firewall-here"
+    case portOutsideProfile = "port-outside-profile"
+    case firewallColleague = "firewall-colleague"
+    case clientIsolation = "client-isolation"
+    case oneWay = "one-way"
+    case colleagueSilent = "colleague-silent"
+    case peerUnreachable = "peer-unreachable"
+    case notSynced = "not-synced"
+    case cutOff = "cut-off"
+    case multicastLost = "multicast-lost"
+    case mdnsBlocked = "mdns-blocked"
+    case clockSkew = "clock-skew"
+    case mixedVersions = "mixed-versions"
+    case copiedKey = "copied-key"
+    case diskFull = "disk-full"
+    case folderProblem = "folder-problem"
+}
+
+typealias Finding = DoctorReport.Finding
+
+extension Finding {
+    init(
+        _ code: Code, _ severity: DoctorReport.Level = .problem, about machines: [String] = [],
+        cause: String, fix: String, commands: [String] = []
+    ) {
+        self.init(
+            code: code.rawValue, severity: severity, machines: machines, cause: cause, fix: fix,
+            commands: commands)
+    }
+
+    /// Creates a finding from a warning or an error, which gives the cause and then the next step.
+    init(_ code: Code, _ severity: DoctorReport.Level = .problem, quoting message: String) {
+        let marks = ["; ", ". ", ": "].lazy.compactMap { message.firstRange(of: $0) }
+        guard let mark = marks.first else {
+            self.init(code, severity, cause: message.asSentence, fix: "See `byline status`.")
+            return
+        }
+        self.init(
+            code, severity, cause: String(message[..<mark.lowerBound]).asSentence,
+            fix: String(message[mark.upperBound...]).asSentence)
+    }
+}
+
+extension [Finding] {
+    func has(_ codes: Code...) -> Bool {
+        contains { finding in codes.contains { $0.rawValue == finding.code } }
+    }
+
+    var hasProblem: Bool { contains { $0.severity == .problem } }
+}
+
+extension String {
+    /// The text with an initial capital and a final period.
+    var asSentence: String { withCapital + (hasSuffix(".") ? "" : ".") }
+
+    var withCapital: String { prefix(1).uppercased() + dropFirst() }
+}
+
+extension [String] {
+    /// Such as "Ada, Grace and Linus". A long list ends with the number of the others.
+    var listed: String {
+        let rest = count - DoctorLimits.namedMachines
+        let names = rest > 1 ? prefix(DoctorLimits.namedMachines) + ["\(rest) others"] : self
+        guard let last = names.last, names.count > 1 else { return names.first ?? "" }
+        return names.dropLast().joined(separator: ", ") + " and \(last)"
+    }
+}

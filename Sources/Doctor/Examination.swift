@@ -1,0 +1,113 @@
+package import BylineClient
+internal import FoundationEssentials
+internal import Newsroom
+internal import Transport
+
+/// One run of `byline doctor`. It gathers observations, and passes them to `Diagnosis`.
+///
+/// 1. It listens to the LAN, and meanwhile reads the home, asks the daemon and tries the members'
+///    known addresses.
+/// 2. It tries the addresses from which daemons were heard.
+/// 3. If a machine on the LAN was silent, it waits until the kernel has checked it by ARP.
+/// 4. It asks the daemon again, so that a colleague who came or left meanwhile is not a fault.
+package struct Examination: Sendable {
+    private let home: HomeLocation
+    private let settings: NetworkSettings
+    private let map = NetworkMap()
+    private let start = ContinuousClock.now
+
+    /// Prepares the examination of a home whose daemon would start with `settings`.
+    package init(home: HomeLocation, settings: NetworkSettings) {
+        self.home = home
+        self.settings = settings
+    }
+
+    /// Examines the machine and its network, within 10 seconds.
+    package func report() async -> DoctorReport { Diagnosis(of: await observe()).report }
+
+    private func observe() async -> Observations {
+        async let listening = LANProbe.listen(on: map, with: settings)
+        async let firewall = Firewall.detect()
+        async let folders = FolderSurvey.read(home)
+        async let reading = HomeProbe.read(home.state)
+        var seen = Observations(home: home, settings: settings, tunnels: map.tunnels)
+        seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
+        let (first, stored) = (seen.view, await reading)
+        (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
+        seen.settings.adopt(first?.settings ?? [])
+        var census = Census(
+            boot: stored.boot, isJoined: stored.membership != .notJoined, view: first, map: map)
+        let own = ownEndpoint(seen)
+        let peers = first?.peers == nil ? settings.peers : []
+        let firstProbe = ContinuousClock.now
+        var probes = await probe([own].compactMap(\.self) + peers + census.endpoints)
+        let heard = await listening
+        census.add(heard.datagrams, heard.answers)
+        // A daemon that refused may have started since.
+        let rest = census.endpoints.filter { probes[$0]?.tcp ?? .refused == .refused }
+        probes.merge(await probe(rest)) { $1 }
+        seen.machines = census.machines(probes)
+        if seen.machines.contains(where: { $0.network != nil && $0.tcp == .silent }) {
+            try? await Task.sleep(until: min(firstProbe + DoctorLimits.neighbourCheck, lastProbe))
+        }
+        await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
+        (seen.lans, seen.doesRouterAnswer) = (heard.lans, heard.doesRouterAnswer)
+        (seen.ownKeyHosts, seen.ownPort) = (census.ownKeyHosts, own.flatMap { probes[$0]?.tcp })
+        seen.silentPeers = silentPeers(seen.view?.peers, probes)
+        (seen.firewall, seen.folders) = await (firewall, folders)
+        return seen
+    }
+
+    private var lastProbe: ContinuousClock.Instant { start + DoctorLimits.probing }
+
+    private func probe(_ endpoints: [Endpoint]) async -> [Endpoint: PortProbe] {
+        let time = min(DoctorLimits.connecting, lastProbe - .now)
+        // With too little time, a port that is open could look silent.
+        guard time > DoctorLimits.connecting / 4 else { return [:] }
+        return await onThread {
+            PortProbe.probe(Set(endpoints.prefix(DoctorLimits.endpoints)), for: time)
+        }
+    }
+
+    /// Returns the local daemon's address on the first LAN that it uses.
+    private func ownEndpoint(_ seen: Observations) -> Endpoint? {
+        guard let port = seen.view.flatMap({ UInt16(exactly: $0.status.port) }),
+            let network = map.networks.first(where: { seen.settings.uses($0.interface) })
+        else { return nil }
+        return Endpoint(host: network.address, port: port)
+    }
+
+    /// Adds the neighbour table and the daemon's second answer.
+    private func addFinalState(
+        to seen: inout Observations, first: DaemonView?, owner: Int32?
+    ) async {
+        let neighbours = NeighbourState.of(seen.machines.compactMap(\.address?.host))
+        let (elapsed, now) = (ContinuousClock.now - start, Date())
+        switch await Observations.Daemon.ask(at: home, within: DoctorLimits.secondAnswer) {
+        case .hung: if first == nil { seen.daemon = .hung(pid: owner) }
+        case let answer: seen.daemon = answer
+        }
+        let view = seen.view
+        for index in seen.machines.indices {
+            var machine = seen.machines[index]
+            if let view { machine.add(first: first ?? view, last: view) }
+            let lastHeard = view?.presence.first { $0.member == machine.member }?.lastHeard
+            let silence = lastHeard.map { Duration.seconds(now.timeIntervalSince($0.date)) }
+            machine.neighbour = Machine.Neighbour(
+                machine.address.flatMap { neighbours[$0.host] },
+                unreachableFor: max(elapsed, (silence ?? .zero) - DoctorLimits.linkLinger))
+            seen.machines[index] = machine
+        }
+    }
+
+    /// Returns the configured peers that the daemon does not reach or, without it, the doctor.
+    private func silentPeers(
+        _ reported: [ConfiguredPeer]?, _ probes: [Endpoint: PortProbe]
+    ) -> [Observations.SilentPeer] {
+        let silent =
+            reported?.filter { $0.state == .unreachable }.compactMap { Endpoint($0.address) }
+            ?? settings.peers.filter { probes[$0].map { $0.tcp != .open } ?? false }
+        return silent.map { .init(address: "\($0)", host: $0.host, route: map.route(to: $0.host)) }
+            .filter { $0.route != .own }
+    }
+}

@@ -1,0 +1,29 @@
+internal import BylineClient
+
+/// The local daemon's answers at one moment. An older daemon lacks some of the routes.
+struct DaemonView {
+    var status: Status
+    var presence: [Presence] = []
+    var links: [MemberLinks] = []
+    var folders: [FolderReport] = []
+    var peers: [ConfiguredPeer]?
+    var settings: [Setting] = []
+
+    func links(of member: String) -> MemberLinks? { links.first { $0.holder.member == member } }
+
+    /// Returns how `listener` hears `speaker`, if it has reported that.
+    func path(from speaker: String, to listener: String) -> MemberPath? {
+        links(of: listener)?.hears?.first { $0.member == speaker }
+    }
+
+    func isHere(_ member: String) -> Bool {
+        presence.contains { $0.member == member && $0.state == .here }
+    }
+
+    /// Returns whether a colleague on this LAN hears the member by multicast.
+    func isHeardNearby(_ member: String) -> Bool {
+        links(of: status.identity.member)?.hears?.contains {
+            $0.via == .multicast && path(from: member, to: $0.member)?.via == .multicast
+        } ?? false
+    }
+}

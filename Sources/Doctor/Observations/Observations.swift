@@ -1,0 +1,67 @@
+internal import BylineClient
+internal import Transport
+
+/// Everything that the doctor has seen, as plain data. `Diagnosis` draws the conclusions.
+struct Observations {
+    enum Membership: Equatable {
+        case member
+        case notJoined
+        /// A daemon would refuse the home, with this message.
+        case unusable(String)
+    }
+
+    enum Daemon {
+        case running(DaemonView)
+        case absent
+        /// It accepts requests, but does not answer them.
+        case hung(pid: Int32?)
+        /// Another program answers, or the answer is invalid.
+        case failed(String)
+    }
+
+    /// A LAN, and what this machine's firewall and routes do to Byline's traffic on it.
+    struct LAN {
+        let network: NetworkMap.Network
+        var beacons: GroupProbe.Passage?
+        var mdns: GroupProbe.Passage?
+        /// The route to the network's other addresses.
+        var route: NetworkMap.Route?
+    }
+
+    /// A configured peer that does not answer.
+    struct SilentPeer {
+        let address: String
+        let host: String
+        let route: NetworkMap.Route
+    }
+
+    let home: HomeLocation
+    var settings = NetworkSettings()
+    var membership = Membership.member
+    var daemon = Daemon.absent
+    /// The free space on the home's disk; nil if the disk does not answer.
+    var freeBytes: UInt64?
+    var folders = FolderSurvey()
+
+    /// One entry for each interface that leads to a LAN.
+    var lans: [LAN] = []
+    var tunnels: [String] = []
+    var doesRouterAnswer = false
+    var firewall = Firewall()
+    /// The outcome of connecting to the local daemon at this machine's LAN address.
+    var ownPort: PortProbe.Outcome?
+    /// The other machines from which beacons with this member's key arrive.
+    var ownKeyHosts: [String] = []
+    /// The other members or, before joining, the daemons that announce themselves.
+    var machines: [Machine] = []
+    var silentPeers: [SilentPeer] = []
+
+    var view: DaemonView? {
+        if case .running(let view) = daemon { view } else { nil }
+    }
+
+    var warnings: [String] { view?.status.warnings ?? [] }
+
+    /// The LANs that the daemon is configured to use.
+    var usedLANs: [LAN] { lans.filter { settings.uses($0.network.interface) } }
+}

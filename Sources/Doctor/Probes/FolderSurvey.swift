@@ -1,0 +1,36 @@
+internal import BylineClient
+internal import Folders
+
+/// The home's folders as they look without the watcher.
+struct FolderSurvey {
+    var count = 0
+    /// One sentence for each problem, with its remedy after a semicolon.
+    var problems: [String] = []
+
+    static func read(_ home: HomeLocation) async -> FolderSurvey {
+        let late =
+            "a folder's disk or server does not answer, so nothing is claimed there; check the "
+            + "network and the server"
+        return await within(DoctorLimits.listening) { await onThread { readBlocking(home) } }
+            ?? FolderSurvey(problems: [late])
+    }
+
+    private static func readBlocking(_ home: HomeLocation) -> FolderSurvey {
+        do throws(FolderError) {
+            let roots = try FolderSettings.load(from: home).folders.map(\.path)
+            return FolderSurvey(count: roots.count, problems: roots.compactMap(problem))
+        } catch {
+            return FolderSurvey(problems: [error.description])
+        }
+    }
+
+    private static func problem(of root: String) -> String? {
+        do throws(FolderError) {
+            guard try Folder.at(root) == nil else { return nil }
+            return "\(root) is unavailable or has lost its file .byline, so nothing is claimed "
+                + "there; mount it, or add it again"
+        } catch {
+            return error.description
+        }
+    }
+}

@@ -1,0 +1,45 @@
+internal import BylineClient
+internal import Glibc
+internal import Newsroom
+internal import Storage
+
+/// What the home says without its daemon.
+struct HomeProbe {
+    var membership = Observations.Membership.member
+    var boot: Boot?
+    var freeBytes: UInt64?
+    var lastOwner: Int32?
+
+    static func read(_ home: String) async -> HomeProbe {
+        let late = "the disk that holds \(home) does not answer; keep the home on a local disk"
+        return await within(DoctorLimits.listening) { await onThread { readBlocking(home) } }
+            ?? HomeProbe(membership: .unusable(late))
+    }
+
+    private static func readBlocking(_ home: String) -> HomeProbe {
+        var probe = HomeProbe(freeBytes: space(at: home), lastOwner: HomeSurvey.lastOwner(of: home))
+        do throws(StorageError) {
+            probe.boot = try HomeSurvey.boot(at: home)
+        } catch {
+            switch error {
+            case .noNewsroom: probe.membership = .notJoined
+            case .full: probe.freeBytes = 0
+            default: probe.membership = .unusable(error.description)
+            }
+        }
+        return probe
+    }
+
+    /// Returns the bytes that this user can write at `path`, which need not exist yet.
+    private static func space(at path: String) -> UInt64? {
+        var disk = statvfs()
+        guard statvfs(path, &disk) == 0 else {
+            guard errno == ENOENT, let slash = path.lastIndex(of: "/") else { return nil }
+            return space(at: slash == path.startIndex ? "/" : String(path[..<slash]))
+        }
+        // A file system without a size or an inode table reports totals of 0.
+        guard disk.f_blocks > 0 else { return nil }
+        guard disk.f_files == 0 || disk.f_ffree > 0 else { return 0 }
+        return UInt64(geteuid() == 0 ? disk.f_bfree : disk.f_bavail) * UInt64(disk.f_frsize)
+    }
+}

@@ -1,0 +1,32 @@
+internal import Discovery
+internal import Transport
+
+/// What can be learned about the LANs without knowing any member.
+struct LANProbe {
+    let lans: [Observations.LAN]
+    let datagrams: [GroupProbe.Datagram]
+    let answers: Set<QueryAnswer>
+    let doesRouterAnswer: Bool
+
+    /// Listens on all LANs, and sends only on those that the daemon is configured to use.
+    static func listen(on map: NetworkMap, with settings: NetworkSettings) async -> LANProbe {
+        var seen: Set<String> = []
+        let networks = map.networks.filter { seen.insert($0.interface).inserted }
+        let names = networks.map(\.interface)
+        let queried = settings.usesMDNS ? names.filter(settings.uses) : []
+        let time = DoctorLimits.listening
+        async let beacons = onThread { GroupProbe.beacons.listen(on: names, for: time) }
+        async let mdns = onThread { GroupProbe.mdns.listen(on: queried, for: time).passages }
+        async let answers = onThread {
+            Set((0..<DoctorLimits.queries).flatMap { _ in FreshQuery.sightings(on: queried) })
+        }
+        async let routers = onThread { GatewayProbe(interfaces: settings.interfaces).survey() }
+        let (heard, passages) = await (beacons, mdns)
+        return await LANProbe(
+            lans: networks.map {
+                Observations.LAN(
+                    network: $0, beacons: heard.passages[$0.interface],
+                    mdns: passages[$0.interface], route: map.route(into: $0))
+            }, datagrams: heard.datagrams, answers: answers, doesRouterAnswer: !routers.isEmpty)
+    }
+}

@@ -1,0 +1,93 @@
+import BylineClient
+import Testing
+
+@testable import Doctor
+@testable import Transport
+
+@Suite struct NetworkDiagnosisTests {
+    @Test func `colleagues who work, are off, are arriving or are at home are no findings`() throws
+    {
+        let atHome = Machine.colleague("Linus") {
+            $0.switchOff()
+            ($0.isHere, $0.inbound, $0.outbound) = (true, path(.relay), path(.relay))
+        }
+        let arriving = Machine.colleague("Bo") {
+            ($0.isArriving, $0.mdns, $0.outbound) = (true, .missing, path(.unheard))
+        }
+        let report = try diagnose(
+            .colleague(), .colleague("Jo") { $0.switchOff() }, atHome, arriving)
+        #expect(report.codes == [] && report.healthy)
+    }
+
+    @Test func `a home network with the office's subnet is not a captured route`() throws {
+        let hub = Machine.colleague {
+            ($0.route, $0.sendsBeacons, $0.mdns) = (.diverted(office, to: "wg0"), false, .missing)
+            ($0.inbound, $0.outbound) = (path(.link), path(.link))
+        }
+        let absent = Machine.colleague("Jo") {
+            $0.switchOff()
+            $0.route = hub.route
+        }
+        #expect(try diagnose(hub, absent).codes == [])
+        #expect(try diagnose(absent).codes == ["(vpn-captures-route)"])
+        #expect(try diagnose(absent, view: .daemon(cutOff: true)).codes == ["vpn-captures-route"])
+    }
+
+    @Test(arguments: [
+        (Machine.Neighbour.answers, "firewall-colleague", false),
+        (.unanswered, "client-isolation", false), (.answeredEarlier, "client-isolation", true),
+    ])
+    func `ARP tells a firewall from isolation, and an old answer names both`(
+        neighbour: Machine.Neighbour, code: String, namesBoth: Bool
+    ) throws {
+        let report = try diagnose(
+            .colleague {
+                $0.switchOff()
+                ($0.tcp, $0.udp, $0.mdns, $0.neighbour) = (.silent, .silent, .multicast, neighbour)
+            })
+        #expect(report.codes == [code])
+        #expect(report.findings[0].cause.contains("looks the same") == namesBoth)
+    }
+
+    @Test func `a firewall here hides its symptoms`() throws {
+        let deaf = Machine.colleague { ($0.sendsBeacons, $0.inbound) = (false, path(.link)) }
+        let view = DaemonView.daemon(cutOff: true, warnings: ["it hears Grace but cannot sync"])
+        let report = try diagnose(deaf, view: view) { $0.lans[0].beacons = .inputBlocked }
+        #expect(report.codes == ["firewall-here"])
+    }
+
+    @Test func `a firewall that admits only colleagues is not blamed`() throws {
+        #expect(try diagnose(.colleague()) { $0.lans[0].beacons = .inputBlocked }.codes == [])
+    }
+
+    @Test func `colleagues who connect to each other but not from here clear themselves`() throws {
+        let (grace, linus) = (
+            Machine.colleague { $0.tcp = .silent }, Machine.colleague("Linus") { $0.tcp = .silent }
+        )
+        #expect(try diagnose(grace, linus).codes == ["firewall-colleague", "firewall-colleague"])
+        var view = DaemonView.daemon()
+        view.add("Grace", hears: [path(.multicast, of: "Linus")])
+        #expect(try diagnose(grace, linus, view: view).codes == ["firewall-here"])
+    }
+
+    @Test func `a refusal on a port that was only guessed is not a firewall`() throws {
+        #expect(try diagnose(.colleague { $0.tcp = .refused }).codes == ["firewall-colleague"])
+        #expect(try diagnose(.colleague { ($0.tcp, $0.isPortCurrent) = (.refused, false) }).healthy)
+    }
+
+    @Test(arguments: [(19, nil), (20, 20), (60, 60)] as [(Int, Int?)])
+    func `loss is reported from 20 percent, and explains missing mDNS answers`(
+        loss: Int, reported: Int?
+    ) throws {
+        let report = try diagnose(
+            .colleague { ($0.inbound, $0.mdns) = (path(.multicast, loss: loss), .missing) })
+        #expect(report.codes == [reported == nil ? "mdns-blocked" : "multicast-lost"])
+        #expect(report.findings[0].lossPercent == reported)
+    }
+
+    @Test func `mDNS is not judged if discovery is off`() throws {
+        #expect(
+            try diagnose(.colleague { $0.mdns = .missing }) { $0.settings.usesMDNS = false }.healthy
+        )
+    }
+}

@@ -1,0 +1,75 @@
+import BylineClient
+import Foundation
+import Testing
+
+@testable import Doctor
+
+@Suite struct ReportTests {
+    @Test func `the manual has an entry for exactly the codes, and a lab test produces each`()
+        throws
+    {
+        let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized
+        func text(_ path: String) throws -> String {
+            try String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)
+        }
+        let entries = try text("Sources/Documentation/Doctor.md").split(separator: "\n")
+            .filter { $0.hasPrefix("### ") }.map { String($0.dropFirst(4)) }
+        #expect(entries.sorted() == Code.allCases.map(\.rawValue).sorted())
+        let directory = "Tests/LabTests/Doctor"
+        let tests = try FileManager.default.contentsOfDirectory(atPath: "\(root.path)/\(directory)")
+            .map { try text("\(directory)/\($0)") }.joined()
+        for code in Code.allCases.map(\.rawValue) {
+            #expect(tests.contains("\"\(code)\"") || tests.contains("\"(\(code))\""), "\(code)")
+        }
+    }
+
+    @Test func `the deadlines add up to less than ten seconds`() {
+        #expect(DoctorLimits.listening + DoctorLimits.connecting <= DoctorLimits.probing)
+        #expect(DoctorLimits.probing + DoctorLimits.secondAnswer < .seconds(9))
+    }
+
+    @Test func `work that hangs is abandoned at its deadline`() async {
+        let (stream, continuation) = AsyncStream<Int>.makeStream()
+        let gate = DispatchSemaphore(value: 0)
+        let result = await within(.milliseconds(10)) {
+            await onThread {
+                gate.wait()
+                continuation.finish()
+                return 1
+            }
+        }
+        #expect(result == nil)
+        gate.signal()
+        for await _ in stream {}
+    }
+
+    @Test func `the majority decides whose clock is wrong, and two members cannot`() throws {
+        func cause(_ leads: Int64...) throws -> [String] {
+            var view = DaemonView.daemon()
+            for (name, lead) in zip(["Grace", "Linus"], leads) { view.add(name, clockLead: lead) }
+            return try diagnose(view: view).findings.map(\.cause)
+        }
+        #expect(try cause(120_000, -120_000) == [])
+        #expect(try cause(600_000, 0)[0].hasPrefix("The clock of Grace on laptop is 10 min ahead"))
+        #expect(try cause(600_000, 600_000)[0].hasPrefix("This machine's clock is 10 min behind"))
+        #expect(try cause(.min)[0].contains("No third clock"))
+    }
+
+    @Test func `a member that is too old is a problem`() throws {
+        var view = DaemonView.daemon(warnings: ["Grace runs a Byline that is too old for this one"])
+        let grace = Holder(member: "Grace", editor: "Grace", device: "laptop", isSelf: false)
+        view.status.peerVersions = [PeerVersion(grace, version: nil, tooOld: true)]
+        #expect(try diagnose(view: view).codes == ["mixed-versions"])
+    }
+
+    @Test func `unknown warnings pass through, and the report stays within its limit`() throws {
+        let one = try diagnose(view: .daemon(warnings: ["it rains; close the window"])).findings
+        #expect(
+            one.map { [$0.code, $0.cause, $0.fix] } == [
+                ["daemon-warning", "It rains.", "Close the window."]
+            ])
+        let many = Array(repeating: String(repeating: "x", count: 1_000), count: 200)
+        let report = try diagnose(view: .daemon(warnings: many))
+        #expect(try APICoding.encode(report).count < 64 * 1_024 && !report.healthy)
+    }
+}

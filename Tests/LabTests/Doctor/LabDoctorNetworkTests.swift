@@ -1,0 +1,128 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension LabSuite {
+    @Suite struct DoctorMulticast {
+        @Test func `blocked multicast and blocked mDNS are told apart`() async throws {
+            try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
+                try lab.run("multicast", "off", "5353")
+                let mdns = try await lab[1].awaitFinding("mdns-blocked")
+                #expect(mdns.machines == ["Grace on host-2", "Linus on host-3"])
+                try lab.run("multicast", "on")
+
+                try lab[2].filter("udp dport 5353 drop")
+                let here = try await lab[2].awaitFinding("mdns-blocked")
+                #expect(here.cause.hasPrefix("The firewall on this machine"))
+                #expect(try await lab[1].awaitFinding("(mdns-blocked)").machines.count == 1)
+                try lab[2].sh(here.commands)
+
+                try lab.run("multicast", "off", "7947")
+                let lost = try await lab[1].awaitFinding("multicast-lost")
+                #expect(lost.lossPercent == 100 && !lost.cause.contains("mDNS"), "\(lost)")
+                try lab.run("multicast", "off")
+                #expect(try await lab[1].awaitFinding("multicast-lost").cause.contains("mDNS"))
+                try await lab[2].stop()
+                try await lab[2].awaitFindings("no-daemon", "multicast-lost")
+            }
+        }
+
+        @Test func `random multicast loss is reported with its rate`() async throws {
+            try await Lab.with(hosts: 2) { lab in
+                try await lab.found(["Ada", "Grace"])
+                // Every second datagram, so that the rate is known after a few of them.
+                try lab[1].filter(
+                    "ip saddr 10.77.0.2 ip daddr 239.255.66.76 numgen inc mod 2 == 0 drop")
+                for host in lab.hosts { try await host.start() }
+                for (host, direction) in [(lab[1], "to this machine"), (lab[2], "to Ada")] {
+                    try await eventually("\(host) measures it", within: .seconds(60)) {
+                        let finding = try await host.awaitFinding("multicast-lost")
+                        return (25...75).contains(finding.lossPercent ?? 0)
+                            && finding.cause.contains(direction)
+                    }
+                }
+            }
+        }
+    }
+
+    @Suite struct DoctorPaths {
+        @Test func `client isolation is found after joining and before`() async throws {
+            try await Lab.with(hosts: 3) { lab in
+                try await lab.found(["Ada", "Grace"])
+                try lab.isolateClients()
+                for host in lab.hosts { try host.forgetNeighbours() }
+                for host in lab.hosts.prefix(2) { try await host.start() }
+                let finding = try await lab[1].awaitFinding("client-isolation")
+                #expect(finding.machines == ["Grace on host-2"] && finding.cause.contains("ARP"))
+                try await lab[3].awaitFindings("client-isolation", "(not-joined)")
+            }
+        }
+
+        @Test func `one-way hearing is found from both ends`() async throws {
+            try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
+                try lab.run("block", "1", "2")
+                for host in lab.hosts { try host.forgetNeighbours() }
+                let unheard = try await lab[1].awaitFinding("one-way")
+                #expect(unheard.cause.hasPrefix("This machine hears Grace on host-2"))
+                let deaf = try await lab[2].awaitFinding("one-way")
+                #expect(deaf.cause.hasPrefix("This machine's packets reach Ada on host-1"))
+                try await lab[3].awaitFindings()
+                try await lab[3].stop()
+                try await lab[1].awaitFinding("one-way")
+            }
+        }
+
+        @Test func `a path that drops large packets is reported as not synced`() async throws {
+            try await Lab.with(hosts: 2) { lab in
+                try await lab.found(["Ada", "Grace"])
+                try lab[1].filter("iif eth0 meta l4proto tcp meta length > 128 drop")
+                for host in lab.hosts { try await host.start() }
+                try await lab[1].awaitFindings("not-synced", within: .seconds(70))
+            }
+        }
+    }
+
+    @Suite struct DoctorRoutes {
+        @Test func `a VPN that captures the LAN is found, and the fix frees it`() async throws {
+            try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
+                try lab[1].sh(
+                    "ip tuntap add tun0 mode tun", "ip address add 10.8.0.2/24 dev tun0",
+                    "ip link set tun0 up", "ip route add default dev tun0 table 51820",
+                    "ip rule add not fwmark 51820 lookup 51820")
+                let finding = try await lab[1].awaitFinding("vpn-captures-route")
+                #expect(finding.cause.contains("10.77.0.0/24 into tun0"), "\(finding)")
+                #expect(finding.machines == ["Grace on host-2"])
+                try lab[1].sh(finding.commands)
+                try await lab[1].awaitFindings()
+            }
+        }
+
+        @Test func `a wrong interface, a pulled cable and a strange network are found`()
+            async throws
+        {
+            try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
+                try await lab[1].stop()
+                try await lab[1].start("--interface", "wlan9")
+                #expect(try await lab[1].awaitFinding("wrong-interface").fix.contains("eth0"))
+                try await lab[1].stop()
+                try await lab[1].start()
+                try await lab.meet()
+
+                try lab.unplug(1)
+                try await lab[1].awaitFinding("no-network")
+                try lab.carryAway(1)
+                try await lab[1].awaitFinding("cut-off")
+            }
+        }
+
+        @Test func `a machine that answers only ARP gets a note with both causes`() async throws {
+            try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
+                try await lab[2].stop()
+                try lab[2].closeFirewall()
+                try lab[1].forgetNeighbours()
+                let note = try await lab[1].awaitFinding("(colleague-silent)")
+                #expect(note.cause.contains("asleep") && note.cause.contains("firewall"))
+            }
+        }
+    }
+}

@@ -12,13 +12,15 @@ internal import Transport
 /// 4. It asks the daemon again, so that a colleague who came or left meanwhile is not a fault.
 package struct Examination: Sendable {
     private let home: HomeLocation
+    private let isAlwaysOn: Bool
     private let settings: NetworkSettings
     private let map = NetworkMap()
     private let start = ContinuousClock.now
 
     /// Prepares the examination of a home whose daemon would start with `settings`.
-    package init(home: HomeLocation, settings: NetworkSettings) {
+    package init(home: HomeLocation, isAlwaysOn: Bool, settings: NetworkSettings) {
         self.home = home
+        self.isAlwaysOn = isAlwaysOn
         self.settings = settings
     }
 
@@ -30,7 +32,8 @@ package struct Examination: Sendable {
         async let firewall = Firewall.detect()
         async let folders = FolderSurvey.read(home)
         async let reading = HomeProbe.read(home.state)
-        var seen = Observations(home: home, settings: settings, tunnels: map.tunnels)
+        var seen = Observations(
+            home: home, isAlwaysOn: isAlwaysOn, settings: settings, tunnels: map.tunnels)
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
         let (first, stored) = (seen.view, await reading)
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)

@@ -8,7 +8,8 @@ extension Diagnosis {
         ("using the same key", .copiedKey), ("using the key of", .copiedKey),
         ("`timedatectl`", .clockSkew), ("too old for this one", .mixedVersions),
         ("configured to use it", .wrongInterface), ("configured to use it", .noNetwork),
-        ("firewall profile", .portOutsideProfile), ("firewall profile", .firewallHere),
+        ("daemon listens on TCP port", .portOutsideProfile),
+        ("daemon listens on TCP port", .firewallHere),
     ]
     /// Parts of the warnings that are symptoms of other findings, or have their own.
     private static let symptoms = [cutOffText, "cannot sync", watcherText]
@@ -39,17 +40,18 @@ extension Diagnosis {
                     + "your colleagues' locks nor hold any.",
                 fix: settings.isEmpty && disk.isEmpty
                     ? "Start it:" : "Correct the other problem on this machine, then start it:",
-                commands: [seen.home.startCommand])
+                commands: [seen.isAlwaysOn ? "sudo byline daemon start" : seen.home.startCommand])
             return settings + [finding]
         }
     }
 
-    /// The commands that restart a daemon which still responds to signals.
-    var restart: [String] {
-        guard !seen.home.hasUnit, let pid = seen.view?.status.pid else {
-            return ["byline daemon restart"]
-        }
-        return ["kill \(pid)", seen.home.startCommand]
+    var restart: [String] { restart(after: seen.view.map { "kill \($0.status.pid)" }) }
+
+    /// Returns the commands that restart the daemon. Without systemd, `stop` ends it.
+    private func restart(after stop: String?) -> [String] {
+        if seen.isAlwaysOn { return ["sudo byline daemon restart"] }
+        if seen.home.hasUnit { return ["byline daemon restart"] }
+        return [stop, seen.home.startCommand].compactMap(\.self)
     }
 
     /// Returns the daemon's warnings that no other finding explains.
@@ -79,13 +81,11 @@ extension Diagnosis {
     }
 
     private func hung(_ pid: Int32?) -> Finding {
-        let kill = pid.map { ["kill -KILL \($0)"] } ?? []
-        return Finding(
+        Finding(
             .daemonHung,
             cause: "The daemon on this machine\(pid.map { " (process \($0))" } ?? "") does not "
                 + "answer. It is stuck, or was suspended with Ctrl-Z.",
             fix: "End it and start it again. It keeps your locks on disk:",
-            commands: seen.home.hasUnit
-                ? ["byline daemon restart"] : kill + [seen.home.startCommand])
+            commands: restart(after: pid.map { "kill -KILL \($0)" }))
     }
 }

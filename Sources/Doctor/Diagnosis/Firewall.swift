@@ -36,8 +36,7 @@ struct Firewall: Equatable {
         }
     }
 
-    /// The TCP ports of further daemons on one machine, which the profiles open.
-    static let furtherPorts: ClosedRange<UInt16> = 7_950...7_957
+    static let furtherPorts = TransportConfiguration.furtherPorts
 
     var tool = Tool.nftables
     /// Whether Byline's profile is installed for the tool.

@@ -36,6 +36,8 @@ struct Observations {
     }
 
     let home: HomeLocation
+    /// Whether the home belongs to the always-on member, whose daemon is a system service.
+    var isAlwaysOn = false
     var settings = NetworkSettings()
     var membership = Membership.member
     var daemon = Daemon.absent

@@ -32,7 +32,8 @@ struct DoctorCommand: AsyncParsableCommand {
             Output.error("Examining this machine and its network, for up to 10 s.")
         }
         let report: DoctorReport = try await DaemonProgram.ask(
-            ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? []))
+            ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? [])
+                + (home.isAlwaysOn ? ["--always-on"] : []))
         if daemon.json { try Output.json(report) } else { try print(report) }
         if !report.healthy { throw Self.problemStatus }
     }

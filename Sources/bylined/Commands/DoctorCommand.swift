@@ -13,12 +13,15 @@ struct DoctorCommand: AsyncParsableCommand {
         shouldDisplay: false)
 
     @ParentCommand var daemon: Bylined
+    @Flag var alwaysOn = false
 
     func run() async throws {
         // As in the daemon, the keys are in memory.
         _ = set_dumpable(0)
         let home = try HomeLocation(home: daemon.home)
-        let report = await Examination(home: home, settings: settings(of: home)).report()
+        let report = await Examination(
+            home: home, isAlwaysOn: alwaysOn, settings: settings(of: home)
+        ).report()
         let text = String(decoding: try APICoding.encode(report), as: UTF8.self)
         try StandardStream.output.write(text + "\n")
     }
@@ -27,7 +30,7 @@ struct DoctorCommand: AsyncParsableCommand {
     private func settings(of home: HomeLocation) -> NetworkSettings {
         var result = NetworkSettings()
         do {
-            let environment = home.hasUnit ? [:] : ProcessInfo.processInfo.environment
+            let environment = home.hasUnit || alwaysOn ? [:] : ProcessInfo.processInfo.environment
             let settings = try Settings.effective(at: home, beside: [], environment: environment)
             let network = try Bylined.parse(settings.arguments).network
             result.interfaces = network.interfaces

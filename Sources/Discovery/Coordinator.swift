@@ -19,6 +19,9 @@ final class Coordinator {
     private var starter: PollTimer?
     private var fallback: PollTimer?
     private var lingering: [Int: PollTimer] = [:]
+    /// The name prefixes of the services that are not resolved.
+    private var skipped: Set<String> = []
+    private var skipping: PollTimer?
 
     init(_ settings: DiscoverySettings, _ loop: PollLoop) {
         self.settings = settings
@@ -47,10 +50,24 @@ final class Coordinator {
         starter = nil
         fallback = nil
         lingering = [:]
+        skipping = nil
         daemon?.stop()
         daemon = nil
         embedded?.stop()
         embedded = nil
+    }
+
+    func skip(_ prefixes: Set<String>) {
+        skipped = prefixes
+        // On the loop's thread, where all other calls to the backends run.
+        skipping = PollTimer(loop, after: .zero) { [unowned self] in
+            daemon?.browser?.updateResolutions()
+            embedded?.browser?.updateResolutions()
+        }
+    }
+
+    func isSkipped(_ name: String) -> Bool {
+        skipped.contains(InstanceNames.prefix(ofInstance: name))
     }
 
     private func startEmbedded() {

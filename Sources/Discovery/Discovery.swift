@@ -52,6 +52,18 @@ public final class Discovery: Sendable {
         }
     }
 
+    /// Stops resolving the services of these members, and resumes it for all others. The results so
+    /// far stay valid. Blocks like ``stop()``.
+    ///
+    /// An open resolver keeps querying the whole LAN. If every daemon kept one for every colleague,
+    /// mDNS would take more processor time than everything else in an idle newsroom.
+    public func skipResolving(memberTags: [String]) {
+        stage.withLock { stage in
+            guard case .running(let loop, let coordinator) = stage else { return }
+            loop.locked { coordinator.skip(Set(memberTags.map(InstanceNames.prefix(memberTag:)))) }
+        }
+    }
+
     /// Withdraws the service, so that peers see it leave immediately, and stops. No events follow.
     /// Blocks until a running handler returns and any pending call to avahi-daemon completes.
     public func stop() {

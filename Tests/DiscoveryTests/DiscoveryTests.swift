@@ -159,6 +159,25 @@ struct LANDiscoveryTests {
         }
     }
 
+    @Test(arguments: [DiscoveryMode.embedded, .avahi])
+    func `a skipped member is resolved only when it is no longer skipped`(mode: DiscoveryMode)
+        async throws
+    {
+        try await LAN.with(hosts: 3) { hosts in
+            try await hosts[0].startBus()
+            if mode == .avahi { try await hosts[0].startAvahi() }
+            let first = try hosts[0].node(mode, member: "m1")
+            first.discovery.skipResolving(memberTags: ["m2"])
+            _ = try hosts[1].node(.embedded, member: "m2")
+            let third = try hosts[2].node(.embedded, member: "m3")
+            try await third.awaitMembers("m1", "m2")
+            try await first.awaitMembers("m3")
+            first.discovery.skipResolving(memberTags: ["m3"])
+            try await first.awaitMembers("m2", "m3")
+            #expect(first.lost == [])
+        }
+    }
+
     @Test func malformedServicesAreIgnored() async throws {
         try await LAN.with(hosts: 2) { hosts in
             try await hosts[1].startBus()

@@ -32,6 +32,8 @@ final class AvahiDaemonBackend {
     }
 
     /// Starts browsing and announcing. The first report may arrive before this returns.
+    var browser: Browser? { session?.browser }
+
     func start() {
         var code: CInt = 0
         // With NO_FAIL, the client waits for avahi-daemon as long as D-Bus is available.

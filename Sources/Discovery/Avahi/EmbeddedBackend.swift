@@ -22,6 +22,8 @@ final class EmbeddedBackend {
         self.coordinator = coordinator
     }
 
+    var browser: Browser? { session?.browser }
+
     func start() {
         AvahiCoreLog.use(coordinator.settings.logger)
         open()

@@ -42,6 +42,11 @@ final class Browser {
         browser = nil
     }
 
+    /// Pauses the resolutions of skipped services, and resumes the others.
+    func updateResolutions() {
+        for resolution in resolutions.values { resolution.update() }
+    }
+
     private func browsed(
         _ event: AvahiBrowserEvent, interface: Int32, family: Int32, name: String?
     ) {

@@ -16,7 +16,13 @@ final class Resolution {
         self.key = key
         self.calls = calls
         self.coordinator = coordinator
-        open()
+        update()
+    }
+
+    /// Closes the resolver if the service is skipped, and otherwise opens it.
+    func update() {
+        if coordinator.isSkipped(key.name) { return close() }
+        if resolver == nil && retry == nil { open() }
     }
 
     /// Frees the resolver. No reports follow.

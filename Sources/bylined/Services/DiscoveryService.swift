@@ -58,11 +58,25 @@ final class DiscoveryService: Service, Sendable {
             interfaces: options.interfaces, logger: logger
         ) { self.take($0) }
         discovery.start()
-        try? await gracefulShutdown()
+        await cancelWhenGracefulShutdown { await self.skipPresentMembers(in: discovery) }
         // Stopping may block on avahi-daemon, so it must not run on a cooperative thread.
         try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
             discovery.stop()
         }.get()
+    }
+
+    /// Keeps mDNS from resolving the members who are here and whose addresses are known. It returns
+    /// when the task is cancelled.
+    private func skipPresentMembers(in discovery: Discovery) async {
+        for await _ in node.presenceChanges {
+            let tags = await node.read { state in
+                state.membersHere.filter { !state.addresses(of: $0).isEmpty }
+                    .map { "\(MemberTag($0, in: state.newsroom))" }
+            }
+            try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
+                discovery.skipResolving(memberTags: tags)
+            }.get()
+        }
     }
 
     private func take(_ event: DiscoveryEvent) {

@@ -43,7 +43,8 @@ final class EventSink: Sendable {
     func enqueue(_ event: TransportEvent, taken: @escaping @Sendable () -> Void = {}) {
         eventLoop.execute {
             self.deliver(event)
-            taken()
+            // After a stop, the loop that `taken` continues on may have shut down.
+            if self.owner.value.handler != nil { taken() }
         }
     }
 

@@ -213,6 +213,11 @@ public enum NewsroomLimits {
     public static let ackBatchDelay = Span.milliseconds(100)
     /// The tick interval: short enough to notice missing beacons within a fifth of their period.
     public static let tick = Span.milliseconds(200)
+    /// The same while only beacons come and go. A late beacon is still requested a second before
+    /// its member would be quiet.
+    static let idleTick = Span.milliseconds(500)
+    /// How long after other work a node is idle. All short timeouts have passed by then.
+    static let idleAfter = Span.seconds(6)
     /// The beacon interval, before jitter and scaling.
     public static let beaconPeriod = Span.seconds(1)
     /// The delay from a write to the next beacon: short enough for a peer that missed the datagram,

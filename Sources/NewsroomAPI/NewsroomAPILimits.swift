@@ -6,6 +6,9 @@ enum NewsroomAPILimits {
     static let tenures = 1_000
     /// The polling interval for state that changes without an event, short enough for people.
     static let refresh = Duration.seconds(3)
+    /// The most articles and members that such a poll scans on the node's loop: under a
+    /// millisecond.
+    static let shortScan = 64
     /// The number of file alerts that `byline folder list` and the board show.
     static let fileAlerts = 20
     /// The maximum size of an alert's text, enough for a sentence with three article ids.

@@ -34,9 +34,7 @@ extension NodeActor {
             return
         }
         switch event {
-        case .datagram(let bytes, let endpoint):
-            receive(bytes, from: endpoint)
-            ticker?.tickEarlyIfDue()
+        case .datagram(let bytes, let endpoint): receive(bytes, from: endpoint)
         case .frame(let link, let bytes): receive(bytes, on: link)
         case .linkUp(let link, let peer, let endpoint, let isDialled):
             logger.debug(

@@ -23,6 +23,11 @@ public actor NodeActor {
         eventLoop.executor.asUnownedSerialExecutor()
     }
 
+    /// Yields when the number of present members has changed. It supports one reader.
+    public nonisolated let presenceChanges: AsyncStream<Void>
+    private let presenceChanged: AsyncStream<Void>.Continuation
+    private var peersHere = 0
+
     let store: Store<NewsroomReducer>
     private let records: any RecordStore
     private let journal: Journal?
@@ -39,7 +44,9 @@ public actor NodeActor {
     private var requests: UInt64 = 0
     /// Transport events received before the node starts; nil after the start.
     var early: [TransportEvent]? = []
-    var ticker: Ticker?
+    /// When to tick; nil while the node is not running.
+    private var ticks: TickSchedule?
+    private var tickTimer: Scheduled<Void>?
     /// Whether the node has stopped. Writes may still complete, but nothing is dispatched.
     private var isClosed = false
     /// Datagrams and frames that were dropped before they reached the store, by reason.
@@ -59,6 +66,8 @@ public actor NodeActor {
         recorder: Recorder<Action, KeyUse>?, surveyor: NetworkSurveyor?
     ) {
         self.eventLoop = eventLoop
+        (presenceChanges, presenceChanged) = AsyncStream.makeStream(
+            bufferingPolicy: .bufferingNewest(1))
         self.records = records
         self.journal = journal
         self.logger = logger
@@ -113,19 +122,18 @@ public actor NodeActor {
     ) {
         self.transport = transport
         self.listener = listener
+        ticks = TickSchedule(at: store.state.now.monotonic)
         // A replay takes its initial time from the first action.
         dispatch(.started(boot), at: store.state.now)
         let missed = early ?? []
         early = nil
         for event in missed { handle(event) }
-        ticker = Ticker(on: eventLoop) { [weak self] in
-            self?.assumeIsolated { $0.dispatch(.tick) }
-        }
     }
 
     /// Sends the goodbye message and stops the node.
     public func stop() async {
-        ticker?.stop()
+        ticks = nil
+        tickTimer?.cancel()
         dispatch(.stopping)
         await awaitPendingWrites()
         await transport?.stop()
@@ -191,13 +199,29 @@ public actor NodeActor {
     /// Dispatches an event and performs its effects. Does nothing after the node has stopped.
     public func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
         guard !isClosed else { return }
-        store.dispatch(Action(at: time, event)) { _, effects in
+        store.dispatch(Action(at: time, event)) { action, effects in
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
                 instance: store.state.instance, key: store.state.keyring.newsroomKey,
                 at: store.state.now.monotonic)
             followRoster()
             performEffects(effects)
+            if exchange(&peersHere, with: store.state.peersHere) != store.state.peersHere {
+                presenceChanged.yield()
+            }
+            scheduleTick(after: action, effects)
+        }
+    }
+
+    private func scheduleTick(after action: Action, _ effects: [Effect]) {
+        switch ticks?.note(action, effects, beaconDue: store.state.beaconDue) {
+        case nil: return
+        case .tick: store.enqueue(Action(at: SystemTime.now, .tick))
+        case .setTimer(let delay):
+            tickTimer?.cancel()
+            tickTimer = eventLoop.scheduleTask(in: .milliseconds(delay.milliseconds)) {
+                self.assumeIsolated { $0.dispatch(.tick) }
+            }
         }
     }
 

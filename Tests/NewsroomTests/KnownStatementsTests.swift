@@ -74,7 +74,7 @@ import Wire
         #expect(isNewsOnce(.fact(facts[9].id), in: .facts(facts)))
     }
 
-    @Test func aBeaconIsNewsOnceAndAnOlderOneNever() {
+    @Test func `a beacon is known once it has arrived by multicast, and an older one always`() {
         let beacons = (1...2).map { (counter: UInt64) in
             signer(1).signBeacon(
                 instance: instance, counter: counter, lamport: LamportStamp(clamping: 9),
@@ -82,7 +82,12 @@ import Wire
                 twin: nil, wall: .unknown,
                 activity: Activity(isIdle: false, ago: .zero, viewing: []))
         }
-        #expect(isNewsOnce(.beacon(beacons[1]), in: .beacons([beacons[1]])))
+        #expect(!store.state.knows(.beacon(beacons[1])))
+        _ = dispatch(.message(link, .beacons([beacons[1]])))
+        // Its multicast copy still shows that multicast works.
+        #expect(!store.state.knows(.beacon(beacons[1])))
+        _ = dispatch(.datagram(.beacons([beacons[1]]), from: Endpoint(host: "10.0.0.2", port: 1)))
+        #expect(store.state.knows(.beacon(beacons[1])))
         #expect(store.state.knows(.beacon(beacons[0])))
     }
 

@@ -35,6 +35,8 @@ final class RecordDraw {
         case 6...10: promise(isFaithful: number(60) > 0)
         case 11, 12: .notice(notice(stamp: UInt64(1 + number(30)), at: day()))
         case 13, 14: .noticeSeen(id(stamp: UInt64(1 + number(30))))
+        case 15 where number(4) == 0:
+            .forgetPeer(Endpoint(host: "10.0.0.\(number(4))", port: UInt16(number(3))))
         case 15: .peer(member(), Endpoint(host: "10.0.0.\(number(4))", port: UInt16(number(3))))
         case 16: .newsroomKey(NewsroomKey(generation: UInt32(number(9)), secret: member().key))
         case 17: .ownAction(action(stamp: UInt64(1 + number(90))))

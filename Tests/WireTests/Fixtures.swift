@@ -125,7 +125,9 @@ struct House {
                 run: instance, rank: instance, isAlive: counter == 10,
                 host: try? Text("10.77.0.1", limit: NewsroomLimits.hostBytes)),
             wall: WallTime(millisecondsSinceEpoch: 1_763_899_200_250),
-            activity: Activity(isIdle: true, ago: .seconds(3_600), viewing: [article]))
+            activity: Activity(isIdle: true, ago: .seconds(3_600), viewing: [article]),
+            paths: counter == 10
+                ? PathReport(multicasts: 8, roster: .max, codes: [0, 0x17, 0xfe]) : nil)
     }
 
     func joinCode(seed: UInt64 = 5) -> JoinCode {
@@ -200,7 +202,10 @@ struct House {
                     member: members[1].member, instance: instance, from: .zero, upTo: Version(8),
                     entries: []),
             ]),
-            .hello(hello()),
+            .hello(hello()), .downReport(members[2].member, instance),
+            .relayedAcks(
+                [PlainAck(article: certified.article, claim: certified.id)], by: members[1].member,
+                hops: NewsroomLimits.ackHops),
             .digest(digest, factsDigest: Bytes32(sha256: [5])),
             .beaconRequest([members[2].member, members[0].member], follows: true),
             .newsroomKey(founded.newsroomKey), .refused(.inviteUsed), .entries([]), .facts([]),

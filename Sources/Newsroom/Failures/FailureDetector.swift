@@ -76,7 +76,9 @@ public struct FailureDetector: Hashable, Sendable {
         hastenedBeacon = .never
     }
 
-    func isBeaconDue(at now: Moment) -> Bool { now >= min(nextBeacon, hastenedBeacon) }
+    var beaconDue: Moment { min(nextBeacon, hastenedBeacon) }
+
+    func isBeaconDue(at now: Moment) -> Bool { now >= beaconDue }
 
     /// Schedules the next beacon soon after a write, so that peers that missed the write find out.
     mutating func hastenBeacon(at now: Moment) {

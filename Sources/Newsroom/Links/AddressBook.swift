@@ -35,6 +35,8 @@ public struct AddressBook: Hashable, Sendable {
     mutating func learn(
         _ endpoint: Endpoint, member: MemberID? = nil, isKept: Bool = false, at now: Moment
     ) {
+        // A peer that accepts no links announces port 0.
+        guard endpoint.port > 0 else { return }
         let known = addresses[endpoint]
         // Every beacon repeats its address.
         if let known, known.isKept || !isKept, member == nil || member == known.member { return }

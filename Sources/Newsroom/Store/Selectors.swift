@@ -68,6 +68,9 @@ extension NewsroomState {
             membersHere: 1 + detector.watch.hereCount)
     }
 
+    /// The number of other members that are here.
+    public var peersHere: Int { detector.watch.hereCount }
+
     /// Returns an article's claims that are waiting for acks from a majority, in order of
     /// precedence.
     public func pending(of article: ArticleID) -> [PendingView] {

@@ -18,11 +18,11 @@ extension VoterChain {
     ///   - clock: the voter's Lamport clock. A ballot or floor above it is ignored until the clock
     ///     gets there, so that nobody can exhaust the stamp range.
     ///   - isWilling: whether the voter seals even if no change of voters is due.
-    ///   - heeds: whether the voter may join another ballot of this member now. A member that
+    ///   - mayJoin: whether the voter may join another ballot of this member now. A member that
     ///     starts ballots continually would otherwise prevent any decision.
     func nextMessage(
         of voter: MemberID, clock: LamportStamp, isWilling: Bool,
-        heeds: (MemberID) -> Bool = { _ in true }
+        mayJoin: (MemberID) -> Bool = { _ in true }
     ) -> ReconfigurationMessage? {
         guard let current, includes(voter) else { return nil }
         let mine = seals[voter]?.seal
@@ -30,7 +30,7 @@ extension VoterChain {
         let begun = seals.filter { owner, sealed in
             let ballot = sealed.seal.ballot
             return ballot.member == owner && targetVoters.contains(owner) && ballot.lamport <= clock
-                && mine.map { $0.ballot < ballot } ?? true && heeds(owner)
+                && mine.map { $0.ballot < ballot } ?? true && mayJoin(owner)
         }
         if let newest = begun.values.map(\.seal.ballot).max() {
             let isDue = mine != nil || isWilling || isChangeDue

@@ -21,7 +21,7 @@ extension NewsroomState {
         while !facts.voters.isSettled, mayVote,
             let word = facts.voters.nextMessage(
                 of: member, clock: clock.now, isWilling: ballots.allowsNeedlessBallot(at: moment),
-                heeds: { ballots.mayJoinBallot($0, at: moment) })
+                mayJoin: { ballots.mayJoinBallot($0, at: moment) })
         {
             let before = facts.digest
             switch word {

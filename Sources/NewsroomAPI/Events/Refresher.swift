@@ -1,5 +1,6 @@
 internal import BylineClient
 internal import LocalAPI
+internal import NIOCore
 internal import Newsroom
 internal import Node
 internal import Replication
@@ -85,21 +86,34 @@ public struct Refresher: Service {
         // The first subscriber gets a full refresh, because its snapshot may be one interval old.
         var last = VisibleState()
         while true {
-            try await Task.sleep(for: NewsroomAPILimits.refresh)
+            try await pause()
             if rateLimiter.endsGap(at: await node.read { $0.now.monotonic }) { hub.resetStreams() }
             guard hub.count > 0 else {
                 last = VisibleState()
                 continue
             }
-            // Work on a copy: scanning a thousand locks would block the node's loop.
             let state = await node.read { $0 }
-            let (visible, news) = await runOffLoop {
-                [last] () async -> (VisibleState, VisibleChanges) in
+            let scan = { @Sendable [last] () async -> (VisibleState, VisibleChanges) in
                 let visible = await self.visibleState(at: state)
                 return (visible, visible.changes(since: last))
             }
+            // Scanning a thousand locks would block the node's loop, but a short scan takes less
+            // time than waking another thread.
+            let size = state.lockTable.contests.count + state.roster.members.count
+            let isShort = size <= NewsroomAPILimits.shortScan
+            let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
             last = visible
             await publish(news)
+        }
+    }
+
+    /// Waits for one interval with the loop's own timer. `Task.sleep` would wake two more threads.
+    private func pause() async throws {
+        let timer = node.eventLoop.scheduleTask(in: TimeAmount(NewsroomAPILimits.refresh)) {}
+        try await withTaskCancellationHandler {
+            try await timer.futureResult.get()
+        } onCancel: {
+            timer.cancel()
         }
     }
 

@@ -78,10 +78,12 @@ extension Views {
     func similarLocksWarning(for article: ArticleID) -> String? {
         let id = article.description
         var similar: [Claim] = []
-        for (other, contest) in state.lockTable.contests {  // order-free: sorted below
-            guard let claim = contest.lock?.claim ?? contest.pending.first,
-                claim.member != state.member, other != article,
-                SimilarIDs.match(id, other.description)
+        // The ids are compared first, because copying every contest would take longer than that.
+        for other in state.lockTable.contests.keys  // order-free: sorted below
+        where SimilarIDs.match(id, other.description) && other != article {
+            guard let contest = state.lockTable.contests[other],
+                let claim = contest.lock?.claim ?? contest.pending.first,
+                claim.member != state.member
             else { continue }
             similar.append(claim)
         }

@@ -95,7 +95,7 @@ final class Liveness: Checker {
     private func settled(_ simulation: Simulation) {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state else { continue }
-            if let other = state.membersWithStalledSync.first {
+            if let other = (state.membersWithStalledSync + state.unsyncableMembers).first {
                 simulation.fail(
                     .liveness, "node \(host.index) warns about \(TraceText.short(other)) at the end"
                 )

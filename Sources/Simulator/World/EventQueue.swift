@@ -33,8 +33,8 @@ struct EventQueue {
 
 /// An event that is scheduled for a host.
 enum ScheduledEvent {
-    /// A running daemon's timer fires.
-    case tick(Host, run: Int)
+    /// A running daemon's timer fires, unless a later one has replaced it.
+    case tick(Host, run: Int, timer: Int)
     /// A datagram reaches a network interface.
     case datagram([UInt8], from: Endpoint, to: Host)
     /// A segment reaches one end of a connection.

@@ -78,6 +78,9 @@ final class Process {
     var packets: PacketCodec
     var ends: [LinkID: (connection: Connection, side: Connection.Side)] = [:]
     var writes = WriteQueue()
+    var ticks: TickSchedule
+    /// The number of tick timers that were set. Only the last one fires.
+    var timers = 0
     /// The transaction that is being written.
     var transaction: [Record] = []
     /// The commands that have not been answered yet.
@@ -91,6 +94,7 @@ final class Process {
         self.run = run
         self.store = store
         self.packets = packets
+        ticks = TickSchedule(at: store.state.now.monotonic)
     }
 
     var state: NewsroomState { _read { yield store.state } }

@@ -43,7 +43,7 @@ extension Simulation {
         for notice in boot.notices { show(notice.claim, to: host, process) }
         for heard in boot.answers { show(heard.id, to: host, process) }
         let phase = Delay.microseconds(Int64.random(in: 1...200_000, using: &random))
-        schedule(.tick(host, run: host.runs), in: phase)
+        setTimer(of: host, process, to: phase)
         discover(host)
     }
 
@@ -104,8 +104,7 @@ extension Simulation {
         if host.isSleepAnnounced { dispatch(.woke, to: host) }
         host.isSleepAnnounced = false
         if let process = host.process {
-            schedule(
-                .tick(host, run: process.run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
+            setTimer(of: host, process, to: .milliseconds(NewsroomLimits.tick.milliseconds))
             for (packet, endpoint) in process.takeUnread() {
                 schedule(.datagram(packet, from: endpoint, to: host), in: .microseconds(0))
             }

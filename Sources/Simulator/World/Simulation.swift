@@ -138,7 +138,11 @@ public final class Simulation {
 
     private func handle(_ occurrence: ScheduledEvent) {
         switch occurrence {
-        case .tick(let host, let run): tick(host, run)
+        case .tick(let host, let run, let timer):
+            guard host.isRunning, host.process?.run == run, host.process?.timers == timer else {
+                return
+            }
+            dispatch(.tick, to: host)
         case .datagram(let bytes, let endpoint, let host): receive(bytes, from: endpoint, on: host)
         case .segment(let connection, let side, let segment): arrive(segment, connection, side)
         case .written(let host, let run): written(host, run)
@@ -156,6 +160,13 @@ public final class Simulation {
             trace.note(now, host.index, TraceText.line(action.event, effects))
             observe(.reduced(host, action.event, effects))
             carryOut(effects, of: host, process)
+            guard host.process === process else { return }
+            switch process.ticks.note(action, effects, beaconDue: process.state.beaconDue) {
+            case nil: break
+            case .tick: process.store.enqueue(self.action(.tick, on: host))
+            case .setTimer(let delay):
+                setTimer(of: host, process, to: .milliseconds(delay.milliseconds))
+            }
         }
     }
 
@@ -261,10 +272,10 @@ public final class Simulation {
         }
     }
 
-    private func tick(_ host: Host, _ run: Int) {
-        guard host.isRunning, host.process?.run == run else { return }
-        dispatch(.tick, to: host)
-        schedule(.tick(host, run: run), in: .milliseconds(NewsroomLimits.tick.milliseconds))
+    /// Replaces the timer for a daemon's next tick.
+    func setTimer(of host: Host, _ process: Process, to delay: Delay) {
+        process.timers += 1
+        schedule(.tick(host, run: process.run, timer: process.timers), in: delay)
     }
 
     /// Returns true with a probability of `rate` per thousand.

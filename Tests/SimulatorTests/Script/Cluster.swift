@@ -21,14 +21,16 @@ final class Cluster {
     ///   - isStarted: whether the members are running from the start.
     ///   - keeping: how long the machines retain ended claims.
     ///   - hasHistory: whether the machines keep journals.
+    ///   - knowsAddresses: whether each machine has the others as configured peers.
     init(
         _ count: Int, founded: TestNewsroom = .advisory, seed: UInt64 = 1,
         knowing known: Int? = nil, signatures: Signatures = .keyedHash, isStarted: Bool = true,
-        keeping: RetentionPolicy = RetentionPolicy(), hasHistory: Bool = false
+        keeping: RetentionPolicy = RetentionPolicy(), hasHistory: Bool = false,
+        knowsAddresses: Bool = true
     ) {
         var options = Options(seed: seed, policy: founded.policy, faults: .none)
         options.signatures = signatures
-        options.knowsAddresses = true
+        options.knowsAddresses = knowsAddresses
         options.hasHistory = hasHistory
         simulation = Simulation(options, founded: founded)
         simulation.retention = keeping

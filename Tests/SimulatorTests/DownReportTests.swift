@@ -1,0 +1,53 @@
+import Newsroom
+import Replication
+import Testing
+
+@testable import Simulator
+
+/// How members without a link to a crashed daemon learn of the crash.
+@Suite struct DownReportTests {
+    private let cluster = Cluster(16, founded: .large)
+
+    /// Returns a member to which the first has no link.
+    private func unlinked() throws -> Node {
+        let linked = cluster[0].state.linkTable.links.values.map(\.member)
+        return try #require(cluster.nodes.dropFirst().first { !linked.contains($0.member) })
+    }
+
+    @Test(arguments: [true, false])
+    func `every member sees a crash within a second`(isMulticastOn: Bool) throws {
+        cluster.rates.isMulticastOn = isMulticastOn
+        cluster.run(.seconds(20))
+        let crashed = try unlinked()
+        cluster.crash(crashed.index)
+        cluster.run(.seconds(1))
+        for node in cluster.nodes where node.isAlive {
+            #expect(
+                node.state.detector.peers[crashed.member]?.status == .gone, "node \(node.index)")
+        }
+    }
+
+    @Test func `a false report changes no status, and repeating it causes no more dials`() throws {
+        cluster.run(.seconds(20))
+        let accused = try unlinked()
+        let report = Message.downReport(accused.member, accused.state.instance)
+        let announced = cluster[0].announcements.count
+        _ = cluster.takeTraffic()
+        for _ in 0..<40 {
+            cluster[0].dispatch(.datagram(report, from: cluster[1].host.endpoint))
+            cluster.run(.milliseconds(100))
+            #expect(cluster[0].state.detector.peers[accused.member]?.status == .here)
+        }
+        #expect(cluster.takeTraffic().dials == 1)
+        #expect(cluster[0].announcements.count == announced)
+    }
+
+    @Test func `a report about an earlier instance is ignored`() throws {
+        cluster.run(.seconds(20))
+        let accused = try unlinked()
+        _ = cluster.takeTraffic()
+        let report = Message.downReport(accused.member, Instance(start: .zero, nonce: 1))
+        cluster[0].dispatch(.datagram(report, from: cluster[1].host.endpoint))
+        #expect(cluster.takeTraffic().dials == 0)
+    }
+}

@@ -156,11 +156,15 @@ struct Views {
     ) -> BylineClient.Presence {
         let editing = editing ?? view.editing
         let member = view.member.id
+        // A machine without a person or an article, such as an always-on member, is neither active
+        // nor idle.
+        let isUnattended =
+            state.isAgent(member) && view.editing.isEmpty && view.activity?.viewing.isEmpty != false
         var presence = BylineClient.Presence(
             holder(member), state: .init(view.status), editing: editing.map(\.description),
             lastHeard: view.heard.map(timestamp),
-            activity: activity(view.activity),
-            lastActive: state.lastActive(member).map(timestamp),
+            activity: isUnattended ? nil : activity(view.activity),
+            lastActive: isUnattended ? nil : state.lastActive(member).map(timestamp),
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
         presence.away = away(member)

@@ -1,9 +1,14 @@
+import Foundation
 import TestSupport
 import Testing
 
 extension LabSuite {
     /// A member without an editor, joined and run as `byline daemon install` does.
     @Suite struct AlwaysOn {
+        private func recoveryFile(_ lab: Lab) -> URL {
+            lab[1].directory.appendingPathComponent("recovery-code")
+        }
+
         /// Builds an office with these editors, and the always-on member on the last host.
         private func withSpare(
             _ editors: [String], policy: String = "advisory",
@@ -11,7 +16,8 @@ extension LabSuite {
         ) async throws {
             try await Lab.with(hosts: editors.count + 1) { lab in
                 try lab.run("router", "answering")
-                try await lab.found(editors, policy: policy)
+                let recovery = try await lab.found(editors, policy: policy)
+                try recovery.write(to: recoveryFile(lab), atomically: false, encoding: .utf8)
                 for host in lab.hosts.dropLast() { try await host.start() }
                 let spare = lab[editors.count + 1]
                 try spare.succeed(
@@ -93,6 +99,20 @@ extension LabSuite {
                 #expect(try ada.claim("essay").outcome == "pending")
                 try await grace.start()
                 try await ada.awaitCheck("essay", "0 connected", within: .seconds(20))
+            }
+        }
+
+        @Test("under quorum, a single editor needs the recovery code after it has left")
+        func singleEditor() async throws {
+            try await withSpare(["Ada"], policy: "quorum") { lab, spare in
+                let ada = lab[1]
+                try spare.succeed("leave", "--yes")
+                try await eventually("Ada knows that it has left") { try ada.status().members == 1 }
+                #expect(try ada.claim("story").outcome == "pending")
+                let recovery = try Command.text(of: recoveryFile(lab))
+                let recovered = try ada.run("sh", "-c", "echo \(recovery) | byline recover --yes")
+                #expect(recovered.status == 0, "\(recovered)")
+                #expect(try ada.claim("essay", "--wait", "20s").outcome == "held")
             }
         }
 

@@ -172,7 +172,8 @@ extension LabSuite {
             try #require(files.count == 2)
             let setUp = """
                 install -d -o nobody /run/prometheus && cd /run/prometheus && umask 022
-                printf 'global: {scrape_interval: 2s, evaluation_interval: 1s}\\n%s' "$1" >config.yml
+                echo 'global: {scrape_interval: 2s, evaluation_interval: 1s}' >config.yml
+                printf %s "$1" >>config.yml
                 printf %s "$2" >byline.rules.yml
                 promtool check config config.yml
                 """

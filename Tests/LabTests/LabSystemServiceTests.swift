@@ -77,6 +77,10 @@ extension LabSuite {
                     .contains("\nbyline_locks 1\n")
             }
             #expect(try machine.administer("byline daemon logs | cat").contains("serving metrics"))
+            try machine.administer("byline peers add 127.0.0.1:7951")
+            try machine.administer("byline peers remove 127.0.0.1:7951")
+            let doctor = try machine.attempt("byline doctor --json")
+            #expect(doctor.output.contains("findings") && !doctor.output.contains("no-daemon"))
             #expect(try machine.login("ada", "byline status --home /var/lib/byline").status != 0)
 
             try machine.administer("byline daemon stop")
@@ -118,6 +122,8 @@ extension LabSuite {
                 try machine.login("ada", "byline status --json").decoded(as: Status.self).members
                     == 1
             }
+            let outsider = try machine.attempt("byline daemon install </dev/null")
+            #expect(outsider.errors.contains("no longer a member"), "\(outsider)")
             let unconfirmed = try machine.attempt("byline daemon uninstall --purge </dev/null")
             #expect(unconfirmed.errors.contains("pass --yes"), "\(unconfirmed)")
             try machine.administer("systemctl is-active byline-always-on")

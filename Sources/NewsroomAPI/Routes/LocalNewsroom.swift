@@ -31,7 +31,7 @@ public struct LocalNewsroom: Sendable {
     /// Creates the API of a running node.
     ///
     /// `history` is the journal, or why it could not be opened. `discovery` returns the name of the
-    /// discovery backend in use, and `portWarnings` the warnings about the daemon's listening ports.
+    /// discovery backend in use, and `portWarnings` the warnings about the listening ports.
     public init(
         node: NodeActor, identity: Wire.Identity, events: EventPublisher, board: Board,
         history: Result<Journal, StorageError>, home: HomeLocation,

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
+internal import Vocabulary
 
 /// `byline daemon install`: joins a newsroom as the service account, and starts the system unit.
 /// Each step is skipped if an earlier run has done it.
@@ -93,7 +94,17 @@ struct AlwaysOnInstaller {
     }
 
     private func printSummary() async throws {
-        let status = try await DaemonClient(socketPath: home.socket).status()
+        let client = DaemonClient(socketPath: home.socket)
+        let status = try await client.status()
+        guard try await client.members().contains(where: { $0.member == status.identity.member })
+        else {
+            throw Failure(
+                .other,
+                """
+                this machine is no longer a member of \(status.name); to join again, run `byline \
+                daemon uninstall --purge`, then `byline daemon install` with a new code
+                """)
+        }
         let option = try HomeLocation(home: nil).orAlwaysOn() == home ? "" : home.option
         try Output.lines(
             [
@@ -103,11 +114,12 @@ struct AlwaysOnInstaller {
                 "Check it:        sudo byline status\(option)",
                 "Read its log:    sudo byline daemon logs\(option)",
             ])
-        guard status.policy == "quorum" else { return }
+        guard status.policy == LockPolicy.quorum.rawValue else { return }
         Output.error(
             """
             byline: warning: under the policy quorum, this machine is a voter. While it is off, \
-            claims need a majority of all \(status.members) members from the other machines
+            a claim still needs \(status.members / 2 + 1) of the \(status.members) members; \
+            see AlwaysOn.md in the manual
             """)
     }
 }

@@ -46,19 +46,21 @@ extension Lab {
         try await awaitEverybody()
     }
 
-    /// Claims an article, and waits until every member has acknowledged the claim.
+    /// Claims an article, and waits until the claim is established.
     func establish(_ article: String, by host: Host) async throws {
         let answer = try host.claim(article, "--wait", "10s")
         #expect(answer.outcome == "held", "\(answer.text)")
         try await awaitEstablished(article, at: host)
     }
 
-    /// Waits until a host holds an article, and its claim is established and seen by all.
+    /// Waits until a host holds an article, and its claim is established and seen by all. Under
+    /// `quorum` the count ends at the majority in the certificate.
     func awaitEstablished(_ article: String, at host: Host) async throws {
+        let needed = try host.status().policy == "quorum" ? hosts.count / 2 + 1 : hosts.count
         try await eventually("all have seen \(host)'s \(article)", within: Self.patience) {
             guard let lock = try host.lock(article) else { return false }
             guard lock.holder.isSelf, lock.state == "held", lock.established,
-                lock.seenBy?.count == hosts.count, lock.seenBy?.of == hosts.count
+                let seen = lock.seenBy, seen.count >= needed, seen.of == hosts.count
             else { throw NotAsExpected(description: "\(lock)") }
             return true
         }

@@ -65,7 +65,7 @@ extension LabSuite {
                 // His router answers, but he has never met a colleague behind it.
                 try await linus.awaitCheck("home", "6 cutOff", within: .seconds(20))
                 #expect(try linus.claim("apart").lock?.state == "unverified")
-                #expect(try linus.byline("claim", "office").status == 6)
+                #expect(try linus.claim("office").refusal == "cutOff")
                 try await lab.awaitOrphan("home", at: grace)
                 #expect(try linus.checkSave("home").summary == "6 cutOff")
                 #expect(try grace.claim("home").outcome == "held")

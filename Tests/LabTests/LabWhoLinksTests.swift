@@ -32,12 +32,13 @@ extension LabSuite {
                 let oneWay = try await shown(
                     in: lab, grace: "multicast - multicast", linus: "multicast relayed -")
                 #expect(oneWay.contains("One-way hearing: nothing arrives directly from Grace to"))
+                #expect(!oneWay.contains("TCP connections fail"), "one fault, one sentence")
                 #expect(oneWay.hasSuffix("Run `byline doctor` to find the cause.\n"))
 
                 try lab.cut(2, 3)
                 try lab.run("multicast", "off")
                 let hub = try await shown(in: lab, grace: "TCP - relayed", linus: "TCP relayed -")
-                #expect(!hub.contains("One-way") && hub.contains("`byline doctor`"))
+                #expect(hub.contains("That is normal over a VPN. On one network, run"), "\(hub)")
 
                 try await lab[3].stop()
                 let gone = try await shown(in: lab, grace: "TCP - gone", linus: "unknown unknown -")

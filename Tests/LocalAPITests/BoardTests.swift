@@ -51,7 +51,7 @@ import Testing
                     of: #/(?:from "\./|href="|src=")([\w.-]+)"/#)
                 waiting += named.map { "/\($0.output.1)" }
             }
-            #expect(seen.count == 17)
+            #expect(seen.count == 18)
             for path in ["/other.js", "/board", "/%2E%2E", "/index.html"] {
                 let answer = try await browser.ask("GET \(path)")
                 #expect(answer.status == 404 && answer.error == "noRoute", "\(path)")

@@ -1,6 +1,6 @@
 // Who hears whom, and by which path. The rules are those of `byline who --links`.
 
-import { byID, make } from "./dom.js";
+import { byID, make, setText } from "./dom.js";
 import * as words from "./words.js";
 
 /** @typedef {{member: string, editor: string, device: string, self: boolean}} Holder */
@@ -19,6 +19,8 @@ const pause = 2000;
 const notableLoss = 10;
 /** The largest newsroom whose paths are shown in words, not symbols. */
 const inWords = 6;
+/** A window that has room only for symbols. */
+const narrow = matchMedia("(max-width: 46rem)");
 /** How many sentences report one kind of fault, and how many names a list has. */
 const listed = 3;
 
@@ -50,6 +52,7 @@ export class Links {
   start() {
     this.#section.addEventListener("toggle", () => this.#refresh());
     document.addEventListener("visibilitychange", () => this.#refresh());
+    narrow.addEventListener("change", () => this.#refresh());
     this.#refresh();
   }
 
@@ -95,7 +98,8 @@ function mapOf(all) {
     return {
       from, to, kind: from === to ? "itself" : kindOf(path, speaker),
       loss: path?.via === "multicast" ? path.multicastLoss ?? 0 : 0,
-      isRefused: Boolean(back?.dialFails && !back.linked && !isAbsent(listener)),
+      // Only members on one network must be able to connect. Others may meet through a hub.
+      isRefused: Boolean(back?.dialFails && !back.linked && back.via === "multicast"),
     };
   }));
   return { members, names, pairs };
@@ -171,7 +175,8 @@ function faults({ members, names, pairs }) {
       (group) => `Nothing arrives ${route(group)}.`),
     ...sentences(all.filter((pair) => pair.kind === "lossy"),
       (group) => `Up to ${Math.max(...group.map((pair) => pair.loss))}% of multicast is lost ${route(group)}.`),
-    ...sentences(all.filter((pair) => pair.isRefused), (group) => `TCP connections fail ${route(group)}.`),
+    ...sentences(all.filter((pair) => pair.isRefused && !isOneWay(pair)),
+      (group) => `TCP connections fail ${route(group)}.`),
     ...(unsynced.length ? [`Your daemon cannot sync with ${list(unsynced)}.`] : []),
   ];
 }
@@ -206,8 +211,11 @@ function sentences(pairs, describe) {
 function show(found, map) {
   fill("link-findings", found.map(({ text, isFault }) => make("li", { class: isFault && "fault" },
     ...text.split(/`(byline doctor)`/).map((part, index) => (index % 2 ? make("code", { text: part }) : part)))));
-  fill("link-table", map ? [table(map)] : []);
-  fill("link-legend", map ? legend(map) : []);
+  const hasSymbols = (map?.members.length ?? 0) > inWords || narrow.matches;
+  const whom = hasSymbols ? "member with the column's number" : "others";
+  setText(byID("link-caption"), map ? `Each row shows how that member hears the ${whom}.` : "");
+  fill("link-table", map ? [table(map, hasSymbols)] : []);
+  fill("link-legend", map ? legend(map, hasSymbols) : []);
   byID("link-table")?.toggleAttribute("hidden", !map);
 }
 
@@ -224,9 +232,11 @@ function fill(id, children) {
   element.replaceChildren(...children);
 }
 
-/** @param {LinkMap} map */
-function table({ members, names, pairs }) {
-  const hasSymbols = members.length > inWords;
+/**
+ * @param {LinkMap} map
+ * @param {boolean} hasSymbols
+ */
+function table({ members, names, pairs }, hasSymbols) {
   const header = names.map((name, index) => (hasSymbols
     ? make("th", { scope: "col", title: name }, `${index + 1}`, make("span", { class: "spoken", text: ` hears ${name}` }))
     : make("th", { scope: "col", text: `Hears ${name}` })));
@@ -237,8 +247,7 @@ function table({ members, names, pairs }) {
       : [make("td", { colspan: members.length, "data-path": "unknown", text: missingReport(member) })];
     return make("tr", {}, make("th", { scope: "row", title: name, text: name }), ...cells);
   });
-  const caption = `Each row shows how that member hears the ${hasSymbols ? "member with the column's number" : "others"}.`;
-  return make("table", { class: hasSymbols && "symbols" }, make("caption", { text: caption }),
+  return make("table", { class: hasSymbols && "symbols", "aria-labelledby": "link-caption" },
     make("thead", {}, make("tr", {}, make("th", { scope: "col", text: "Member" }), ...header)),
     make("tbody", {}, ...rows));
 }
@@ -256,12 +265,15 @@ function cell({ from, to, kind, loss }, names, hasSymbols) {
     make("span", { "aria-hidden": "true", text: hasSymbols ? symbol : "–" }), make("span", { class: "spoken", text }));
 }
 
-/** @param {LinkMap} map */
-function legend({ members, pairs }) {
+/**
+ * @param {LinkMap} map
+ * @param {boolean} hasSymbols
+ */
+function legend({ members, pairs }, hasSymbols) {
   const used = new Set(pairs.filter((_, to) => members[to].hears).flat().map(({ kind }) => kind));
   return Object.entries(looks).filter(([kind, { meaning }]) => meaning && used.has(kind))
     .flatMap(([kind, { symbol, term, meaning }]) => [
-      make("dt", { "data-path": kind, text: members.length > inWords ? `${symbol} ${term}` : term }),
+      make("dt", { "data-path": kind, text: hasSymbols ? `${symbol} ${term}` : term }),
       make("dd", { text: meaning }),
     ]);
 }

@@ -89,5 +89,8 @@ extension DaemonProgram {
 
 extension HomeLocation {
     /// How to restart this home's daemon, as part of a sentence.
-    var restartAdvice: String { hasUnit ? "run `byline daemon restart`" : "restart bylined" }
+    var restartAdvice: String {
+        if isAlwaysOn { return "run `sudo byline daemon restart\(option)`" }
+        return hasUnit ? "run `byline daemon restart`" : "restart bylined"
+    }
 }

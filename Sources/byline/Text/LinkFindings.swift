@@ -39,9 +39,10 @@ struct LinkFindings {
         let oneWay = pairs(where: isOneWay)
         let unheard = pairs { hearing($0) == .unheard && !isOneWay($0) }
         let lossy = pairs { hearing($0).notableLoss != nil }
+        // Only members on one network must be able to connect. Others may meet through a hub.
         let refused = pairs { pair in
             guard let path = map.path(from: pair.to, to: pair.from) else { return false }
-            return path.dialFails && !path.linked && !map.members[pair.to].isAbsent
+            return path.dialFails && !path.linked && path.via == .multicast && !isOneWay(pair)
         }
         let unsynced = map.members.indices.filter { map.members[$0].unsynced }
         return sentences(oneWay) { "One-way hearing: nothing arrives directly \(route($0))." }

@@ -13,12 +13,13 @@ enum PeerText {
             return "\(holder.editor) on \(holder.device) answers at \(peer.address)."
         }
         guard !silent.isEmpty else { return lines }
+        let addresses = silent.map(\.address).joined(separator: " or ")
         return lines + [
-            "No member answers at \(Phrases.list(silent.map(\.address))). The daemon keeps trying.",
+            "No member answers at \(addresses). The daemon keeps trying.",
             "Check that:",
             "  - the address is right, and the VPN or route to it is up;",
             "  - a daemon of this newsroom runs there (`byline status` on that machine);",
-            "  - it listens on that TCP port, and its firewall admits it (`byline doctor` there).",
+            "  - it uses that TCP port, and the firewall admits it (`byline doctor` there).",
         ]
     }
 

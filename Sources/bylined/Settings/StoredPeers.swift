@@ -51,6 +51,8 @@ enum StoredPeers {
                 "\(target.path) is read-only or is not a regular file; make it writable, or "
                     + "change `peer` where the file comes from")
         }
+        // The replacement is a new file, which gets its mode from the mask.
+        umask(~(status.st_mode == 0 ? 0o600 : status.st_mode) & 0o777)
         do {
             try Data(text.utf8).write(to: target, options: .atomic)
         } catch {

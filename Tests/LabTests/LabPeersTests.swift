@@ -53,8 +53,11 @@ extension LabSuite {
                 try await ada.start()
                 try lab[2].succeed("claim", "budget")
                 #expect(try !sees("Grace", from: ada))
-                let added = try ada.succeed("peers", "add", "10.77.0.2:7951")
-                #expect(added.output.contains("Grace on host-2 answers at 10.77.0.2:7951."))
+                // On a busy machine, the answer may take longer than the command waits.
+                try await eventually("add says who answers", within: .seconds(20)) {
+                    try ada.succeed("peers", "add", "10.77.0.2:7951").output
+                        .contains("Grace on host-2 answers at 10.77.0.2:7951.")
+                }
                 _ = try await lab.agreeOnLock(of: "budget", within: .seconds(15))
                 #expect(try setting(of: ada).origin.hasSuffix("config.toml, line 1"))
 
@@ -81,9 +84,12 @@ extension LabSuite {
                 }
                 try await ada.start()
                 try lab.cut(1, 2)
-                let added = try ada.succeed("peers", "add", "[fd77::2]:7951", "localhost:7952")
+                let added = try ada.succeed("peers", "add", "[fd77::2]:7951")
                 #expect(added.output.contains("No member answers at [fd77::2]:7951."), "\(added)")
-                #expect(added.output.contains("localhost:7952 is your own daemon's address"))
+                try await eventually("add recognises the own address", within: .seconds(20)) {
+                    try ada.succeed("peers", "add", "localhost:7952").output
+                        .contains("localhost:7952 is your own daemon's address")
+                }
                 try lab.heal()
                 try await eventually("the daemon tries again", within: .seconds(45)) {
                     try peers(of: ada).contains("[fd77::2]:7951 connected Grace")

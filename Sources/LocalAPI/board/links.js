@@ -31,7 +31,7 @@ const looks = {
   lossy: { symbol: "%", term: "lossy", meaning: `by multicast, of which ${notableLoss}% or more is lost` },
   link: { symbol: "T", term: "TCP", meaning: "directly, over a TCP link; multicast does not arrive" },
   relay: { symbol: "R", term: "relayed", meaning: "only through other members" },
-  unheard: { symbol: "X", term: "not heard", meaning: "nothing arrives, although it is online" },
+  unheard: { symbol: "X", term: "not heard", meaning: "nothing arrives, but it is not known to be gone" },
   gone: { symbol: "–", term: "gone", meaning: "nothing arrives, and your daemon sees it as gone" },
   unknown: { symbol: "?", term: "unknown", meaning: "the member of that row has not reported it" },
 };

@@ -49,7 +49,7 @@ struct PeersListCommand: AsyncParsableCommand {
         case .older: "The running daemon is too old to report whether it reaches them."
         case .running:
             lists.peers.contains { $0.state == .unreachable }
-                ? "The daemon keeps trying. Check the route, and run `byline doctor` there."
+                ? "The daemon keeps trying. Run `byline doctor` to find the cause."
                 : nil
         }
     }

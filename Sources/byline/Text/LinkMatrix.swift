@@ -31,7 +31,7 @@ struct LinkMatrix {
             sum + 2 + (([header] + rows).map { $0[column].width }.max() ?? 0)
         }
         guard needed <= width else { return nil }
-        let legend = looks.filter { !$0.meaning.isEmpty }.map { [Cell($0.term), Cell($0.meaning)] }
+        let legend = looks(in: Array(indices)).map { [Cell($0.term), Cell($0.meaning)] }
         let reasons = indices.compactMap { index in
             missingReport(of: index).map { "\(map.names[index]): \($0).".withoutControls }
         }
@@ -46,7 +46,7 @@ struct LinkMatrix {
         let blocks = stride(from: 0, to: indices.count, by: perBlock).flatMap { first in
             block(first..<min(first + perBlock, indices.count), labelWidth: labelWidth) + [""]
         }
-        let legend = looks.filter { !$0.meaning.isEmpty }.map {
+        let legend = looks(in: indices.filter { map.members[$0].hears != nil }).map {
             [Cell($0.symbol, $0.style), Cell($0.term), Cell($0.meaning)]
         }
         return ["Each row shows how that member hears the member with the column's number.", ""]
@@ -100,10 +100,10 @@ struct LinkMatrix {
         return "version \(version) does not report whom it hears"
     }
 
-    /// One look for each kind of path in the table, in the order of the legend.
-    private var looks: [Look] {
+    /// One look for each kind of path in these rows, in the order of the legend.
+    private func looks(in rows: [Int]) -> [Look] {
         let used = Set(
-            indices.flatMap { to in indices.map { Look(map.hearing(from: $0, to: to)).symbol } })
+            rows.flatMap { to in indices.map { Look(map.hearing(from: $0, to: to)).symbol } })
         let all: [LinkMap.Hearing] = [
             .multicast(loss: 0), .multicast(loss: 100), .link, .relay, .unheard, .gone, .unknown,
         ]
@@ -129,7 +129,8 @@ private struct Look {
             case .multicast: (".", "multicast", "directly, by UDP multicast", .good)
             case .link: ("T", "TCP", "directly, over a TCP link; multicast does not arrive", .plain)
             case .relay: ("R", "relayed", "only through other members", .plain)
-            case .unheard: ("X", "NOT HEARD", "nothing arrives, although it is online", .warning)
+            case .unheard:
+                ("X", "NOT HEARD", "nothing arrives, but it is not known to be gone", .warning)
             case .gone: ("-", "gone", "nothing arrives, and your daemon sees it as gone", .faint)
             case .unknown: ("?", "unknown", "the member of that row has not reported it", .faint)
             }

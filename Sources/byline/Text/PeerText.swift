@@ -57,7 +57,7 @@ enum PeerText {
         Output.error(
             """
             byline: warning: the daemon's peer addresses differ from those in the settings file; \
-            \(home.restartAdvice) to use the file's, or use `byline peers`, which changes both
+            \(home.restartAdvice) to use the file's
             """)
     }
 }

@@ -8,7 +8,8 @@ internal import Transport
 /// 1. It listens to the LAN, and meanwhile reads the home, asks the daemon and tries the members'
 ///    known addresses.
 /// 2. It tries the addresses from which daemons were heard.
-/// 3. If a machine on the LAN was silent, it waits until the kernel has checked it by ARP.
+/// 3. If a machine on the LAN was partly silent, it waits until the kernel has checked it by ARP,
+///    and the daemons' reports show a fault that has only just begun.
 /// 4. It asks the daemon again, so that a colleague who came or left meanwhile is not a fault.
 package struct Examination: Sendable {
     private let home: HomeLocation
@@ -50,7 +51,7 @@ package struct Examination: Sendable {
         let rest = census.endpoints.filter { probes[$0]?.tcp ?? .refused == .refused }
         probes.merge(await probe(rest)) { $1 }
         seen.machines = census.machines(probes)
-        if seen.machines.contains(where: { $0.network != nil && $0.tcp == .silent }) {
+        if seen.machines.contains(where: \.needsTime) {
             try? await Task.sleep(until: min(firstProbe + DoctorLimits.neighbourCheck, lastProbe))
         }
         await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
@@ -112,5 +113,11 @@ package struct Examination: Sendable {
             ?? settings.peers.filter { probes[$0].map { $0.tcp != .open } ?? false }
         return silent.map { .init(address: "\($0)", host: $0.host, route: map.route(to: $0.host)) }
             .filter { $0.route != .own }
+    }
+}
+
+extension Machine {
+    fileprivate var needsTime: Bool {
+        network != nil && (tcp == .silent || tcp == .open && (!sendsBeacons || udp != .refused))
     }
 }

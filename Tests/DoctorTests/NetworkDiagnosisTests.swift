@@ -49,6 +49,29 @@ import Testing
         #expect(report.findings[0].cause.contains("looks the same") == namesBoth)
     }
 
+    @Test func `a colleague who answers somebody's mDNS query may still be deaf`() throws {
+        let deaf = Machine.colleague {
+            ($0.tcp, $0.udp, $0.mdns) = (.silent, .silent, .multicast)
+            ($0.neighbour, $0.outbound) = (.answeredEarlier, path(.unheard))
+        }
+        #expect(try diagnose(deaf).codes == ["one-way"])
+    }
+
+    @Test func `a captured route is found although the daemons use IPv6`() throws {
+        let local = NetworkMap.Network(interface: "eth0", address: "fe80::1", subnet: "fe80::/64")
+        let grace = Machine.colleague { ($0.route, $0.inbound) = (.direct(local), path(.link)) }
+        let report = try diagnose(grace) { $0.lans[0].route = .diverted(office, to: "tun0") }
+        #expect(report.codes == ["vpn-captures-route"])
+    }
+
+    @Test func `a laptop away from the office is not told to open its firewall`() throws {
+        let grace = Machine.colleague {
+            $0.switchOff()
+            $0.route = .remote(via: "eth0")
+        }
+        #expect(try diagnose(grace) { $0.lans[0].beacons = .inputBlocked }.codes == [])
+    }
+
     @Test func `a firewall here hides its symptoms`() throws {
         let deaf = Machine.colleague { ($0.sendsBeacons, $0.inbound) = (false, path(.link)) }
         let view = DaemonView.daemon(cutOff: true, warnings: ["it hears Grace but cannot sync"])

@@ -39,7 +39,7 @@ extension Diagnosis {
     }
 
     private var noDaemon: Outcome { (.skipped, "needs a running daemon") }
-    private var nobody: Outcome { (.skipped, "no colleague is reachable on this LAN") }
+    private var nobody: Outcome { (.skipped, "needs a working path to a colleague on this LAN") }
 
     private var daemonOutcome: Outcome {
         guard let status = seen.view?.status else { return noDaemon }

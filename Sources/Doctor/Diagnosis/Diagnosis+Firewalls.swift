@@ -10,8 +10,8 @@ extension Diagnosis {
         seen.view.flatMap { UInt16(exactly: $0.status.port) } ?? Self.usualPort
     }
 
-    /// The LANs on which colleagues are, or are expected. A machine that reaches its colleagues
-    /// only over a VPN has none, and may keep its firewall closed.
+    /// The LANs on which colleagues are, or are expected. A machine that is away from the
+    /// office has none, and should keep its firewall closed.
     var officeLANs: [Observations.LAN] {
         let running = machines(.reachable, .firewall, .isolated, .deaf, .mute)
         guard running.isEmpty else { return lans(of: running) }
@@ -19,7 +19,10 @@ extension Diagnosis {
             return []
         }
         let known = lans(of: seen.machines)
-        return known.isEmpty && seen.settings.peers.isEmpty ? Array(seen.usedLANs.prefix(1)) : known
+        let isElsewhere =
+            !seen.settings.peers.isEmpty || seen.view?.peers?.isEmpty == false
+            || seen.machines.contains { $0.route != nil && $0.route != .own }
+        return known.isEmpty && !isElsewhere ? Array(seen.usedLANs.prefix(1)) : known
     }
 
     private func lans(of machines: [Machine]) -> [Observations.LAN] {
@@ -58,13 +61,17 @@ extension Diagnosis {
             ? ""
             : " The rules may be the kill switch of the VPN on \(seen.tunnels.listed): "
                 + "then turn on \"allow LAN access\" in its client instead."
+        // The test of the input rules fails if its datagram cannot leave.
+        let mayBlockInput =
+            !incoming.isEmpty
+            || !isHeard && seen.firewall.chains.contains { $0.hook == "input" }
         return Finding(
             .firewallHere,
             cause: "The firewall on this machine (\(seen.firewall.tool.rawValue)) blocks "
                 + blocked.map { "\($0) \($1.listed)" }.joined(separator: ", and ")
                 + ".\(killSwitch)",
             fix: openingAdvice,
-            commands: (incoming.isEmpty ? [] : seen.firewall.opening(ownPort))
+            commands: (mayBlockInput ? seen.firewall.opening(ownPort) : [])
                 + (outgoing.isEmpty ? [] : seen.firewall.opening(ownPort, isInput: false)))
     }
 
@@ -127,14 +134,15 @@ extension Diagnosis {
 
     var port: [Finding] {
         guard !Firewall.profileOpens(ownPort) else { return [] }
+        let further = Firewall.furtherPorts
         return [
             Finding(
                 .portOutsideProfile, .note,
                 cause: "The daemon on this machine listens on TCP port \(ownPort), which Byline's "
                     + "firewall profile does not open. That is harmless without a firewall.",
-                fix: "Remove the setting `port`, so that the daemon takes \(Self.usualPort) or one "
-                    + "of \(Firewall.furtherPorts.lowerBound) to \(Firewall.furtherPorts.upperBound)"
-                    + ". To keep the port, open it:", commands: seen.firewall.opening(ownPort))
+                fix: "Remove the setting `port`, or free one of the ports \(Self.usualPort) and "
+                    + "\(further.lowerBound) to \(further.upperBound), and restart the daemon. "
+                    + "To keep the port, open it:", commands: seen.firewall.opening(ownPort))
         ]
     }
 }

@@ -13,12 +13,16 @@ extension Diagnosis {
             ? "not even ARP is answered, which no firewall on that side would stop."
             : "no connection is answered. A firewall there that drops everything but mDNS looks "
                 + "the same for a minute: run `byline doctor` again then."
+        let isSingle = isolated.count == 1 && isolated[0].neighbour == .unanswered
+        let vpn =
+            " A VPN that captures that machine's route can have the same effect; `byline doctor` "
+            + "there finds it."
         return [
             Finding(
                 .clientIsolation, about: isolated.map(\.name),
                 cause: "The access point or switch keeps this machine apart from "
                     + "\(isolated.map(\.label).listed). Multicast or mDNS shows a running daemon "
-                    + "on this network, but \(evidence)",
+                    + "on this network, but \(evidence)" + (isSingle ? vpn : ""),
                 fix: "Turn off \"client isolation\" (also called AP isolation, or port isolation "
                     + "on a switch), or move the machines from the guest network to the staff's.")
         ]
@@ -71,9 +75,9 @@ extension Diagnosis {
                 cause: "This machine hears \(behind.map(\.label).listed), but its daemon has been "
                     + "unable to connect, so either side may show a held article as free.",
                 fix:
-                    "If you have just fixed the network, wait a minute. Otherwise the port answers, "
-                    + "but larger packets are lost: look for a filter that blocks TLS, and give "
-                    + "both machines the same MTU. To see it:", commands: ["ip link"])
+                    "If you have just fixed the network, wait a minute. Otherwise larger packets "
+                    + "are lost: look for a filter that blocks TLS, and give both machines the "
+                    + "same MTU. To see it:", commands: ["ip link"])
         ]
     }
 
@@ -82,7 +86,8 @@ extension Diagnosis {
         let named = Set(findings.flatMap(\.machines))
         let explained = seen.machines.filter { named.contains($0.name) }.compactMap(\.address?.host)
         let isNeeded =
-            seen.view?.status.cutOffReason?.rawValue == "hearsNobody" && !findings.hasProblem
+            seen.warnings.contains { $0.contains(Self.cutOffText) }
+            && !seen.machines.contains(where: \.isHere) && !findings.hasProblem
         return seen.silentPeers.filter { !explained.contains($0.host) }.map { peer in
             var way = ""
             if case .remote(let interface) = peer.route {

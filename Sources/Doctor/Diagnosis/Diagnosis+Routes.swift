@@ -23,7 +23,7 @@ extension Diagnosis {
         else { return nil }
         let evidence =
             missed.isEmpty
-            ? "which is not connected" : "but \(missed.map(\.label).listed) is heard on \(better)"
+            ? "which is not connected" : "but \(better) leads to \(missed.map(\.label).listed)"
         return Finding(
             .wrongInterface, about: missed.map(\.name),
             cause: "The daemon on this machine is restricted to \(wanted.listed), \(evidence).",
@@ -34,36 +34,46 @@ extension Diagnosis {
     var divertedRoute: Finding? {
         let diverted = machines(.diverted)
         let heard = diverted.filter(\.isOnLAN)
+        if let route = heard.first?.route { return diversion(route, from: heard, isCertain: true) }
+        for lan in seen.usedLANs {
+            // The daemons may have fallen back on IPv6, which the VPN leaves alone.
+            let others = machines(.reachable).filter {
+                $0.network?.interface == lan.network.interface && $0.network != lan.network
+            }
+            guard !others.isEmpty || seen.membership == .notJoined,
+                let finding = diversion(lan.route, from: others, isCertain: !others.isEmpty)
+            else { continue }
+            return finding
+        }
         // Without a sign of a colleague on this LAN, it may be a home network with the office's
         // subnet, and the route may be right.
-        let isSuspect = !seen.machines.contains(where: \.isHere)
-        let affected = heard.isEmpty && isSuspect ? diverted : heard
-        let unjoined = seen.membership == .notJoined ? seen.usedLANs.map(\.route) : []
-        for case .diverted(let network, let target)? in affected.map(\.route) + unjoined {
-            let place =
-                target.map { "into \($0), a VPN or other virtual network," }
-                ?? "to a blocking route"
-            let effect =
-                affected.isEmpty
-                ? "Colleagues on this network cannot be reached."
-                : "It cannot connect to \(affected.map(\.label).listed)."
-            let isCertain = !heard.isEmpty || !affected.isEmpty && seen.view?.status.cutOff ?? true
-            let (subnet, table) = (network.subnet, TransportConfiguration.usualPort)
-            let ip = subnet.contains(":") ? "ip -6" : "ip"
-            return Finding(
-                .vpnCapturesRoute, isCertain ? .problem : .note, about: affected.map(\.name),
-                cause: "This machine sends packets for its own network \(subnet) \(place) instead "
-                    + "of to \(network.interface). \(effect)"
-                    + (heard.isEmpty
-                        ? " That is harmless if no colleague is on this network." : ""),
-                fix:
-                    "Turn on \"allow LAN access\" in the VPN client, or exclude \(subnet) from its "
-                    + "routes. Until the next reboot, these commands do the same:",
-                commands: [
-                    "\(ip) route replace \(subnet) dev \(network.interface) table \(table)",
-                    "\(ip) rule add to \(subnet) lookup \(table) priority 1",
-                ].map(seen.firewall.asRoot))
-        }
-        return nil
+        guard !seen.machines.contains(where: \.isHere) else { return nil }
+        return diversion(
+            diverted.first?.route, from: diverted, isCertain: seen.view?.status.cutOff ?? true)
+    }
+
+    private func diversion(
+        _ route: NetworkMap.Route?, from affected: [Machine], isCertain: Bool
+    ) -> Finding? {
+        guard case .diverted(let network, let target)? = route else { return nil }
+        let place =
+            target.map { "into \($0), a VPN or other virtual network," } ?? "to a blocking route"
+        let effect =
+            affected.isEmpty
+            ? "Colleagues on this network cannot be reached."
+            : "That affects the way to \(affected.map(\.name).listed)."
+        let (subnet, table) = (network.subnet, TransportConfiguration.usualPort)
+        let ip = subnet.contains(":") ? "ip -6" : "ip"
+        return Finding(
+            .vpnCapturesRoute, isCertain ? .problem : .note, about: affected.map(\.name),
+            cause: "This machine sends packets for its own network \(subnet) \(place) instead of "
+                + "to \(network.interface). \(effect)"
+                + (isCertain ? "" : " That is harmless if no colleague is on this network."),
+            fix: "Turn on \"allow LAN access\" in the VPN client, or exclude \(subnet) from its "
+                + "routes. Until the next reboot, these commands do the same:",
+            commands: [
+                "\(ip) route replace \(subnet) dev \(network.interface) table \(table)",
+                "\(ip) rule add to \(subnet) lookup \(table) priority 1",
+            ].map(seen.firewall.asRoot))
     }
 }

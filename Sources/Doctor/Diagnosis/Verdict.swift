@@ -46,7 +46,7 @@ extension Machine {
     var missesMulticast: Bool { outbound.map { $0.via != .multicast } ?? false }
 
     func verdict(in seen: Observations) -> Verdict {
-        // Without a local daemon, an open port is the only sign of a member that no multicast shows.
+        // Without a local daemon or multicast, an open port is the only sign of a member.
         let runs = isOnLAN || isHere || seen.view == nil && tcp == .open
         if route == .own || isCloned || isArriving { return runs ? .notJudged : .absent }
         if case .remote = route { return runs ? .notJudged : .absent }
@@ -73,8 +73,10 @@ extension Machine {
         if !isHeard && mdns == .missing && outbound?.via == .multicast { return .mute }
         guard tcp != nil else { return .notJudged }
         guard isHeard else { return .isolated }
-        let isAnswered = mdns != .missing || outbound?.via == .multicast
-        if !isAnswered && (outbound != nil || neighbour == .unanswered) { return .deaf }
+        // Its mDNS answer proves less than its report, because anybody's query may have caused it.
+        if missesMulticast || outbound == nil && mdns == .missing && neighbour == .unanswered {
+            return .deaf
+        }
         return neighbour == .unanswered ? .isolated : .firewall
     }
 }

@@ -2,18 +2,14 @@ internal import BylineClient
 internal import Transport
 
 extension Machine {
-    /// Adds the daemon's reports from the start and the end of the examination. Multicast counts
-    /// as arriving if either says so, because a fault lasts.
+    /// Adds the daemon's report from the end of the examination. The first report only shows who
+    /// has arrived since.
     mutating func add(first: DaemonView, last: DaemonView) {
         guard let member else { return }
         let own = last.status.identity.member
-        func path(from speaker: String, to listener: String) -> MemberPath? {
-            let paths = [last, first].map { $0.path(from: speaker, to: listener) }
-            return paths.first { $0?.via == .multicast } ?? paths[0]
-        }
         isHere = last.isHere(member)
-        inbound = path(from: member, to: own)
-        outbound = path(from: own, to: member)
+        inbound = last.path(from: member, to: own)
+        outbound = last.path(from: own, to: member)
         isHeardNearby = last.isHeardNearby(member)
         isArriving =
             first.path(from: member, to: own)?.via == .unheard && inbound?.via != .unheard

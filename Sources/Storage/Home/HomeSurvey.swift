@@ -19,7 +19,7 @@ public enum HomeSurvey {
             try Files.requireOwn(file, isSecret: true)
         }
         let member = try IdentityFile(path: key).read().member
-        // Even a read-only connection creates the write-ahead log and its index if they are missing.
+        // Even a read-only connection creates a missing write-ahead log and its index.
         let name = try Files.exists(path + "-wal") ? path : immutable(path)
         return try StorageError.naming(path) {
             var configuration = Configuration()

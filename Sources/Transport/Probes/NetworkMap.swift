@@ -43,7 +43,9 @@ public struct NetworkMap: Sendable {
         let connected = interfaces.filter { !$0.isLoopback && $0.reach < .noCarrier }
         let tunnels = connected.filter(Self.isTunnel).map(\.name)
         self.tunnels = tunnels
-        let lans = connected.filter { interface in
+        // Every virtual cable has a link-local IPv6 address, so those are the last resort.
+        let addressed = connected.filter { $0.ipv4 != nil || $0.reach < .linkLocal }
+        let lans = (addressed.isEmpty ? connected : addressed).filter { interface in
             !tunnels.contains(interface.name)
                 && (interface.gateway != nil
                     || !Self.virtualBridges.contains(where: interface.name.hasPrefix))

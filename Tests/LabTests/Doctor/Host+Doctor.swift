@@ -91,6 +91,6 @@ extension Host {
         try filter("policy drop; iif lo accept; ct state established,related accept", table: table)
     }
 
-    /// Makes the kernel forget which neighbours answered before a fault, as it does within a minute.
+    /// Makes the kernel forget which neighbours answered before a fault, as it soon would.
     func forgetNeighbours() throws { try sh("ip neighbour flush all") }
 }

@@ -23,7 +23,11 @@ extension LabSuite {
                 let ada = lab[1]
                 try ada.sh(#"mount -t tmpfs -o size=8m,mode=700 tmpfs "$BYLINE_HOME""#)
                 try ada.succeed("init", "The Daily Example", "--name", "Ada")
-                try await ada.start()
+                // The socket is on that disk, which only the host sees.
+                try ada.launch()
+                try await eventually("Ada's daemon answers") {
+                    try ada.byline("status").status == 0
+                }
                 try ada.sh(#"! cat /dev/zero > "$BYLINE_HOME/filler""#)
                 _ = try ada.byline("claim", "story")
                 try await ada.awaitFinding("disk-full")

@@ -27,7 +27,7 @@ extension LabSuite {
             }
         }
 
-        @Test func `random multicast loss is reported with its rate`() async throws {
+        @Test func `partial multicast loss is reported with its rate`() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
                 // Every second datagram, so that the rate is known after a few of them.
@@ -61,7 +61,6 @@ extension LabSuite {
         @Test func `one-way hearing is found from both ends`() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 try lab.run("block", "1", "2")
-                for host in lab.hosts { try host.forgetNeighbours() }
                 let unheard = try await lab[1].awaitFinding("one-way")
                 #expect(unheard.cause.hasPrefix("This machine hears Grace on host-2"))
                 let deaf = try await lab[2].awaitFinding("one-way")
@@ -94,6 +93,11 @@ extension LabSuite {
                 #expect(finding.machines == ["Grace on host-2"])
                 try lab[1].sh(finding.commands)
                 try await lab[1].awaitFindings()
+
+                // With strict reverse-path filtering, IPv4 multicast is dropped too.
+                try lab[1].sh(
+                    "ip rule delete priority 1", "sysctl -w net.ipv4.conf.all.rp_filter=1")
+                try await lab[1].awaitFinding("vpn-captures-route")
             }
         }
 

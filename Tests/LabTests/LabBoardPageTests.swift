@@ -226,7 +226,9 @@ extension LabSuite {
                         && told.filter { $0 == "old is free" }.count == 1
                 }
                 let told = try browser.texts("#events span")
-                #expect(told.filter { $0.contains("kept") }.count == 1, "\(told)")
+                // A page that reconnects before the daemon has synced also sees it unverified.
+                let kept = told.filter { $0.contains("kept") && !$0.contains("verified") }
+                #expect(kept.count == 1, "\(told)")
                 #expect(told.filter { $0.contains("you lost mine") }.count == 1, "\(told)")
                 #expect(!told.contains { $0.hasPrefix("mine is") }, "it was told as a loss")
                 try await press("release", "story", in: browser)

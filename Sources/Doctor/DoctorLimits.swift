@@ -23,8 +23,10 @@ enum DoctorLimits {
     /// The number of daemons examined before joining, when they may belong to any newsroom.
     static let strangers = 16
 
-    /// The multicast loss that is reported. Ordinary Wi-Fi loses less, and links repair that.
-    static let lossPercent = 20
+    /// The multicast loss that is reported. Good Wi-Fi loses less, and links repair that.
+    static let lossPercent = 10
+    /// The multicast loss from which the finding is a problem, and not a note.
+    static let problemLossPercent = 20
     /// The free space below which a disk counts as full: too little for SQLite's write-ahead log.
     static let freeBytes: UInt64 = 1 << 20
 

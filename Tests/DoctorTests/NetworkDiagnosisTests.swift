@@ -98,14 +98,14 @@ import Testing
         #expect(try diagnose(.colleague { ($0.tcp, $0.isPortCurrent) = (.refused, false) }).healthy)
     }
 
-    @Test(arguments: [(19, nil), (20, 20), (60, 60)] as [(Int, Int?)])
-    func `loss is reported from 20 percent, and explains missing mDNS answers`(
-        loss: Int, reported: Int?
+    @Test(arguments: [(9, "mdns-blocked"), (10, "(multicast-lost)"), (20, "multicast-lost")])
+    func `loss is a note and then a problem, and explains missing mDNS answers`(
+        loss: Int, code: String
     ) throws {
         let report = try diagnose(
             .colleague { ($0.inbound, $0.mdns) = (path(.multicast, loss: loss), .missing) })
-        #expect(report.codes == [reported == nil ? "mdns-blocked" : "multicast-lost"])
-        #expect(report.findings[0].lossPercent == reported)
+        #expect(report.codes == [code])
+        #expect(report.findings[0].lossPercent == (loss < 10 ? nil : loss))
     }
 
     @Test func `mDNS is not judged if discovery is off`() throws {

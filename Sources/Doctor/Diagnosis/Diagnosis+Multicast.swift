@@ -28,7 +28,8 @@ extension Diagnosis {
         let blocksMDNS = seen.settings.usesMDNS && lossy.allSatisfy { $0.mdns == .missing }
         let (fix, commands) = lossRemedy(lossy, blocksMDNS: blocksMDNS)
         var finding = Finding(
-            .multicastLost, about: lossy.map(\.name),
+            .multicastLost, worst < DoctorLimits.problemLossPercent ? .note : .problem,
+            about: lossy.map(\.name),
             cause: "TCP works, but multicast is lost: "
                 + (incoming + outgoing).joined(separator: ", and ") + ". "
                 + (blocksMDNS ? "mDNS is lost too, so newcomers find nobody. " : "")

@@ -123,8 +123,13 @@ extension LabSuite {
             try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
                 try await lab[2].stop()
                 try lab[2].closeFirewall()
-                try lab[1].forgetNeighbours()
-                let note = try await lab[1].awaitFinding("(colleague-silent)")
+                // An ARP answer counts only if it came some seconds after the daemon stopped.
+                let note = try await eventually("Ada has a note", within: .seconds(40)) {
+                    () -> Diagnosis.Finding? in
+                    try lab[1].forgetNeighbours()
+                    let diagnosis = try lab[1].doctor()
+                    return diagnosis.codes == ["(colleague-silent)"] ? diagnosis.findings[0] : nil
+                }
                 #expect(note.cause.contains("asleep") && note.cause.contains("firewall"))
             }
         }

@@ -26,7 +26,7 @@ def spread(seconds):
 
 def measure(contestant, chosen):
     """What becomes of claims back to back, and of one a second after a rest."""
-    lab("up", str(chosen.hosts))
+    lab("up", str(chosen.hosts), "--avahi", "all" if chosen.avahi else "none")
     processes = []
     try:
         processes = contestant.start(chosen.hosts)
@@ -35,7 +35,7 @@ def measure(contestant, chosen):
         time.sleep(1)
         before = cpu_seconds(processes), [traffic(one) for one in processes]
         began = time.monotonic()
-        hot = race.run(chosen.claims, .02)
+        hot = race.run(chosen.claims, chosen.pause / 1000)
         certified = race.certified
         spent = cpu_seconds(processes) - before[0]
         sent = [[now - then for now, then in zip(traffic(one), last)]

@@ -62,7 +62,7 @@ def bench(chosen: argparse.Namespace) -> None:
     print(f"{chosen.hosts} idle members on a machine of {os.cpu_count()} CPUs; averages per daemon")
     daemons = []
     try:
-        newsroom.lab("up", str(chosen.hosts))
+        newsroom.lab("up", str(chosen.hosts), "--avahi", "all" if chosen.avahi else "none")
         daemons = newsroom.found(chosen.hosts)
         time.sleep(SETTLE_S)
         show_idle_cost("idle", daemons)

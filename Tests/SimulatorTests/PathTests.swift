@@ -6,7 +6,14 @@ import Testing
 
 /// What each member knows about who hears whom.
 @Suite struct PathTests {
-    private let cluster = Cluster(3, isStarted: false)
+    private let cluster = Cluster(3)
+
+    /// Lets the members get the newsroom key, and stops them.
+    init() {
+        cluster.run(.seconds(3))
+        for index in 0..<3 { cluster.stop(index) }
+        cluster.run(.seconds(1))
+    }
 
     private func start(for span: Span) {
         for index in 0..<3 { cluster.start(index) }

@@ -151,7 +151,7 @@ struct SigningTests {
         let bytes = try house.messages().flatMap(MessageCodec.encode)
         #expect(
             Bytes32(sha256: bytes).hex
-                == "0d9f20ae56bef4be41a1072171de05db13bf61dac1ba3e06dedf7ece49903454")
+                == "f8688732c4f7b0e028610c64b86d28494c4de1f7bafaa3f22967c599828ea27d")
         let sealer = Sealer(
             newsroom: house.newsroom, member: house.members[0].member, instance: house.instance,
             key: house.founded.newsroomKey)

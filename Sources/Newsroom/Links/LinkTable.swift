@@ -252,8 +252,8 @@ public struct LinkTable: Hashable, Sendable {
             link.isDialled && link.isGreeted && !link.isEnding && !link.isCatchingUp
         }.keys.sorted()
         guard dialled.count > NewsroomLimits.activeLinks else { return nil }
-        return leastNeeded(among: dialled.filter { $0 != id }, isCovered).randomElement(
-            using: &random)
+        let spare = leastNeeded(among: dialled.filter { $0 != id }, isCovered)
+        return spare.randomElement(using: &random)
     }
 
     /// Chooses the addresses to dial: unknown daemons, members that are not heard, and a few more.

@@ -62,6 +62,10 @@ public enum TransportLimits {
     /// send no notifications.
     static let interfaceScanPeriod: TimeAmount = .seconds(10)
 
+    /// The interval of unsolicited membership reports. A switch prunes a group after 260 s by
+    /// default (RFC 3376, 8.4), and after 130 s if it queries every minute.
+    static let membershipReportPeriod: TimeAmount = .seconds(60)
+
     /// The UDP port of the gateway probe: traceroute's first, which routers keep closed.
     static let probePort: UInt16 = 33_434
     /// The time to wait for a gateway's answer: enough for Wi-Fi in power-saving mode.

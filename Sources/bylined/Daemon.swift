@@ -100,7 +100,7 @@ struct Daemon {
         defer { socketLink?.remove() }
         let server = LocalServer(
             socketPath: location.socket, board: board,
-            routes: newsroom.routes + [settings.route(at: location)],
+            routes: newsroom.routes + [settings.route(at: location, of: node)],
             logger: logger, eventLoop: node.eventLoop,
             onListening: { settle.finish() })
         let reporter = ServiceManager().map {

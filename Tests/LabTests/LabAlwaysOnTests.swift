@@ -63,6 +63,8 @@ extension LabSuite {
                     try grace.checkSave("story", "--revision", "41").answer.outcome == "staleCopy")
                 #expect(try grace.checkSave("story", "--revision", "42").status == 0)
                 #expect(try grace.succeed("who").output.contains("spare (agent)"))
+                let shown = try #require(grace.who().first { $0.editor == "spare" })
+                #expect(shown.activity == nil)
             }
         }
 

@@ -14,10 +14,6 @@ final class Multicast {
         let channel: EventLoopFuture<any Channel>
     }
 
-    /// The interval of unsolicited membership reports. A switch prunes a group after 260 s by
-    /// default (RFC 3376, 8.4), and after 130 s if it queries every minute.
-    private static let reportPeriod: TimeAmount = .seconds(60)
-
     private let configuration: TransportConfiguration
     private let eventLoop: any EventLoop
     private let sink: EventSink
@@ -62,7 +58,7 @@ final class Multicast {
             bound.value.rescan()
         }
         reports = eventLoop.scheduleRepeatedTask(
-            initialDelay: Self.reportPeriod, delay: Self.reportPeriod
+            initialDelay: TransportLimits.membershipReportPeriod, delay: TransportLimits.membershipReportPeriod
         ) { _ in bound.value.repeatMembershipReports() }
     }
 

@@ -1,15 +1,17 @@
 internal import BylineClient
 internal import LocalAPI
+internal import Newsroom
 internal import NewsroomAPI
+internal import Node
 
 extension Settings {
     /// `GET /v1/settings`: the current settings, and which of them a restart would change.
-    func route(at home: HomeLocation) -> Route {
+    func route(at home: HomeLocation, of node: NodeActor) -> Route {
         Route(.get, "/v1/settings") { _ in
-            try await runOffLoop {
-                let peers = try await DaemonClient(socketPath: home.socket).peers()
+            let peers = await node.read { $0.configuredPeers.map(\.endpoint.description) }
+            return await runOffLoop {
                 let next = Result { try Settings.effective(at: home, beside: typed) }
-                return report(file: home.settings, next: next, peers: peers.map(\.address))
+                return report(file: home.settings, next: next, peers: peers)
             }
         }
     }

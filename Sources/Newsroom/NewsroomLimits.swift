@@ -365,6 +365,9 @@ public enum NewsroomLimits {
 extension NewsroomLimits {
     /// The fewest beacons from which a loss rate is computed.
     static let lossSamples = 4
+    /// More lost beacons in a row than this are an outage. At 50 % loss, one run in 1,000 is
+    /// longer.
+    static let outageBeacons = 10
     /// How long a dial can take to fail: the transport's timeout, with a margin.
     static let dialDuration = Span.seconds(4)
     /// How long a failed dial is reported. It is longer than the longest pause between dials.

@@ -63,6 +63,16 @@ import Testing
         #expect(path(from: 1, to: 0)?.isDialFailing == false)
     }
 
+    @Test func `an outage of multicast that has ended does not count as loss`() {
+        start(for: .seconds(10))
+        cluster.block(datagrams: true)
+        cluster.run(.seconds(15))
+        #expect(path(from: 1, to: 0)?.kind == .link)
+        cluster.heal()
+        cluster.run(.seconds(7))
+        #expect(path(from: 1, to: 0)?.multicastLoss == 0)
+    }
+
     @Test func `links and relays are distinguished`() {
         cluster.connect(sites: [[0], [1], [2]], tunnels: [(0, 1), (1, 2)])
         start(for: .seconds(15))

@@ -42,8 +42,7 @@ extension Diagnosis {
         guard lossy.contains(where: { $0.loss == 100 }) else {
             let fix =
                 "On the access point, turn on multicast-to-unicast conversion (\"multicast "
-                + "enhancement\"), or use a cable. The rate covers the last minute: if you have "
-                + "just fixed another fault, run `byline doctor` again in a minute."
+                + "enhancement\"), or use a cable. The rate covers the last minute."
             return (fix, [])
         }
         let group = TransportConfiguration.ipv4Group

@@ -35,6 +35,10 @@ struct Reception: Hashable, Sendable {
             (beacon, heard) = (next, now)
         }
         guard let endpoint, awaitsDatagram(of: next) else { return }
+        // A long run of losses was an outage that has now ended, and says nothing about the path.
+        if min(window.trailingZeroBitCount, covered) > NewsroomLimits.outageBeacons {
+            (window, covered) = (0, 1)
+        }
         window |= 1
         heardByMulticast = now
         source = Endpoint(host: endpoint.host, port: next.port)

@@ -39,6 +39,13 @@ final class SignsOfLife: Checker {
             for (member, peer) in process.state.detector.peers {  // order-free: each on its own
                 seen[member, default: BeaconHistory()].heard = peer.heard
             }
+            // A node forgets the counters of a removed member, whose removal may be invalidated.
+            // order-free: each on its own
+            for member in seen.keys.filter({ process.state.detector.peers[$0] == nil }) {
+                if let proven = seen[member]?.proven {
+                    seen[member]?.proven = proven.mapValues { _ in 0 }
+                }
+            }
             histories[host.index] = seen
         case .performs(let host, .multicast(.beacons(let beacons))),
             .performs(let host, .send(.beacons(let beacons), _)):

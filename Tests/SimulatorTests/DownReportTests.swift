@@ -1,6 +1,7 @@
 import Newsroom
 import Replication
 import Testing
+import Wire
 
 @testable import Simulator
 
@@ -40,6 +41,39 @@ import Testing
         }
         #expect(cluster.takeTraffic().dials == 1)
         #expect(cluster[0].announcements.count == announced)
+    }
+
+    @Test func `a refusal at the port of an earlier run proves no crash`() throws {
+        cluster.run(.seconds(20))
+        let (id, link) = try #require(cluster[0].state.linkTable.links.min { $0.key < $1.key })
+        let earlier = Endpoint(host: "10.9.0.1", port: 33_563)
+        let tag = Hello.tag(
+            of: cluster[0].newsroom, from: link.member, to: cluster[0].member,
+            hash: cluster[0].signer.hash)
+        let hello = Hello(
+            tag: tag, instance: try #require(link.hello).instance, lamport: .zero,
+            factsDigest: cluster[0].state.facts.digest, port: earlier.port, digestHint: 0)
+        let other = LinkID(9_999)
+        for event in [
+            Event.linkUp(other, link.member, earlier, isDialled: false),
+            .message(other, .hello(hello)), .linkDown(id), .linkDown(other),
+        ] { cluster[0].dispatch(event) }
+        #expect(cluster[0].state.linkTable.addresses.addresses[earlier]?.isKept == true)
+        #expect(cluster[0].state.detector.peers[link.member]?.isSuspect == true)
+        cluster[0].dispatch(.dialFailed(earlier, isRefused: true))
+        #expect(cluster[0].state.detector.peers[link.member]?.status == .quiet)
+    }
+
+    @Test func `a dial that a dying daemon resets is repeated at once`() throws {
+        cluster.run(.seconds(20))
+        let (id, link) = try #require(cluster[0].state.linkTable.links.min { $0.key < $1.key })
+        let address = try #require(cluster[0].state.addresses(of: link.member).first)
+        cluster[0].dispatch(.linkDown(id))
+        for dials in [1, 0] {
+            _ = cluster.takeTraffic()
+            cluster[0].dispatch(.dialFailed(address, isRefused: false))
+            #expect(cluster.takeTraffic().dials == dials)
+        }
     }
 
     @Test func `a report about an earlier instance is ignored`() throws {

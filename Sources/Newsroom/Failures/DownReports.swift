@@ -40,7 +40,12 @@ extension NewsroomState {
     mutating func noteRefusal(by other: MemberID, at endpoint: Endpoint, _ out: inout Outbox) {
         guard let peer = detector.peers[other], !linkTable.isLinked(to: other) else { return }
         // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
-        let isWitness = peer.isSuspect && linkTable.addresses.addresses[endpoint]?.isKept == true
+        // Neither does one at the port of an earlier run, such as that of `byline join`.
+        let isCurrent =
+            detector.currentBeacon(of: other)?.port ?? endpoint.port == endpoint.port
+            || linkTable.addresses.configured.contains(endpoint)
+        let isWitness =
+            peer.isSuspect && isCurrent && linkTable.addresses.addresses[endpoint]?.isKept == true
         guard isWitness || downProbes.isProbing(other, peer, at: endpoint) else { return }
         markDown(of: other, saysGoodbye: false, &out)
         // In a large newsroom, a report would cause too many dials at once.

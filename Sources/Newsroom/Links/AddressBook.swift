@@ -121,6 +121,12 @@ public struct AddressBook: Hashable, Sendable {
         }
     }
 
+    /// Makes the addresses at which a member was reached due, as if no dial had failed there.
+    mutating func resetBackoff(of member: MemberID, at now: Moment) {
+        for endpoint in confirmedEndpoints(of: member) { addresses[endpoint]?.failures = 0 }
+        hasten(member, at: now)
+    }
+
     mutating func forget(_ endpoint: Endpoint) {
         nextDue = .distantPast
         unclaimed.remove(endpoint)

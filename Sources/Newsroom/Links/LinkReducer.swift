@@ -56,7 +56,7 @@ extension NewsroomState {
         else { return }
         // A broken link is the first sign of a crash, so probe immediately.
         detector.suspect(other)
-        linkTable.addresses.hasten(other, at: moment)
+        linkTable.addresses.resetBackoff(of: other, at: moment)
         dialSoon(&out)
     }
 
@@ -66,6 +66,13 @@ extension NewsroomState {
         guard let other = address?.member else { return }
         pathTable.noteFailedDial(to: endpoint, of: other, at: moment)
         if isRefused { noteRefusal(by: other, at: endpoint, &out) }
+        guard let peer = detector.peers[other], peer.isSuspect, peer.status == .quiet else {
+            return
+        }
+        // A dying process may still accept the first dial and then reset it, so repeat that dial.
+        // The member's other addresses are tried at once too.
+        if !isRefused && address?.failures == 0 { linkTable.addresses.hasten(other, at: moment) }
+        dialSoon(&out)
     }
 
     /// Returns the maximum dial backoff for an address. It is short for a member that is heard,

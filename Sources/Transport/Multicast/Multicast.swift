@@ -58,7 +58,8 @@ final class Multicast {
             bound.value.rescan()
         }
         reports = eventLoop.scheduleRepeatedTask(
-            initialDelay: TransportLimits.membershipReportPeriod, delay: TransportLimits.membershipReportPeriod
+            initialDelay: TransportLimits.membershipReportPeriod,
+            delay: TransportLimits.membershipReportPeriod
         ) { _ in bound.value.repeatMembershipReports() }
     }
 

@@ -122,6 +122,9 @@ struct RegressionSeed: Sendable, CustomStringConvertible {
                 55_001_436: "an admission was sent before it was on disk, and lost in a crash"
             ]),
         runs(
+            .advisory, .all, writers: true,
+            [68: "a clock that was just set ahead expired revisions"]),
+        runs(
             .quorum, .all, writers: true,
             [346: "a node that had just started claimed a gift for a member whom it heard"]),
     ].flatMap(\.self)

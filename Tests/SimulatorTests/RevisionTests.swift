@@ -177,6 +177,22 @@ import Testing
         #expect(cluster.nodes.map { $0.lastRevision(article) } == [nil, nil])
     }
 
+    @Test func `a clock that is set between two beacons expires no revision`() throws {
+        let cluster = Cluster.office(2)
+        try twoSaves(cluster)
+        cluster.leap(.days(1))
+        // Expiry is due once the node has listened for the grace period.
+        while !cluster[0].state.membersHere.contains(cluster[1].member) {
+            cluster.run(.milliseconds(100))
+        }
+        cluster.run(.milliseconds(NewsroomLimits.orphanGrace.milliseconds - 1_000))
+        cluster.cut([(from: 1, to: 0)])
+        cluster.setWallClock(of: 0, by: .days(3_650))
+        cluster.run(.seconds(2))
+        #expect(cluster[0].state.connectivity == .connected)
+        #expect(cluster[0].lastRevision(article) == "42")
+    }
+
     @Test func anArticleKeepsItsNewestSaves() throws {
         let cluster = Cluster.office(2)
         for number in 1...40 {

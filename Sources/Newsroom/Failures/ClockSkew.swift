@@ -24,6 +24,16 @@ extension NewsroomState {
     public var membersWithClockSkew: [MemberID] {
         roster.orderedIDs.filter { clockLead(of: $0) != nil && detector.peers[$0]?.status != .gone }
     }
+
+    /// Whether the newest beacons of all present peers agree with this machine's clock as it is
+    /// now. The recorded skew would miss a clock that was set after those beacons arrived.
+    var isWallClockConfirmed: Bool {
+        let leads = roster.orderedIDs.compactMap {
+            detector.currentBeacon(of: $0)?.clockLead(over: now.wall, ago: .zero)
+        }
+        let tolerance = NewsroomLimits.clockTolerance.milliseconds.magnitude
+        return !leads.isEmpty && leads.allSatisfy { $0.milliseconds.magnitude <= tolerance }
+    }
 }
 
 extension Beacon {

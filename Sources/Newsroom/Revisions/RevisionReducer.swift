@@ -119,7 +119,7 @@ extension NewsroomState {
         guard revisions.isExpiryDue(at: moment) else { return }
         let isDateConfirmed =
             monitor.state == .connected && detector.hasListened(at: moment)
-            && membersWithClockSkew.isEmpty
+            && isWallClockConfirmed
         if isDateConfirmed || roster.members.count == 1 { forget(revisions.expire(at: now), &out) }
     }
 

@@ -4,10 +4,11 @@ import Simulator
 /// The seeds at which a full search last found the rarer bugs. `fast` starts there. If a code
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
-    .relaysOmissionBelieved: 282, .relayedEntriesDropped: 60, .quorumWordBeforeItsDisk: 205,
-    .clockUnbounded: 18, .factsUnbounded: 10, .instanceNotCompared: 15, .quorumUnnamedTenure: 216,
-    .quorumOpenPromiseIgnored: 136, .tombstoneFloorIgnored: 6, .orphanJudgedFromOwnHearingOnly: 20,
-    .relaysRunOpened: 35, .removedMemberKept: 13, .cutOffShownAsHeld: 13, .ceilingNotReserved: 135,
+    .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 160,
+    .instanceNotCompared: 28, .relaysRunOpened: 35, .relaysOmissionBelieved: 436,
+    .relayedEntriesDropped: 60, .removedMemberKept: 13, .ceilingNotReserved: 135,
+    .quorumWordBeforeItsDisk: 275, .clockUnbounded: 18, .factsUnbounded: 10,
+    .orphanJudgedFromOwnHearingOnly: 435, .cutOffShownAsHeld: 13,
 ]
 
 /// Searches for planted bugs and prints how each was found. `name` selects one bug, or is `fast` to

@@ -95,7 +95,8 @@ extension NewsroomState {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         publishAnswer(word, message, to: wish, ask, &out)
-        out.answer(.answered(lock, to: wish.member))
+        // If a crash lost the answer, the ask could still time out and give the article away.
+        out.answer(.answered(lock, to: wish.member), barrier: .onAllWrites)
     }
 
     private mutating func publishAnswer(

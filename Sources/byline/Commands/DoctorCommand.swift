@@ -20,7 +20,6 @@ struct DoctorCommand: AsyncParsableCommand {
               byline doctor --json
             """)
 
-    private static let problemStatus = ExitCode(7)
     /// The width to which paragraphs are wrapped if the terminal is wider, or there is none.
     private static let columns = 100
 
@@ -35,7 +34,7 @@ struct DoctorCommand: AsyncParsableCommand {
             ["doctor"] + (home.named.map { ["--home=\($0)"] } ?? [])
                 + (home.isAlwaysOn ? ["--always-on"] : []))
         if daemon.json { try Output.json(report) } else { try print(report) }
-        if !report.healthy { throw Self.problemStatus }
+        if !report.healthy { throw Failure(.unhealthy, nil) }
     }
 
     private func print(_ report: DoctorReport) throws {

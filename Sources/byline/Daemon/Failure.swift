@@ -6,6 +6,8 @@ enum ExitStatus: Int32 {
     case pending = 4
     case noDaemon = 5
     case unverified = 6
+    /// `byline doctor` found a problem.
+    case unhealthy = 7
     /// `EX_USAGE` of sysexits.h.
     case usage = 64
     /// `EX_IOERR`: writing to standard output failed.

@@ -7,6 +7,7 @@ import json
 import signal
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 from lab import Host, lab, pack, settle
@@ -36,6 +37,8 @@ def play(hosts: list[Host], policy: str) -> None:
 def main(policy: str, archive: str) -> None:
     with lab(3) as hosts, tempfile.TemporaryDirectory() as scratch:
         play(hosts, policy)
+        # A daemon stores its peers' entries once a second, and nothing shows that it has.
+        time.sleep(3)
         homes = {f"home{host.number}": host for host in hosts}
         shown = Path(scratch, "shown.json")
         shown.write_text(json.dumps({name: host.show() for name, host in homes.items()}, indent=1))

@@ -134,6 +134,11 @@ extension Lab {
             }
         }
         try await agree(within: limit)
+        // A host learns that its state is complete a moment later, and refuses some claims until
+        // then.
+        try await eventually("all have synced", within: limit) {
+            try hosts.allSatisfy { try $0.status().cutOffReason != "syncing" }
+        }
     }
 
     /// Waits until every host lists all hosts as voters (policy `quorum`).
@@ -154,7 +159,9 @@ extension Lab {
     func agreeOnLock(of article: String, within limit: Duration) async throws -> Lock {
         try await eventually("all agree on who holds \(article)", within: limit) { () -> Lock? in
             let locks = try hosts.compactMap { try $0.lock(article) }
-            guard locks.count == hosts.count, Set(locks.map(\.claim)).count == 1 else { return nil }
+            guard locks.count == hosts.count, Set(locks.map(\.claim)).count == 1,
+                Set(locks.map { $0.state == "pending" }).count == 1
+            else { return nil }
             return locks[0]
         }
     }

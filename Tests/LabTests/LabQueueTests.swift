@@ -273,6 +273,8 @@ extension LabSuite {
                 }
                 lab[2].crash()
                 try lab[1].succeed("answer", Self.article, "--decline", "--message", "not now")
+                // An invite is confirmed only once it and all earlier writes are on disk.
+                try lab[1].succeed("invite")
                 lab[1].crash()
                 try await lab[1].start()
                 try await lab[2].start()

@@ -95,8 +95,7 @@ extension NewsroomState {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         publishAnswer(word, message, to: wish, ask, &out)
-        // If a crash lost the answer, the ask could still time out and give the article away.
-        out.answer(.answered(lock, to: wish.member), barrier: .onAllWrites)
+        out.answer(.answered(lock, to: wish.member))
     }
 
     private mutating func publishAnswer(

@@ -32,7 +32,10 @@ def main(pipe, verb, argument=""):
     desktop = services.createInstance("com.sun.star.frame.Desktop")
     if verb == "open":
         document = desktop.loadComponentFromURL(uno.systemPathToFileUrl(argument), "_blank", 0, ())
-        print("refused" if not document else "read-only" if document.isReadonly() else "editable")
+        if not document:
+            # The caller tries again, and fails if this persists.
+            sys.exit(f"LibreOffice did not load {argument}")
+        print("read-only" if document.isReadonly() else "editable")
         return
     if verb == "new":
         desktop.loadComponentFromURL("private:factory/swriter", "_blank", 0, ())

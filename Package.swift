@@ -264,7 +264,7 @@ let package = Package(
                 "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
                 "simulate",
             ],
-            swiftSettings: tests),
+            exclude: ["Regressions"], swiftSettings: tests),
         .testTarget(
             name: "BylinedTests",
             dependencies: [

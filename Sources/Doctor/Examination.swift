@@ -30,11 +30,13 @@ package struct Examination: Sendable {
 
     private func observe() async -> Observations {
         async let listening = LANProbe.listen(on: map, with: settings)
-        async let firewall = Firewall.detect()
+        let lan = map.networks.first { settings.uses($0.interface) }
+        async let firewall = Firewall.detect(on: lan?.interface)
         async let folders = FolderSurvey.read(home)
         async let reading = HomeProbe.read(home.state)
         var seen = Observations(
-            home: home, isAlwaysOn: isAlwaysOn, settings: settings, tunnels: map.tunnels)
+            home: home, isAlwaysOn: isAlwaysOn, settings: settings, tunnels: map.tunnels,
+            unplugged: map.unplugged)
         seen.daemon = await .ask(at: home, within: DoctorLimits.listening)
         let (first, stored) = (seen.view, await reading)
         (seen.membership, seen.freeBytes) = (stored.membership, stored.freeBytes)
@@ -55,7 +57,10 @@ package struct Examination: Sendable {
             try? await Task.sleep(until: min(firstProbe + DoctorLimits.neighbourCheck, lastProbe))
         }
         await addFinalState(to: &seen, first: first, owner: stored.lastOwner)
-        (seen.lans, seen.doesRouterAnswer) = (heard.lans, heard.doesRouterAnswer)
+        (seen.lans, seen.router) = (heard.lans, heard.router)
+        seen.knownNetworks = (stored.boot?.memory.knownNetworks ?? []).map {
+            LocalNetwork(subnet: "\($0.subnet)", gateway: "\($0.gateway)")
+        }
         (seen.ownKeyHosts, seen.ownPort) = (census.ownKeyHosts, own.flatMap { probes[$0]?.tcp })
         seen.silentPeers = silentPeers(seen.view?.peers, probes)
         (seen.firewall, seen.folders) = await (firewall, folders)

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Byline's local API
-  version: 0.6.0
+  version: 0.7.0
   description: |
     `bylined` serves this API on its Unix socket for its user's programs, and on loopback TCP for its user's
     browsers (see `byline board`). Bodies are JSON. Article ids are percent-encoded in paths, with "/" as %2F,
@@ -20,7 +20,7 @@ servers:
     description: |
       byline.sock in the daemon's home, such as ~/.local/state/byline/byline.sock. For the default home,
       $XDG_RUNTIME_DIR/byline/byline.sock is a link to it. The `Server` response header contains the daemon's
-      version, as in `bylined/0.6.0`.
+      version, as in `bylined/0.7.0`.
   - url: http://127.0.0.1:7948
     description: |
       The board's listener. The `board` field of GET /v1/status contains its actual port.
@@ -103,6 +103,21 @@ paths:
         '200': { $ref: '#/components/responses/Peers' }
         '400': { $ref: '#/components/responses/Error', description: 'An address has the wrong form, or there are too many (`badRequest`).' }
         '403': { $ref: '#/components/responses/Error', description: 'An address has the right form, but is not a valid name or unicast address of a machine (`forbidden`).' }
+  /v1/networks:
+    get:
+      summary: Lists the networks that this machine is on or remembers, and which of them count as the office.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The networks, content: { application/json: { schema: { $ref: '#/components/schemas/NetworkList' } } } }
+    post:
+      summary: Trusts one of the listed networks as the office, or forgets it. Unix socket only.
+      security: []
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [subnet, router, known], properties: { subnet: { type: string }, router: { type: string }, known: { type: boolean } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The networks, content: { application/json: { schema: { $ref: '#/components/schemas/NetworkList' } } } }
+        '400': { $ref: '#/components/responses/Error', description: 'A field is missing or has the wrong type (`badRequest`).' }
+        '403': { $ref: '#/components/responses/Error', description: 'The network is not in the list (`forbidden`).' }
   /v1/presence:
     get:
       summary: Lists all members, including this one. With `desk`, lists only the members who edit articles of that desk, and those articles.
@@ -599,6 +614,23 @@ components:
         address: { type: string, description: 'HOST:PORT or [IPV6]:PORT' }
         state: { type: string, examples: [connected, connecting, unreachable, own], description: 'connecting: the first attempt has not ended; unreachable: no member answers, and the daemon keeps trying; own: the address leads to this daemon' }
         holder: { $ref: '#/components/schemas/Holder', description: The member that was last reached at the address }
+    NetworkList:
+      type: object
+      required: [networks, used]
+      properties:
+        used: { type: boolean, description: 'False if known networks have no effect: under the policy quorum, or with the setting alone = false' }
+        networks:
+          type: array
+          description: The current networks first
+          items:
+            type: object
+            required: [subnet, router, known, current]
+            properties:
+              subnet: { type: string, examples: [10.0.0.0/24] }
+              router: { type: string, description: The link-layer address of the default gateway }
+              known: { type: boolean, description: 'Whether it counts as the office, where an editor who hears nobody may save' }
+              current: { type: boolean, description: Whether this machine is on it now }
+              remainingSeconds: { type: integer, description: 'The time of connection to colleagues there after which it becomes known. Absent if it is known' }
     MemberLinks:
       type: object
       required: [holder, state, addresses, cloned, unsynced]

@@ -337,6 +337,11 @@ public enum NewsroomLimits {
 
     /// Networks that are remembered as offices: a few sites, each with wire and Wi-Fi.
     public static let knownNetworks = 8
+    /// How long a node must be connected on a further network before that counts as an office:
+    /// longer than a meeting or a train ride on a colleague's hotspot.
+    public static let probation = Span.seconds(4 * 3_600)
+    /// The time on such a network is stored in steps of this length.
+    static let probationStep = Span.seconds(600)
     /// The longest subnet or link-layer address as text.
     public static let networkBytes = 64
     /// The interval between network surveys while no peer is heard.
@@ -347,7 +352,7 @@ public enum NewsroomLimits {
     static let gatewayValid = Span.seconds(60)
     /// The longest pause between two lookups of the network that peers are on.
     static let identificationPauseMax = Span.seconds(60)
-    /// Two peers that fall silent within this time, without a goodbye, suggest a partition.
+    /// Two peers that fall silent or seem to crash within this time suggest a partition.
     static let jointSilence = Span.seconds(10)
     /// How long a node stays alone after the first sign of a colleague: enough to dial and sync.
     package static let arrivalGrace = Span.seconds(3)

@@ -31,19 +31,29 @@ public final class NetworkSurveyor: Sendable {
     ) {
         queue.async { [self] in
             var responders: [MemberID] = []
-            let answers = probe.survey { responders = query(members, of: newsroom) }
+            let survey = probe.survey { responders = query(members, of: newsroom) }
             logger.debug(
                 "surveyed the network",
-                metadata: ["gateways": "\(answers)", "responders": "\(responders)"])
-            let gateways = answers.compactMap { answer in
+                metadata: ["gateways": "\(survey)", "responders": "\(responders)"])
+            let gateways = survey.answers.compactMap { answer in
                 let age = Span.milliseconds(Int64(answer.age / .milliseconds(1)))
                 return NetworkID(answer.network).map {
                     NetworkSurvey.Gateway(network: $0, answeredAgo: age)
                 }
             }
-            completion(NetworkSurvey(gateways: gateways, responders: responders))
+            completion(
+                NetworkSurvey(
+                    gateways: gateways, responders: responders, isBlocked: survey.isBlocked))
         }
     }
+
+    /// Tests whether this machine can send to `peer`.
+    func probePath(to peer: Endpoint, completion: @escaping @Sendable (Bool) -> Void) {
+        queue.async { [self] in completion(probe.canSend(to: peer)) }
+    }
+
+    /// The networks that this machine is on.
+    var currentNetworks: [NetworkID] { probe.networks.compactMap(NetworkID.init) }
 
     /// Calls `completion` if this machine shares a network with `peer`.
     func identify(_ peer: Endpoint, completion: @escaping @Sendable (NetworkID) -> Void) {

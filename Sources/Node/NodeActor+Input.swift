@@ -41,9 +41,9 @@ extension NodeActor {
                 "link up",
                 metadata: ["peer": "\(peer)", "at": "\(endpoint)", "dialled": "\(isDialled)"])
             dispatch(.linkUp(link, peer, endpoint, isDialled: isDialled))
-        case .linkDown(let link, let reason):
+        case .linkDown(let link, let reason, let isClosedByPeer):
             logger.debug("link down", metadata: ["link": "\(link.number)", "why": "\(reason)"])
-            dispatch(.linkDown(link))
+            dispatch(.linkDown(link, isClosedByPeer: isClosedByPeer))
         case .dialFailed(let endpoint, let failure):
             logger.debug("dial failed", metadata: ["to": "\(endpoint)", "why": "\(failure)"])
             dispatch(.dialFailed(endpoint, isRefused: failure == .refused))

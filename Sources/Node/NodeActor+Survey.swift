@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import Newsroom
+public import Newsroom
 internal import Replication
 internal import Transport
 
@@ -19,6 +19,13 @@ extension NodeActor {
             }
         }
     }
+
+    func probePath(to peer: Endpoint) {
+        surveyor?.probePath(to: peer) { self.report(.pathProbed(peer, isSent: $0)) }
+    }
+
+    /// The networks that this machine is on.
+    public var currentNetworks: [NetworkID] { surveyor?.currentNetworks ?? [] }
 
     func identifyNetwork(of peer: Endpoint) {
         surveyor?.identify(peer) { self.report(.networkIdentified($0)) }

@@ -238,6 +238,11 @@ public actor NodeActor {
     private func performEffects(_ effects: [Effect]) {
         for effect in effects {
             switch effect {
+            case .prepareAnswer(let request):
+                // The state is a value, so the response shows it as it is now.
+                waiting[request] = waiting[request].map { [state = store.state] asker in
+                    { result, _ in asker(result, state) }
+                }
             case .answer(let request, .diskRefused(let isDone)):
                 waiting.removeValue(forKey: request)?(.failure(.disk(isDone: isDone)), store.state)
             case .answer(let request, let reply):
@@ -258,6 +263,7 @@ public actor NodeActor {
                 }
             case .dial(let endpoint):
                 transport?.dial(endpoint)
+            case .probePath(let peer): probePath(to: peer)
             case .surveyNetwork: surveyNetwork(store.state)
             case .identifyNetwork(let peer): identifyNetwork(of: peer)
             case .close(let link):

@@ -1,4 +1,4 @@
-internal import Newsroom
+package import Newsroom
 internal import Replication
 
 /// The result of a run.
@@ -13,14 +13,18 @@ public struct Outcome: Sendable {
     public let milliseconds: Int64
     /// The number of actions reduced by all stores.
     public let actions: UInt64
+    /// How often the nodes took each rare branch.
+    package let rareBranches: [RareBranch: Int]
+    /// The acts and faults of the run. A working week has none.
+    public let script: Script?
 }
 
-/// One seeded run, from founding the newsroom to the final checks. Editors work while faults are
-/// injected, then the faults stop and the newsroom must recover.
+/// One run, from founding the newsroom to the final checks. Editors work while faults are injected,
+/// then the faults stop and the newsroom must recover.
 public enum Run {
     /// Runs the simulation that `options` describes.
     ///
-    /// - Parameter tell: Receives each line of the trace as it is produced.
+    /// - Parameter output: Receives each line of the trace as it is produced.
     public static func play(
         _ options: Options, reporting output: ((String) -> Void)? = nil
     ) -> Outcome {
@@ -31,99 +35,86 @@ public enum Run {
         if options.hasWriters || options.hasAgents {
             (options.hasSessions, options.hasLines) = (true, true)
         }
+        return play(options, reporting: output) { runner in
+            if options.isWorkingWeek { return WorkingWeek(runner.simulation).play() }
+            runWithFaults(runner, using: &random)
+        }
+    }
+
+    /// Plays a script, optionally with a planted bug.
+    public static func play(
+        _ script: Script, bug: PlantedBug? = nil, reporting output: ((String) -> Void)? = nil
+    ) -> Outcome {
+        var options = script.options
+        options.bug = bug
+        return play(options, reporting: output) { runner in
+            let simulation = runner.simulation
+            for step in script.steps {
+                if step.at > simulation.now { simulation.run(step.at - simulation.now) }
+                if simulation.violation == nil { runner.perform(step) }
+            }
+        }
+    }
+
+    private static func play(
+        _ options: Options, reporting output: ((String) -> Void)?, _ body: (StepRunner) -> Void
+    ) -> Outcome {
         let simulation = Simulation(options)
         simulation.trace.sink = output
         simulation.watch(with: checkers)
-        if options.isWorkingWeek {
-            WorkingWeek(simulation).play()
-        } else {
-            runWithFaults(simulation, using: &random)
+        let runner = StepRunner(simulation)
+        body(runner)
+        var steps = runner.steps
+        if let last = steps.last, last.verb != .setup(.recover) {
+            // A violation ended the run early.
+            steps.append(Step(at: simulation.now + .seconds(1), verb: .setup(.recover), words: []))
         }
         return Outcome(
             seed: options.seed, violation: simulation.violation, traceHash: simulation.trace.hash,
-            milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions)
+            milliseconds: simulation.now.microseconds / 1_000, actions: simulation.actions,
+            rareBranches: simulation.rareBranches,
+            script: steps.isEmpty ? nil : Script(steps: steps))
     }
 
-    private static func runWithFaults(_ simulation: Simulation, using random: inout SplitMix64) {
-        let options = simulation.options
-        simulation.hasRouters = options.seed % 5 < 3
-        // No run is long enough to reach the default limit on tombstones.
-        if options.seed % 3 == 0 { simulation.retention = .minimal }
+    private static func runWithFaults(_ runner: StepRunner, using random: inout SplitMix64) {
+        let simulation = runner.simulation
+        let (options, seed) = (simulation.options, simulation.options.seed)
+        runner.perform(
+            .setup(.options),
+            [.flag(.routers, if: seed % 5 < 3), .flag(.forgetful, if: seed % 3 == 0)]
+                + Script.words(for: options))
         let count = options.nodes ?? Int.random(in: 3...8, using: &random)
-        simulation.rates = .drawn(options.faults, using: &random)
-        simulation.sample.isOn = options.faults.contains(.network)
+        runner.perform(.setup(.rates), FaultRates.drawn(options.faults, using: &random))
         // Membership changes matter more under `quorum`, so more members join late.
         let late = options.policy == .quorum ? 0...4 : 0...1
         let known = max(2, count - Int.random(in: late, using: &random))
-        simulation.found(members: known, inviting: count)
-        let editors = Editors(simulation, seed: options.seed, late: Array(known..<count))
-        for host in simulation.hosts { editors.startEditor(host) }
-        let tabs = Programs(simulation, seed: options.seed, articles: editors.articles)
-        if options.hasSessions { for host in simulation.hosts { tabs.begin(on: host) } }
-        let queue = WaitLineWorkload(simulation, seed: options.seed, articles: editors.articles)
-        if options.hasLines {
-            simulation.watch(with: [queue])
-            for host in simulation.hosts { queue.begin(on: host) }
-        }
-        let writers = Writers(simulation, seed: options.seed, articles: editors.articles)
-        if options.hasWriters {
-            simulation.watch(with: [writers])
-            for host in simulation.hosts { writers.begin(on: host) }
-        }
-        let agents = AgentWorkload(simulation, seed: options.seed, articles: editors.articles)
-        if options.hasAgents { for host in simulation.hosts { agents.begin(on: host) } }
+        runner.perform(
+            .setup(.found),
+            [
+                .value(.members, Int64(known)), .value(.invited, Int64(count)),
+                .flag(.strict, if: seed % 7 == 0),
+            ])
+        let editors = Editors(runner, seed: seed)
+        let articles = editors.articles
+        var workloads: [any Workload] = [editors]
+        if options.hasSessions { workloads.append(Programs(runner, seed, articles)) }
+        if options.hasLines { workloads.append(WaitLineWorkload(runner, seed, articles)) }
+        if options.hasWriters { workloads.append(Writers(runner, seed, articles)) }
+        if options.hasAgents { workloads.append(AgentWorkload(runner, seed, articles)) }
+        for workload in workloads { simulation.hosts.forEach(workload.begin(on:)) }
+        simulation.watch(with: workloads.compactMap { $0 as? any Checker })
         if options.faults.contains(.identity) && Bool.random(using: &random) {
-            simulation.addForeignNewsroom()
+            runner.perform(.setup(.foreign))
         }
-        let nemesis = Nemesis(simulation, seed: options.seed)
+        let nemesis = Nemesis(runner, seed: seed)
         nemesis.begin()
         let seconds =
             options.minutes.map { Int64($0 * 60) } ?? Run.lengths.randomElement(using: &random)
             ?? 30
         if options.policy == .quorum { editors.scheduleJoins(within: max(1, seconds)) }
         simulation.run(.seconds(seconds))
-        editors.stop()
-        tabs.stop()
-        queue.stop()
-        writers.stop()
-        agents.stop()
-        nemesis.end()
-        runRecovery(simulation, after: nemesis)
-    }
-
-    /// Runs the recovery phase after the faults stop, with its deadline checks.
-    private static func runRecovery(_ simulation: Simulation, after nemesis: Nemesis) {
-        let options = simulation.options
-        if nemesis.hasClones {
-            // With three copies, the second takes over the identity 20 s after the first has gone.
-            simulation.run(.seconds(25))
-            simulation.observe(.clonesMet)
-            simulation.run(.seconds(15))
-            nemesis.removeClones()
-            // The remaining machine resumes 20 s later.
-            simulation.run(.seconds(20))
-        }
-        // A take-over that waits for a yield still changes a lock.
-        if options.hasWriters { simulation.run(.seconds(6)) }
-        // A lease that ends still changes a lock.
-        if options.hasAgents { simulation.run(.milliseconds(AgentWorkload.longestLease)) }
-        simulation.waitForClocks()
-        // Claims of closed sessions are released after ten seconds, and must then propagate.
-        simulation.run(.seconds(options.hasSessions ? 8 : 5))
-        simulation.recoverVoters()
-        simulation.run(.seconds(5))
-        // State lost through a restored or cloned disk cannot be expected to converge this soon.
-        if !simulation.hosts.contains(where: \.isTainted) { simulation.observe(.converged) }
-        simulation.run(.seconds(25))
-        simulation.observe(.finished)
-        if options.hasHistory { HistoryCheck(simulation: simulation).run() }
-        if options.hasAgents, simulation.violation == nil {
-            AskCheck(simulation, seed: options.seed)?.run()
-        }
-        if options.seed % 4 == 0, simulation.violation == nil {
-            var check = ProgressCheck(simulation, seed: options.seed)
-            check?.run()
-        }
+        guard simulation.violation == nil else { return }
+        withExtendedLifetime(workloads) { nemesis.end() }
     }
 
     /// The possible durations of the fault phase, in seconds.
@@ -135,7 +126,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            UnsavedLocks(), ReportedSaves(), Exclusivity(),
+            UnsavedLocks(), ReportedSaves(), Exclusivity(), FalseSolitude(),
         ]
     }
 }

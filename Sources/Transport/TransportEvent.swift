@@ -17,7 +17,7 @@ public enum TransportEvent: Equatable, Sendable {
     case frame(LinkID, [UInt8])
 
     /// A link that was up has ended. The reason is human-readable.
-    case linkDown(LinkID, reason: String)
+    case linkDown(LinkID, reason: String, isClosedByPeer: Bool = false)
 
     /// A dial failed. Each dial ends in exactly one `linkUp` or `dialFailed`.
     case dialFailed(Endpoint, DialFailure)

@@ -68,7 +68,7 @@ struct Byline: AsyncParsableCommand {
                     JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
                     RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
                     StatusCommand.self, DoctorCommand.self, DaemonCommand.self, ConfigCommand.self,
-                    PeersCommand.self,
+                    PeersCommand.self, NetworksCommand.self,
                 ]),
         ])
 

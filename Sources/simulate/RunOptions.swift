@@ -1,6 +1,6 @@
 public import ArgumentParser
 public import Newsroom
-internal import Simulator
+public import Simulator
 
 /// The options shared by all seeds.
 struct RunOptions: ParsableArguments {
@@ -49,7 +49,14 @@ struct RunOptions: ParsableArguments {
     @Flag(name: .long, help: "Simulate an ordinary week in a small office instead of faults.")
     var week = false
 
+    @Flag(name: .long, help: "Let each seed choose its policy and workload.")
+    var mixed = false
+
     func validate() throws {
+        let workloads = [sessions, queue, writers, agents, history, upgraded, week]
+        if mixed && (workloads.contains(true) || policy != .advisory) {
+            throw ValidationError("--mixed cannot be combined with --policy or a workload")
+        }
         if week && (sessions || queue || writers || agents || minutes != nil || faultKinds != .all)
         {
             throw ValidationError(
@@ -81,7 +88,22 @@ struct RunOptions: ParsableArguments {
         options.isUpgraded = upgraded
         options.isWorkingWeek = week
         options.signatures = signatures.signatures(seed: seed)
+        if mixed { Self.mix(&options) }
         return options
+    }
+
+    private static func mix(_ options: inout Options) {
+        var random = SplitMix64(seed: options.seed ^ 0x6d69_7865)
+        options.policy = Bool.random(using: &random) ? .advisory : .quorum
+        switch Int.random(in: 0..<20, using: &random) {
+        case 0..<3: (options.hasSessions, options.hasLines) = (true, true)
+        case 3..<6: options.hasWriters = true
+        case 6..<9: options.hasAgents = true
+        case 9: options.hasHistory = true
+        case 10: options.isUpgraded = true
+        case 11: options.isWorkingWeek = true
+        default: break
+        }
     }
 
     /// The equivalent command-line arguments, for a worker process or for display.
@@ -94,6 +116,7 @@ struct RunOptions: ParsableArguments {
         if writers { words.append("--writers") }
         if agents { words.append("--agents") }
         if history { words.append("--history") }
+        if mixed { words.append("--mixed") }
         if week { words.append("--week") }
         if upgraded { words.append("--upgraded") }
         return words + ["--signatures", signatures.rawValue]
@@ -107,6 +130,11 @@ struct RunOptions: ParsableArguments {
 }
 
 extension LockPolicy: ExpressibleByArgument {}
+
+extension PlantedBug: ExpressibleByArgument {
+    /// Empty, because `--planted` lists the bugs.
+    public static var allValueStrings: [String] { [] }
+}
 
 /// How a seed's statements are signed.
 enum SignatureChoice: String, CaseIterable, ExpressibleByArgument {

@@ -1,3 +1,4 @@
+internal import Newsroom
 internal import Simulator
 
 /// The result of one seed. A worker writes it as one line of JSON.
@@ -13,6 +14,8 @@ struct SeedResult: Codable {
     var failure: Failure?
     var milliseconds: Int64 = 0
     var actions: UInt64 = 0
+    /// How often the run took each rare branch, by name.
+    var branches: [String: Int] = [:]
 }
 
 extension SeedResult {
@@ -25,7 +28,9 @@ extension SeedResult {
                 Failure(
                     invariant: $0.invariant.rawValue, what: "at \($0.milliseconds) ms: \($0.what)")
             },
-            milliseconds: outcome.milliseconds, actions: outcome.actions)
+            milliseconds: outcome.milliseconds, actions: outcome.actions,
+            branches: Dictionary(
+                outcome.rareBranches.map { ($0.rawValue, $1) }, uniquingKeysWith: +))
     }
 
     func line(_ runs: RunOptions) -> String {

@@ -25,6 +25,15 @@ struct SeedsCommand: ParsableCommand {
     @Flag(name: .long, help: "Print every event of a single seed.")
     var trace = false
 
+    @Flag(name: .long, help: "Reduce a single failing seed to a short script, and print it.")
+    var shrink = false
+
+    @Option(name: .long, help: "Play a script instead of a seed.")
+    var script: String?
+
+    @Option(name: .long, help: "Plant this bug in a single seed or a script.")
+    var bug: PlantedBug?
+
     @Option(
         name: .long, defaultAsFlag: "",
         help: "Search for all planted bugs, or the named one. `fast` starts at known seeds.")
@@ -32,6 +41,11 @@ struct SeedsCommand: ParsableCommand {
 
     @Option(name: .long, help: "The number of parallel processes. One per core by default.")
     var jobs: Int?
+
+    @Option(
+        name: .long, defaultAsFlag: .list,
+        help: "List how many seeds took each rare branch. `require` fails if none took one.")
+    var coverage: Coverage?
 
     @Flag(name: .long, help: "Print JSON.")
     var json = false
@@ -48,14 +62,22 @@ struct SeedsCommand: ParsableCommand {
         if let jobs, !(1...1_024).contains(jobs) {
             throw ValidationError("--jobs \(jobs): must be between 1 and 1024")
         }
-        if trace && (seeds != 1 || json || planted != nil) {
-            throw ValidationError("--trace needs a single seed, without --json or --planted")
+        if isSingleRun && (seeds != 1 || json || planted != nil) {
+            throw ValidationError(
+                "--trace, --shrink, --script and --bug cannot be combined with --seeds, --json or "
+                    + "--planted")
         }
     }
 
     private var first: UInt64 { seed ?? 1 }
 
+    private var isSingleRun: Bool { trace || shrink || script != nil || bug != nil }
+
     func run() throws {
+        if isSingleRun {
+            return try SingleRun(runs: runs, bug: bug, traces: trace, shrinks: shrink)
+                .play(seed: first, script: script)
+        }
         if let planted {
             guard printPlantedTable(only: planted.isEmpty ? nil : planted) else {
                 throw ExitCode(1)
@@ -64,17 +86,20 @@ struct SeedsCommand: ParsableCommand {
         }
         var summary = Summary(
             runs: runs, json: json, listsAll: hashes || seeds == 1, total: progress ? seeds : nil)
-        if trace {
-            // Print each line immediately, so that a crash does not lose it.
-            let outcome = Run.play(runs.options(seed: first), reporting: { Output.lines([$0]) })
-            summary.add(SeedResult(outcome))
-        } else {
-            let workers = jobs ?? ProcessInfo.processInfo.activeProcessorCount
-            var pool = Pool(
-                runs.commandLineArguments, seeds: first...(first + (seeds - 1)), jobs: workers)
-            try pool.run { summary.add($0) }
-        }
+        let workers = jobs ?? ProcessInfo.processInfo.activeProcessorCount
+        var pool = Pool(
+            runs.commandLineArguments, seeds: first...(first + (seeds - 1)), jobs: workers)
+        try pool.run { summary.add($0) }
         try summary.close()
+        if coverage != nil && !json { Output.lines(summary.coverage) }
+        if coverage == .require, !summary.unreached.isEmpty {
+            Output.error(
+                "no seed took these rare branches: \(summary.unreached.joined(separator: ", ")); "
+                    + "add faults or acts that reach them")
+            throw ExitCode(1)
+        }
         if !summary.failures.isEmpty { throw ExitCode(1) }
     }
+
+    enum Coverage: String, CaseIterable, ExpressibleByArgument { case list, require }
 }

@@ -14,6 +14,8 @@ struct Simulate: ParsableCommand {
               simulate --seeds 200                       200 runs with every kind of fault
               simulate --seeds 50 --policy quorum --faults network,disk
               simulate --seed 42 --trace                 print every event of one run
+              simulate --seed 42 --shrink > a.script     reduce a failing run to a script
+              simulate --script a.script --trace         play the script
               simulate scale 64,256                      measure large newsrooms
 
             EXIT STATUS

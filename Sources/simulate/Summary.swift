@@ -1,3 +1,5 @@
+internal import Newsroom
+
 struct Summary {
     private struct Report: Encodable {
         struct Run: Encodable {
@@ -18,6 +20,8 @@ struct Summary {
         /// The CPU time used by all processes.
         let cpuSeconds: Double
         let actions: UInt64
+        /// The number of seeds that took each rare branch.
+        let branches: [String: Int]
     }
 
     let runs: RunOptions
@@ -33,6 +37,19 @@ struct Summary {
     private(set) var all: [SeedResult] = []
     private(set) var milliseconds: Int64 = 0
     private(set) var actions: UInt64 = 0
+    /// The number of seeds that took each rare branch.
+    private(set) var branches: [String: Int] = [:]
+
+    /// The rare branches that no seed took.
+    var unreached: [String] { RareBranch.allCases.map(\.rawValue).filter { branches[$0] == nil } }
+
+    /// One line for each rare branch, with the number of seeds that took it.
+    var coverage: [String] {
+        RareBranch.allCases.map { branch in
+            let count = "\(branches[branch.rawValue] ?? 0)"
+            return String(repeating: " ", count: max(0, 7 - count.count)) + "\(count) \(branch)"
+        }
+    }
 
     /// Records a result. A failure is printed immediately, unless the output is JSON or lists all
     /// seeds.
@@ -40,6 +57,7 @@ struct Summary {
         count += 1
         milliseconds += result.milliseconds
         actions += result.actions
+        for name in result.branches.keys { branches[name, default: 0] += 1 }
         if result.failure != nil {
             failures.append(result)
             if !json && !listsAll { Output.lines([result.line(runs)]) }
@@ -64,7 +82,7 @@ struct Summary {
                     failures: failures.sorted { $0.seed < $1.seed }.map(reportRun),
                     runs: listsAll ? ordered.map(reportRun) : nil, simulatedSeconds: seconds,
                     wallSeconds: wall, simulatedSecondsPerSecond: speed,
-                    cpuSeconds: Figures.cpuSeconds, actions: actions))
+                    cpuSeconds: Figures.cpuSeconds, actions: actions, branches: branches))
         }
         Output.lines(
             ordered.map { $0.line(runs) } + [

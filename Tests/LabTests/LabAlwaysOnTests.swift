@@ -22,7 +22,7 @@ extension LabSuite {
                 let spare = lab[editors.count + 1]
                 try spare.succeed(
                     "join", lab[1].succeed("invite").lastWord, "--name", "spare", "--agent",
-                    "--peer", "\(lab[1].address):7947")
+                    "--peer", lab[1].address)
                 try await spare.start("--no-board", "--no-notify")
                 try await lab.meet(within: .seconds(20))
                 if policy == "quorum" { try await lab.vote(within: .seconds(20)) }

@@ -38,10 +38,10 @@ extension LabSuite {
         func described() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
-                // Excluded: streams never end, a page can neither request links nor change peers,
+                // Excluded: streams never end, a page cannot request links or change peers or networks,
                 // and a recovery code cannot be generated.
                 let left = [
-                    "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers",
+                    "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
                     "/v1/members/recover",
                 ]
                 try await check(
@@ -51,7 +51,7 @@ extension LabSuite {
             }
         }
 
-        @Test("the routes for peer addresses conform to openapi.yaml")
+        @Test("the routes for peer addresses and networks conform to openapi.yaml")
         func peers() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
                 // The daemon dials the generated addresses, so none may lead out of the lab.
@@ -66,7 +66,9 @@ extension LabSuite {
                 try await eventually("the relay answers") {
                     try lab[1].run("curl", "-sf", "http://127.0.0.1:7900/v1/peers").status == 0
                 }
-                try await check(on: lab[1], port: 7900, ["--include-path", "/v1/peers"])
+                try await check(
+                    on: lab[1], port: 7900,
+                    ["--include-path", "/v1/peers", "--include-path", "/v1/networks"])
             }
         }
 

@@ -250,8 +250,6 @@ extension LabSuite {
                     try lab[1].lock(Self.article)?.line.map(\.asks) == [true]
                         && asking.said.contains("you asked Ada")
                 }
-                // An ask is confirmed before it is on disk, and an action only after all writes.
-                try lab[2].succeed("emit", "test/flush")
                 lab[2].crash()
                 try lab[1].succeed("answer", Self.article, "--decline")
                 try await lab[2].start()
@@ -273,12 +271,8 @@ extension LabSuite {
                 try await eventually("Ada is asked", within: .seconds(3)) {
                     try lab[1].lock(Self.article)?.line.map(\.asks) == [true]
                 }
-                // An ask is confirmed before it is on disk, and an action only after all writes.
-                try lab[2].succeed("emit", "test/flush")
                 lab[2].crash()
                 try lab[1].succeed("answer", Self.article, "--decline", "--message", "not now")
-                // An invite is confirmed only once it and all earlier writes are on disk.
-                try lab[1].succeed("invite")
                 lab[1].crash()
                 try await lab[1].start()
                 try await lab[2].start()

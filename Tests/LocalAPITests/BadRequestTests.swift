@@ -95,6 +95,13 @@ import Testing
             request, status: 400, code: "badRequest", mentions: #"field \"expiresSeconds\""#)
     }
 
+    @Test(arguments: ["{}", #"{"type":null}"#])
+    func `the error names a missing field`(body: String) async throws {
+        try await Self.check(
+            RawConnection.request("POST /v1/actions", body: body), status: 400, code: "badRequest",
+            mentions: #"field \"type\" is missing"#)
+    }
+
     @Test func `fields that a newer client sends are skipped`() async throws {
         try await TestServer.run { server async throws in
             let request = RawConnection.request(

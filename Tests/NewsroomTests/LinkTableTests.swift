@@ -187,6 +187,17 @@ import Wire
         #expect(!hint(202, port: 1, of: member(1)) && hint(202, port: 1, of: member(2)))
     }
 
+    @Test("An address with port 0 is never dialled")
+    func portZero() {
+        var (book, random) = (AddressBook(), SplitMix64(seed: 1))
+        let closed = Endpoint(host: "10.0.0.1", port: 0)
+        book.learn(closed, member: member(1), isKept: true, at: start)
+        _ = book.take(Hint(closed, of: member(1)), at: start)
+        _ = book.configure([closed], at: start)
+        let due = book.due(at: start, using: &random) { _ in true }
+        #expect(due.isEmpty)
+    }
+
     @Test("An mDNS result does not change a known address")
     func aHintIsNoKnowledge() {
         var book = AddressBook()

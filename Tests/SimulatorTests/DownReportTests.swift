@@ -56,11 +56,13 @@ import Wire
         let other = LinkID(9_999)
         for event in [
             Event.linkUp(other, link.member, earlier, isDialled: false),
-            .message(other, .hello(hello)), .linkDown(id), .linkDown(other),
+            .message(other, .hello(hello)), .linkDown(id, isClosedByPeer: true),
+            .linkDown(other, isClosedByPeer: true),
         ] { cluster[0].dispatch(event) }
         #expect(cluster[0].state.linkTable.addresses.addresses[earlier]?.isKept == true)
         #expect(cluster[0].state.detector.peers[link.member]?.isSuspect == true)
         cluster[0].dispatch(.dialFailed(earlier, isRefused: true))
+        cluster[0].dispatch(.pathProbed(earlier, isSent: true))
         #expect(cluster[0].state.detector.peers[link.member]?.status == .quiet)
     }
 

@@ -211,6 +211,22 @@ import Wire
         cluster.settle()
     }
 
+    @Test func `an ask and a decline that were confirmed survive a crash`() {
+        let cluster = cluster(3, waiting: [])
+        cluster.setDiskDelay(.milliseconds(300))
+        #expect(cluster[1].ask(for: article, within: .seconds(20)) != nil)
+        cluster.crash(1)
+        #expect(
+            cluster[1].disk.boot(member: cluster[1].member, newsroom: cluster[1].newsroom).waits
+                .count == 1)
+        #expect(cluster[0].answer(article, .declined) != nil)
+        cluster.crash(0)
+        cluster.arrive(0, 1)
+        cluster.run(.seconds(130))
+        #expect(holder(cluster[2]) == cluster[0].member)
+        #expect(cluster[1].state.waitQueue.waits.isEmpty)
+    }
+
     @Test func wrongUsesAreAnsweredAndChangeNothing() {
         let cluster = cluster(3, waiting: [1])
         let digest = cluster[0].digest

@@ -64,7 +64,7 @@ final class RecordDraw {
     }
 
     private func memoryRecord() -> MemoryRecord {
-        switch number(12) {
+        switch number(13) {
         case 0...2: .peerEntries((0..<number(3)).map { _ in entry() })
         case 3: .forgetPeerEntries(member())
         case 4: .lastSeen(LastSeen(member: member(), at: time(), hasLeft: number(2) == 0))
@@ -79,6 +79,13 @@ final class RecordDraw {
         case 7, 8: .save(save(), evidence: entry().payload.statement)
         case 9: .forgetSave(article(), id(stamp: UInt64(1 + number(2))))
         case 10: .forkSeen(article(), id(stamp: UInt64(1 + number(2))))
+        case 11:
+            .candidateNetworks(
+                (0..<number(3)).map { _ in
+                    CandidateNetwork(
+                        network: NetworkID(subnet: name(), gateway: name()),
+                        connected: .seconds(Int64(number(9_000))))
+                })
         default: .savesImported
         }
     }

@@ -1,16 +1,45 @@
-import Simulator
+import Foundation
+import Newsroom
 import Testing
 
+@testable import Simulator
+
+/// Plays the scripts in Regressions, each of which once showed a fault. See Simulation.md, Scripts.
 @Suite struct RegressionTests {
-    @Test(arguments: RegressionSeed.all)
-    func whatOnceWentWrongHoldsNow(seed: RegressionSeed) {
-        let outcome = Run.play(seed.options)
-        #expect(outcome.violation == nil, "\(seed)")
-        #expect(outcome.actions > 0)
+    private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+        .appendingPathComponent("Regressions")
+    private static let names =
+        ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []).sorted()
+
+    @Test func `there are scripts`() { #expect(!Self.names.isEmpty) }
+
+    @Test(arguments: names)
+    func `a script passes, and still reaches its fault`(name: String) throws {
+        let text = try String(contentsOf: Self.directory.appending(path: name), encoding: .utf8)
+        let scripts = try Self.variants(of: Script(text))
+        var reached: Set<RareBranch> = []
+        for script in scripts {
+            let outcome = Run.play(script)
+            #expect(outcome.violation == nil, "timing \(script.timing)")
+            reached.formUnion(outcome.rareBranches.keys)
+        }
+        for name in text.matches(of: /# reaches: (\w+)/).map(\.1) {
+            #expect(reached.contains(try #require(RareBranch(rawValue: String(name)))))
+        }
+        for name in text.matches(of: /# detects: (\w+)/).map(\.1) {
+            let bug = try #require(PlantedBug(rawValue: String(name)))
+            #expect(
+                scripts.contains { Run.play($0, bug: bug).violation?.invariant == bug.invariant })
+        }
     }
 
-    @Test func everySeedIsNamedOnce() {
-        let names = RegressionSeed.all.map(\.name)
-        #expect(Set(names).count == names.count && !names.isEmpty)
+    /// Returns the script with its own timing and with others. A change to the code shifts the
+    /// delays of each, but is unlikely to lead all of them past the fault.
+    private static func variants(of script: Script) -> [Script] {
+        ([script.timing] + (1...10).filter { $0 != script.timing }).map { timing in
+            var variant = script
+            variant.timing = timing
+            return variant
+        }
     }
 }

@@ -31,12 +31,12 @@ struct GatewayProbeTests {
     }
 
     private func survey(_ machine: NetworkNamespace) throws -> [GatewayProbe.Answer] {
-        try machine.run { probe.survey() }
+        try machine.run { probe.survey().answers }
     }
 
-    /// Adds an nftables rule for the probe's datagram.
-    private func filter(_ side: NetworkNamespace, hook: String, _ verdict: String) throws {
-        let chain = "chain c { type filter hook \(hook) priority 0; udp dport 33434 \(verdict); }"
+    /// Adds an nftables rule.
+    private func filter(_ side: NetworkNamespace, hook: String, _ rule: String) throws {
+        let chain = "chain c { type filter hook \(hook) priority 0; \(rule); }"
         _ = try side.run { try Command.run("nft", "table inet t { \(chain); }") }
     }
 
@@ -49,13 +49,13 @@ struct GatewayProbeTests {
             let answers = try survey(machine)
             #expect(answers.map(\.network) == [office])
             #expect(answers.allSatisfy { $0.age < TransportLimits.probeTimeout })
-            #expect(try machine.run { GatewayProbe(interfaces: ["lo"]).survey() }.isEmpty)
+            #expect(try machine.run { GatewayProbe(interfaces: ["lo"]).survey().answers }.isEmpty)
         }
     }
 
     @Test func `a silent router's proof has the age of its neighbour entry`() async throws {
         try await routed { machine, router in
-            try filter(router, hook: "input", "drop")
+            try filter(router, hook: "input", "udp dport 33434 drop")
             let start = ContinuousClock.now
             #expect(try survey(machine).map(\.network) == [office])
             let age = try #require(try survey(machine).first).age
@@ -63,11 +63,62 @@ struct GatewayProbeTests {
         }
     }
 
-    @Test func `a local firewall's rejection does not count as an answer`() async throws {
+    @Test(arguments: [
+        ("reject", true, false), ("drop", true, false),
+        ("ip daddr 10.77.0.254 reject", true, false), ("ip daddr 10.77.0.2 reject", false, false),
+        ("udp dport != 7947 reject", false, true),
+    ])
+    func `a local firewall defeats the probes, although ARP confirms the router`(
+        rule: String, isBlocked: Bool, canSend: Bool
+    ) async throws {
         try await routed { machine, _ in
-            try machine.ip("neighbour replace 10.77.0.254 lladdr \(office.gateway) dev lan0")
-            try filter(machine, hook: "output", "reject")
-            #expect(try survey(machine).isEmpty)
+            let peer = Endpoint(host: "10.77.0.2", port: 7_947)
+            #expect(try survey(machine).count == 1 && machine.run { probe.canSend(to: peer) })
+            try filter(machine, hook: "output", rule)
+            let result = try machine.run { probe.survey() }
+            #expect(result.isBlocked == isBlocked && result.answers.isEmpty == isBlocked)
+            #expect(try machine.run { probe.canSend(to: peer) } == canSend)
+            #expect(try machine.run { probe.networks } == [office])
+        }
+    }
+
+    @Test(arguments: [
+        (["route add default nexthop via 10.77.0.253 nexthop via 10.77.0.254"], "10.77.0.0/24"),
+        (
+            ["nexthop add id 1 via 10.77.0.254 dev lan0", "route add default nhid 1"],
+            "10.77.0.0/24"
+        ),
+        (["route add default via 10.77.0.254 table 100"], "10.77.0.0/24"),
+        (["route add 192.0.2.1/32 via 10.77.0.254"], "10.77.0.0/24"),
+        (["route add default via inet6 fe80::254 dev lan0"], "fe80::254/128"),
+        (
+            ["route add ::/0 nexthop via fe80::253 dev lan0 nexthop via fe80::254 dev lan0"],
+            "fe80::/64"
+        ),
+        (
+            [
+                "address flush dev lan0", "address add 10.77.0.1/32 dev lan0",
+                "route add default via 10.77.0.254 dev lan0 onlink",
+            ], "10.77.0.254/32"
+        ),
+        (
+            [
+                "address flush dev lan0", "address add 10.77.0.1/24 dev lan0 label lan0:1",
+                "address add 10.99.0.1/24 dev lan0", "route add default via 10.77.0.254",
+            ], "10.77.0.0/24"
+        ),
+    ])
+    func `the router is found behind routes and addresses of other shapes`(
+        commands: [String], subnet: String
+    ) async throws {
+        try await routed { machine, _ in
+            try machine.ip("route delete default")
+            for command in commands { try machine.ip(command) }
+            let network = LocalNetwork(subnet: subnet, gateway: office.gateway)
+            try await eventually("it answers") { try survey(machine).map(\.network) == [network] }
+            let peer = Endpoint(host: "10.77.0.2", port: 7_947)
+            let isOnLink = subnet != "10.77.0.254/32"
+            #expect(try machine.run { probe.network(of: peer) } == (isOnLink ? network : nil))
         }
     }
 

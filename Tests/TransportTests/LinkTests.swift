@@ -69,6 +69,8 @@ struct LinkTests {
             #expect(toldAtOnce == 0, "events must not be delivered during a call")
             try await eventually("both ends") { ada.linksDown.count + ben.linksDown.count == 2 }
             #expect(ada.events.contains(.linkDown(link, reason: "not of the roster")))
+            #expect(
+                ben.events.contains { if case .linkDown(_, _, true) = $0 { true } else { false } })
             #expect(ben.frames == [[7]])
             try await ada.call { $0.send([8], to: link) }
             try await eventually("the drop") { ada.drops == [.unknownLink] }

@@ -74,7 +74,7 @@ final class Node: Sendable {
     }
 
     var linksDown: [LinkID] {
-        events.compactMap { if case .linkDown(let link, _) = $0 { link } else { nil } }
+        events.compactMap { if case .linkDown(let link, _, _) = $0 { link } else { nil } }
     }
 
     var frames: [[UInt8]] {

@@ -15,7 +15,8 @@ struct StrangersTests {
             let onceMore = try await Stranger.connect(
                 to: ada.endpoint, tls: try Credentials().client())
             try await eventually("the refusal") { !onceMore.isOpen }
-            #expect(ada.drops.contains(.tooManyStrangers))
+            #expect(
+                ada.drops == [.tooManyStrangers], "the handshake must not count again as failed")
             #expect(ada.linksUp.count == strangers.count && strangers.allSatisfy(\.isOpen))
             _ = try await ben.link(to: ada.endpoint)
             try await eventually("the member's link") { ada.linksUp.count == strangers.count + 1 }

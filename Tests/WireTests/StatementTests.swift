@@ -112,6 +112,22 @@ struct StatementTests {
         }
     }
 
+    @Test("A claim cannot supersede a stamp above its entry's")
+    func supersededStamps() throws {
+        func statement(superseding stamp: UInt64) throws -> SignedStatement {
+            var claim = ClaimCodec.field(try house.claim(at: 5_000))
+            claim.supersedes = [try house.claim(by: 1, at: stamp).id.field]
+            return entry {
+                $0.lamport = 5_000
+                $0.key = .init([UInt8(ascii: "c")] + Array(claim.article.utf8))
+                $0.claim = claim
+            }
+        }
+        #expect(try house.decode(entries: [statement(superseding: 5_000)]).count == 1)
+        let ahead = try statement(superseding: 5_001)
+        #expect(throws: WireError.malformed) { try house.decode(entries: [ahead]) }
+    }
+
     @Test("A claim may be older than its entry, but not newer")
     func claimStamps() throws {
         let claim = ClaimCodec.field(try house.claim(at: 5_000))

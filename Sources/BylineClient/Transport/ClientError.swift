@@ -57,8 +57,13 @@ extension ClientError {
         case let error as IOError
         where error.errnoCode == ENOENT || error.errnoCode == ECONNREFUSED:
             self = .noDaemon(socket: socket)
-        case is DecodingError:
-            self = .badAnswer("\(error)")
+        case DecodingError.keyNotFound(let key, _):
+            self = .badAnswer("the field \"\(key.stringValue)\" is missing")
+        case DecodingError.typeMismatch(_, let context),
+            DecodingError.valueNotFound(_, let context),
+            DecodingError.dataCorrupted(let context):
+            let field = context.codingPath.last.map { "the field \"\($0.stringValue)\"" }
+            self = .badAnswer("\(field ?? "its JSON") is invalid")
         default:
             self = .disconnected(socket: socket, cause: "\(error)")
         }

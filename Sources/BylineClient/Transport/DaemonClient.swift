@@ -116,6 +116,16 @@ public final class DaemonClient: Sendable {
         try await fetch("/v1/peers", PeersRequest(peers: addresses))
     }
 
+    /// Returns the networks that the daemon is on or remembers (`GET /v1/networks`).
+    public func networks() async throws(ClientError) -> NetworkList {
+        try await fetch("/v1/networks")
+    }
+
+    /// Trusts one of these networks as the office, or forgets it (`POST /v1/networks`).
+    public func setNetwork(_ request: NetworkRequest) async throws(ClientError) -> NetworkList {
+        try await fetch("/v1/networks", request)
+    }
+
     /// Returns a single-use link that gives one browser access to the board (`POST
     /// /v1/board/links`).
     public func boardLink() async throws(ClientError) -> BoardLink {

@@ -12,7 +12,10 @@ extension Diagnosis {
                 [.notJoined, .noDaemon, .daemonHung, .homeUnusable, .badSettings, .daemonWarning],
                 daemonOutcome
             ),
-            ("network", [.noNetwork, .wrongInterface, .vpnCapturesRoute], networkOutcome),
+            (
+                "network", [.noNetwork, .wrongInterface, .deadRoute, .vpnCapturesRoute],
+                networkOutcome
+            ),
             ("firewall", [.firewallHere, .portOutsideProfile], firewallOutcome),
             (
                 "colleagues",
@@ -49,7 +52,7 @@ extension Diagnosis {
     private var networkOutcome: Outcome {
         let lans = seen.usedLANs.map { "\($0.network.address) on \($0.network.interface)" }
         let tunnels = seen.tunnels.map { "the tunnel \($0)" }
-        let router = seen.doesRouterAnswer ? "; the router answers" : ""
+        let router = seen.router.answers ? "; the router answers" : ""
         return (.ok, (lans + tunnels).listed + router)
     }
 

@@ -15,7 +15,10 @@ extension Diagnosis {
     var officeLANs: [Observations.LAN] {
         let running = machines(.reachable, .firewall, .isolated, .deaf, .mute)
         guard running.isEmpty else { return lans(of: running) }
-        if machines(.notJudged).contains(where: { $0.route != .own && !$0.isArriving }) {
+        // A café or a home may use the office's subnet.
+        if seen.isAway
+            || machines(.notJudged).contains(where: { $0.route != .own && !$0.isArriving })
+        {
             return []
         }
         let known = lans(of: seen.machines)
@@ -45,7 +48,7 @@ extension Diagnosis {
             if passages.contains(.inputBlocked) && !arrives { incoming.append(port) }
             if passages.contains(.outputBlocked) { outgoing.append(port) }
         }
-        let isPortClosed = seen.ownPort.map { $0 != .open } ?? false
+        let isPortClosed = !lans.isEmpty && seen.ownPort.map { $0 != .open } ?? false
         let isRefusedByColleague = machines(.reachable).contains {
             $0.inbound?.dialFails == false && $0.outbound.map { $0.dialFails && !$0.linked } == true
         }
@@ -108,7 +111,8 @@ extension Diagnosis {
                 .firewallColleague, about: [machine.name],
                 cause: "A firewall on the machine of \(machine.label) blocks \(ports.listed), "
                     + "although its daemon is running.\(unusual)\(doubt(about: machine))",
-                fix: "On that machine, run the line for its firewall: ufw, firewalld or nftables.",
+                fix: "On that machine, run the line for its firewall: ufw, firewalld or nftables. "
+                    + "If firewalld has several zones, use the lines of `byline doctor` there.",
                 commands: Firewall.openingElsewhere(port))
         }
     }

@@ -103,40 +103,4 @@ extension Diagnosis {
                 commands: ["byline peers remove \(peer.address.quotedForShell)\(seen.home.option)"])
         }
     }
-
-    /// The daemon refuses saves, and no fault explains why.
-    var cutOff: [Finding] {
-        guard let status = seen.view?.status, status.cutOff else { return [] }
-        let warning = seen.warnings.first { $0.contains(Self.cutOffText) }
-        guard let warning, status.cutOffReason?.rawValue != "awaitingGateway" else {
-            return [
-                Finding(
-                    .cutOff, .note,
-                    cause: "The daemon on this machine is still looking for colleagues.",
-                    fix: "Run `byline doctor` again in a minute.")
-            ]
-        }
-        let router = seen.doesRouterAnswer ? "The router answers" : "No router answers"
-        let (fix, commands): (String, [String]) =
-            switch status.cutOffReason?.rawValue {
-            case "noMajority": ("Start the daemons of more colleagues.", [])
-            case "suspectedPartition":
-                ("Check the switch. If they have all left, restart the daemon:", restart)
-            default:
-                (
-                    "Check that this is the office's network, and that a colleague's daemon runs. "
-                        + "If it does, run `byline doctor` there: a network that isolates its "
-                        + "clients and blocks mDNS looks like an empty office. From another "
-                        + "network, name a colleague's machine with `byline peers add ADDRESS`.",
-                    []
-                )
-            }
-        return [
-            Finding(
-                .cutOff,
-                cause: "\(String(warning.prefix { $0 != ";" }).withCapital), so saves are refused. "
-                    + "\(router), and no fault was found on this machine.",
-                fix: fix, commands: commands)
-        ]
-    }
 }

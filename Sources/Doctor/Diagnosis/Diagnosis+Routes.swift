@@ -31,6 +31,27 @@ extension Diagnosis {
                 + "\(seen.home.settings). Then restart the daemon without `--interface`.")
     }
 
+    /// A dock or cable that was unplugged has left its route to the LAN behind.
+    var deadRoute: Finding? {
+        for lan in seen.usedLANs {
+            guard case .diverted(let network, let dead?)? = lan.route, seen.unplugged.contains(dead)
+            else { continue }
+            return Finding(
+                .deadRoute,
+                cause:
+                    "This machine sends packets for its own network \(network.subnet) to \(dead), "
+                    + "which is unplugged, instead of to \(network.interface). With `rp_filter=1` it "
+                    + "also drops the packets that arrive from there.",
+                fix: "Plug \(dead) in again, or make the kernel ignore the routes of unplugged "
+                    + "interfaces. To keep the setting, add it to /etc/sysctl.conf:",
+                commands: [
+                    seen.firewall.asRoot(
+                        "sysctl -w net.ipv4.conf.all.ignore_routes_with_linkdown=1")
+                ])
+        }
+        return nil
+    }
+
     var divertedRoute: Finding? {
         let diverted = machines(.diverted)
         let heard = diverted.filter(\.isOnLAN)

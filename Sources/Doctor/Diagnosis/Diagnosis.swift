@@ -30,7 +30,9 @@ struct Diagnosis {
         let network = isOwnKeyCopied || isExcluded ? [] : network
         all += network + versions + clocks + folders + unsafeWatchers
         if !all.has(.firewallHere) { all += port }
-        if !network.hasProblem && !all.has(.diskFull, .copiedKey) && !isExcluded { all += cutOff }
+        // Every refusal of saves needs an explanation, and some problems do not give one.
+        let causes = network.filter { $0.severity == .problem && !$0.isAboutMulticast }
+        if causes.isEmpty && !all.has(.diskFull) && !isOwnKeyCopied && !isExcluded { all += cutOff }
         all += warnings(besides: all)
         return all.filter { $0.severity == .problem } + all.filter { $0.severity != .problem }
     }
@@ -40,7 +42,7 @@ struct Diagnosis {
     }
 
     private var network: [Finding] {
-        if let cause = noNetwork ?? wrongInterface ?? divertedRoute ?? firewallHere {
+        if let cause = noNetwork ?? wrongInterface ?? deadRoute ?? divertedRoute ?? firewallHere {
             return [cause]
         }
         var all = colleagueFirewalls + isolation + oneWay + multicastLoss

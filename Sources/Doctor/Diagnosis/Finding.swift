@@ -10,6 +10,7 @@ enum Code: String, CaseIterable {
     case daemonWarning = "daemon-warning"
     case noNetwork = "no-network"
     case wrongInterface = "wrong-interface"
+    case deadRoute = "dead-route"
     case vpnCapturesRoute = "vpn-captures-route"
     case firewallHere = "firewall-here"
     case portOutsideProfile = "port-outside-profile"
@@ -41,6 +42,9 @@ extension Finding {
             code: code.rawValue, severity: severity, machines: machines, cause: cause, fix: fix,
             commands: commands)
     }
+
+    /// Whether it concerns only multicast or mDNS, which links can replace.
+    var isAboutMulticast: Bool { [self].has(.multicastLost, .mdnsBlocked) }
 
     /// Creates a finding from a warning or an error, which gives the cause and then the next step.
     init(_ code: Code, _ severity: DoctorReport.Level = .problem, quoting message: String) {

@@ -41,6 +41,8 @@ struct Firewall: Equatable {
     var tool = Tool.nftables
     /// Whether Byline's profile is installed for the tool.
     var hasProfile = false
+    /// The firewalld zone of the LAN's interface; nil for the default zone.
+    var zone: String?
     var chains: [Chain] = []
     var isRoot = false
 
@@ -100,7 +102,8 @@ struct Firewall: Equatable {
     }
 
     private func firewalld(_ options: [String]) -> [String] {
-        (options.map { "firewall-cmd --permanent \($0)" } + ["firewall-cmd --reload"]).map(asRoot)
+        let command = "firewall-cmd --permanent" + (zone.map { " --zone=\($0)" } ?? "")
+        return (options.map { "\(command) \($0)" } + ["firewall-cmd --reload"]).map(asRoot)
     }
 
     /// A packet must be accepted by every chain on its hook.

@@ -28,6 +28,14 @@ struct Observations {
         var route: NetworkMap.Route?
     }
 
+    /// The result of probing the default gateways.
+    struct Router {
+        var answers = false
+        /// Whether this machine's firewall stopped a probe.
+        var isBlocked = false
+        var networks: [LocalNetwork] = []
+    }
+
     /// A configured peer that does not answer.
     struct SilentPeer {
         let address: String
@@ -48,7 +56,11 @@ struct Observations {
     /// One entry for each interface that leads to a LAN.
     var lans: [LAN] = []
     var tunnels: [String] = []
-    var doesRouterAnswer = false
+    /// The interfaces that have no carrier.
+    var unplugged: [String] = []
+    var router = Router()
+    /// The networks that count as the office.
+    var knownNetworks: [LocalNetwork] = []
     var firewall = Firewall()
     /// The outcome of connecting to the local daemon at this machine's LAN address.
     var ownPort: PortProbe.Outcome?
@@ -63,6 +75,12 @@ struct Observations {
     }
 
     var warnings: [String] { view?.status.warnings ?? [] }
+
+    /// Whether the machine is behind a router that is not the office's, as far as it knows one.
+    var isAway: Bool {
+        !knownNetworks.isEmpty && !router.networks.isEmpty
+            && !router.networks.contains(where: knownNetworks.contains)
+    }
 
     /// The LANs that the daemon is configured to use.
     var usedLANs: [LAN] { lans.filter { settings.uses($0.network.interface) } }

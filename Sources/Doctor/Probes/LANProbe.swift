@@ -6,7 +6,7 @@ struct LANProbe {
     let lans: [Observations.LAN]
     let datagrams: [GroupProbe.Datagram]
     let answers: Set<QueryAnswer>
-    let doesRouterAnswer: Bool
+    let router: Observations.Router
 
     /// Listens on all LANs, and sends only on those that the daemon is configured to use.
     static func listen(on map: NetworkMap, with settings: NetworkSettings) async -> LANProbe {
@@ -20,13 +20,19 @@ struct LANProbe {
         async let answers = onThread {
             Set((0..<DoctorLimits.queries).flatMap { _ in FreshQuery.sightings(on: queried) })
         }
-        async let routers = onThread { GatewayProbe(interfaces: settings.interfaces).survey() }
+        async let router = onThread {
+            let probe = GatewayProbe(interfaces: settings.interfaces)
+            let survey = probe.survey()
+            return Observations.Router(
+                answers: !survey.answers.isEmpty, isBlocked: survey.isBlocked,
+                networks: probe.networks)
+        }
         let (heard, passages) = await (beacons, mdns)
         return await LANProbe(
             lans: networks.map {
                 Observations.LAN(
                     network: $0, beacons: heard.passages[$0.interface],
                     mdns: passages[$0.interface], route: map.route(into: $0))
-            }, datagrams: heard.datagrams, answers: answers, doesRouterAnswer: !routers.isEmpty)
+            }, datagrams: heard.datagrams, answers: answers, router: router)
     }
 }

@@ -22,9 +22,20 @@ public struct Call: Sendable {
             throw Self.failure(context)
         } catch let DecodingError.typeMismatch(_, context) {
             throw Self.failure(context)
+        } catch let DecodingError.keyNotFound(key, _) {
+            throw Self.missing(key.stringValue)
+        } catch let DecodingError.valueNotFound(_, context) {
+            throw context.codingPath.last.map { Self.missing($0.stringValue) } ?? Self.notAnObject
         } catch {
-            throw .badRequest("the request's body is not understood: \(error)")
+            throw Self.notAnObject
         }
+    }
+
+    private static let notAnObject = APIError.badRequest(
+        "the request's body is not a JSON object; send one, such as {}")
+
+    private static func missing(_ field: String) -> APIError {
+        .badRequest("the request's field \"\(field)\" is missing or null; add it", field: field)
     }
 
     private static func failure(_ context: DecodingError.Context) -> APIError {

@@ -16,6 +16,20 @@ extension NewsroomState {
         detector.peers.values.compactMap(\.heardWall).max()  // order-free: a maximum
     }
 
+    /// The networks that count as the office, oldest first.
+    public var knownNetworks: [NetworkID] { monitor.networks.networks }
+
+    /// The other networks on which colleagues were met, oldest first.
+    public var candidateNetworks: [CandidateNetwork] { monitor.networks.candidates }
+
+    /// Whether a known network can show that this node is alone.
+    public var usesKnownNetworks: Bool { monitor.networks.isEnabled && !needsMajority }
+
+    /// What the network shows about why this node hears nobody; nil unless that keeps it cut off.
+    public var networkFinding: NetworkFinding? {
+        monitor.state == .cutOff(.hearsNobody) ? monitor.networks.finding : nil
+    }
+
     /// Returns whether this node is alone and does not know that a member has left.
     func isUnaccountedFor(_ other: MemberID) -> Bool {
         monitor.state == .alone && other != member && detector.peers[other]?.goneSince == nil
@@ -29,13 +43,21 @@ extension NewsroomState {
     mutating func updateConnectivity(_ out: inout Outbox) {
         if detector.hearsNobody && monitor.suspectsPartition == nil {
             monitor.assessSilence(of: detector.peers)
+            if monitor.suspectsPartition == true { mark(.partitionSuspected) }
         }
         let next = out.rules.needsMajority ? quorumConnectivity() : advisoryConnectivity(out.common)
         if monitor.enter(next, at: moment) {
             out.touched.formUnion(lockTable.contests.keys)
+            if monitor.state == .alone, roster.members.count > 1 {
+                mark(detector.accountsForAll(roster) ? .aloneAfterDepartures : .aloneOnKnownNetwork)
+            }
             if monitor.state == .alone { follow(detector.showSilentPeersAsGone(roster), &out) }
         }
-        if monitor.state == .connected { peerCache.noteRefreshed() }
+        if monitor.state == .connected {
+            peerCache.noteRefreshed()
+        } else {
+            monitor.networks.pauseProbation()
+        }
         updateVerification(&out)
     }
 
@@ -151,9 +173,17 @@ extension NewsroomState {
 
     mutating func learnNetwork(_ network: NetworkID, _ out: inout Outbox) {
         guard monitor.state == .connected, !detector.hasNetworkChanged,
-            monitor.networks.learn(network)
+            monitor.networks.learn(network, probation: out.common.probation, at: moment)
         else { return }
-        out.write([.memory(.knownNetworks(monitor.networks.networks))])
+        if !monitor.networks.networks.contains(network) { mark(.networkOnProbation) }
+        out.write(monitor.networks.records)
+    }
+
+    /// Trusts or forgets a network at the editor's request.
+    mutating func setNetwork(_ network: NetworkID, isKnown: Bool, _ out: inout Outbox) {
+        monitor.networks.set(network, isKnown: isKnown)
+        out.write(monitor.networks.records)
+        out.answer(.noted, barrier: .onAllWrites)
     }
 
     mutating func changeNetwork(_ out: inout Outbox) {

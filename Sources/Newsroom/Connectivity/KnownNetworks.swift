@@ -5,6 +5,8 @@ internal import Replication
 struct KnownNetworks: Hashable, Sendable {
     /// The known networks, oldest first.
     private(set) var networks: [NetworkID] = []
+    /// The other networks on which colleagues were met, oldest first.
+    private(set) var candidates: [CandidateNetwork] = []
     /// False under the setting `alone = false`.
     private(set) var isEnabled = true
     /// The last start, wake or network change. Nothing that was observed before it counts.
@@ -19,11 +21,13 @@ struct KnownNetworks: Hashable, Sendable {
 
     private var nextIdentification = Moment.distantPast
     private var identificationPause = NewsroomLimits.surveyPeriod
+    /// When a colleague was last found on each network, since this node became connected.
+    private var identified: [NetworkID: Moment] = [:]
 
     init(at now: Moment) { since = now }
 
-    mutating func restore(_ networks: [NetworkID], isEnabled: Bool) {
-        self.networks = networks
+    mutating func restore(_ memory: Memory, isEnabled: Bool) {
+        (networks, candidates) = (memory.knownNetworks, memory.candidateNetworks)
         self.isEnabled = isEnabled
     }
 
@@ -32,6 +36,7 @@ struct KnownNetworks: Hashable, Sendable {
         since = now
         survey = nil
         isSurveyOutdated = true
+        identified = [:]
         nextIdentification = .distantPast
         identificationPause = NewsroomLimits.surveyPeriod
     }
@@ -85,6 +90,13 @@ struct KnownNetworks: Hashable, Sendable {
         return isFresh ? nil : .awaitingGateway
     }
 
+    /// What the last survey shows about why no colleague is heard, if anything.
+    var finding: NetworkFinding? {
+        guard let survey, knownGateways.isEmpty else { return nil }
+        if survey.isBlocked == true { return .blocked }
+        return survey.gateways.isEmpty ? nil : .unknownNetwork
+    }
+
     // MARK: Learning
 
     /// Returns whether to look up the linked peers' network now. It backs off, as all may be
@@ -96,12 +108,47 @@ struct KnownNetworks: Hashable, Sendable {
         return true
     }
 
-    /// Records a network on which a colleague is connected. Returns true if the list changed.
-    mutating func learn(_ network: NetworkID) -> Bool {
+    /// Records a network on which a colleague is connected. Returns true if there is a change to
+    /// store.
+    ///
+    /// The first network is known at once. A later one may be a phone's hotspot, and is known only
+    /// after `probation` of connection there.
+    mutating func learn(_ network: NetworkID, probation: Span, at now: Moment) -> Bool {
         identificationPause = NewsroomLimits.identificationPauseMax
-        guard networks.last != network else { return false }
-        let others = networks.filter { $0 != network }
-        networks = others.suffix(NewsroomLimits.knownNetworks - 1) + [network]
-        return true
+        if networks.contains(network) || networks.isEmpty && candidates.isEmpty {
+            guard networks.last != network else { return false }
+            set(network, isKnown: true)
+            return true
+        }
+        let before = candidates.first { $0.network == network }?.connected
+        // After a longer gap, the colleagues were reached by another way in the meantime.
+        let gap = identified.updateValue(now, forKey: network).map { now - $0 } ?? .zero
+        let added = gap <= NewsroomLimits.identificationPauseMax * 2 ? gap : .zero
+        let total = Span.milliseconds((before ?? .zero).milliseconds + added.milliseconds)
+        set(network, isKnown: total >= probation, connected: total)
+        let step = NewsroomLimits.probationStep.milliseconds
+        return total >= probation
+            || before.map { $0.milliseconds / step } != total.milliseconds / step
+    }
+
+    /// Stops counting the time on the current networks, because the node is not connected.
+    mutating func pauseProbation() { if !identified.isEmpty { identified = [:] } }
+
+    /// Makes a network the newest known one, or else the newest candidate.
+    mutating func set(_ network: NetworkID, isKnown: Bool, connected: Span = .zero) {
+        networks.removeAll { $0 == network }
+        candidates.removeAll { $0.network == network }
+        let room = NewsroomLimits.knownNetworks - 1
+        if isKnown {
+            networks = networks.suffix(room) + [network]
+        } else {
+            let candidate = CandidateNetwork(network: network, connected: connected)
+            candidates = candidates.suffix(room) + [candidate]
+        }
+    }
+
+    /// The records that store both lists.
+    var records: [Record] {
+        [.memory(.knownNetworks(networks)), .memory(.candidateNetworks(candidates))]
     }
 }

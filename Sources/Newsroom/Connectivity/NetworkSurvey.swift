@@ -14,6 +14,28 @@ public struct NetworkID: Hashable, Sendable, Codable {
     }
 }
 
+/// A network on which colleagues were met, but which does not count as the office yet.
+public struct CandidateNetwork: Hashable, Sendable, Codable {
+    /// The network.
+    public let network: NetworkID
+    /// The total time for which the node was connected there.
+    public let connected: Span
+
+    /// Creates a candidate.
+    public init(network: NetworkID, connected: Span) {
+        self.network = network
+        self.connected = connected
+    }
+}
+
+/// Why the network does not show whether a node that hears nobody is alone.
+public enum NetworkFinding: Hashable, Sendable {
+    /// This machine's firewall keeps it from sending to its own network.
+    case blocked
+    /// A gateway answers, but not that of a known network.
+    case unknownNetwork
+}
+
 /// The gateways and daemons that answered when this daemon probed the local network.
 public struct NetworkSurvey: Hashable, Sendable, Codable {
     /// A default gateway that is not known to have failed.
@@ -35,10 +57,13 @@ public struct NetworkSurvey: Hashable, Sendable, Codable {
     public let gateways: [Gateway]
     /// The other members whose daemons answered a fresh mDNS query.
     public let responders: [MemberID]
+    /// Whether a probe could not be sent. Its gateway is then not listed. Nil in old recordings.
+    public let isBlocked: Bool?
 
     /// Creates a survey.
-    public init(gateways: [Gateway], responders: [MemberID]) {
+    public init(gateways: [Gateway], responders: [MemberID], isBlocked: Bool = false) {
         self.gateways = gateways
         self.responders = responders
+        self.isBlocked = isBlocked
     }
 }

@@ -141,6 +141,7 @@ extension NewsroomState {
     /// Marks a member as known not to be running.
     mutating func markDown(of other: MemberID, saysGoodbye: Bool, _ out: inout Outbox) {
         monitor.acknowledgements.forget(other)
+        if saysGoodbye { recentCrashes[other] = nil }
         follow(detector.markDown(of: other, roster, saysGoodbye: saysGoodbye, at: moment), &out)
         peerCache.notePresenceChange()
     }

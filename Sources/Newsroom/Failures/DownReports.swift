@@ -6,6 +6,7 @@ struct DownProbes: Hashable, Sendable {
         let instance: Instance
         let endpoint: Endpoint
         let began: Moment
+        var isOpen = true
     }
 
     private var probes: [MemberID: Probe] = [:]
@@ -25,31 +26,22 @@ struct DownProbes: Hashable, Sendable {
     /// Returns whether this address was probed after the peer's last sign of life.
     func isProbing(_ member: MemberID, _ peer: Peer, at endpoint: Endpoint) -> Bool {
         guard let probe = probes[member] else { return false }
-        return probe.endpoint == endpoint && probe.instance == peer.instance
+        return probe.isOpen && probe.endpoint == endpoint && probe.instance == peer.instance
             && probe.began >= peer.heard ?? .distantPast
     }
+
+    mutating func conclude(_ member: MemberID) { probes[member]?.isOpen = false }
 
     mutating func forget(_ member: MemberID) { probes[member] = nil }
 }
 
 /// Spreads the news of a crash. Only members with a link to the crashed daemon notice it at once,
-/// so they report it. A report is not believed: its receiver dials the member, and marks it as gone
-/// only if the dial is refused.
+/// so they report it. A report is not believed: it stands in for the closed link, and its receiver
+/// gathers the other evidence itself.
 extension NewsroomState {
-    /// Handles a refused dial, which proves a crash if the member was already suspected.
-    mutating func noteRefusal(by other: MemberID, at endpoint: Endpoint, _ out: inout Outbox) {
-        guard let peer = detector.peers[other], !linkTable.isLinked(to: other) else { return }
-        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
-        // Neither does one at the port of an earlier run, such as that of `byline join`.
-        let isCurrent =
-            detector.currentBeacon(of: other)?.port ?? endpoint.port == endpoint.port
-            || linkTable.addresses.configured.contains(endpoint)
-        let isWitness =
-            peer.isSuspect && isCurrent && linkTable.addresses.addresses[endpoint]?.isKept == true
-        guard isWitness || downProbes.isProbing(other, peer, at: endpoint) else { return }
-        markDown(of: other, saysGoodbye: false, &out)
+    mutating func reportCrash(of other: MemberID, isWitness: Bool, _ out: inout Outbox) {
         // In a large newsroom, a report would cause too many dials at once.
-        guard peer.status != .gone, let instance = peer.instance, !roster.isLarge else { return }
+        guard let instance = detector.peers[other]?.instance, !roster.isLarge else { return }
         let report = Message.downReport(other, instance)
         if isWitness { out.add(.multicast(report)) }
         let beyondMulticast = linkTable.greeted().filter { id in

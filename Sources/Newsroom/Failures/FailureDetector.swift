@@ -176,7 +176,7 @@ public struct FailureDetector: Hashable, Sendable {
             peer.heard = max(peer.heard ?? heard, heard)
             peer.heardWall = now.wall
             peer.isDown = false
-            peer.isSuspect = false
+            (peer.isSuspect, peer.hasClosedLink) = (false, false)
             peer.goneSince = nil
             return peer.status == .here
         }
@@ -185,9 +185,9 @@ public struct FailureDetector: Hashable, Sendable {
         return changes
     }
 
-    mutating func suspect(_ other: MemberID) {
+    mutating func suspect(_ other: MemberID, hasClosedLink: Bool) {
         watch.update(other) { peer in
-            peer.isSuspect = true
+            (peer.isSuspect, peer.hasClosedLink) = (true, hasClosedLink)
             if peer.status == .here { peer.status = .quiet }
         }
     }
@@ -230,16 +230,24 @@ public struct FailureDetector: Hashable, Sendable {
         return updateStatuses(roster, at: now)
     }
 
-    /// Marks a member as known not to be running: it said goodbye, or its machine refused a dial.
+    /// Marks a member as known not to be running: it said goodbye, or it crashed.
     mutating func markDown(
         of other: MemberID, _ roster: Roster, saysGoodbye: Bool, at now: Moment
     ) -> Changes {
         var changes = Changes()
         if saysGoodbye { hasNetworkChanged = false }
-        watch.update(other) { $0.isDown = true }
+        watch.update(other) { ($0.isDown, $0.hasClosedLink) = (true, false) }
         setGone(other, since: now, &changes)
         updateVerified(roster, at: now)
         return changes
+    }
+
+    /// Discards the evidence of a crash, so that only the member's silence counts.
+    mutating func doubtCrash(of other: MemberID) {
+        watch.update(other) { peer in
+            if peer.isDown { peer.goneSince = nil }
+            (peer.isDown, peer.hasClosedLink) = (false, false)
+        }
     }
 
     mutating func setQuiet(_ other: MemberID, _ changes: inout Changes) {

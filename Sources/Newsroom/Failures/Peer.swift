@@ -28,8 +28,7 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var status = PeerStatus.gone
     /// Since when it is known to have left: it is down, or was silent while other peers were heard.
     public internal(set) var goneSince: Moment?
-    /// Whether it is known not to be running, because it said goodbye or its address refused a
-    /// dial.
+    /// Whether it is known not to be running, because it said goodbye or is seen to have crashed.
     public internal(set) var isDown = false
     /// Since when its beacons have shown that this node lacks some of its entries, while there is
     /// no link to it. The linked peers may lack them too.
@@ -39,6 +38,8 @@ public struct Peer: Hashable, Sendable {
     var feed = BeaconFeed()
     /// Whether its link broke and nothing has been heard from it since.
     public internal(set) var isSuspect = false
+    /// Whether its side closed that link, which is the first evidence of a crash.
+    var hasClosedLink = false
 
     /// Returns whether a scan treats both values alike, ignoring new signs of life.
     func isAlike(_ other: Peer) -> Bool {

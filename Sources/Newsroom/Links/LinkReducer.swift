@@ -47,7 +47,7 @@ extension NewsroomState {
         out.send(.facts(facts.credential(of: member)), to: [id])
     }
 
-    mutating func linkDown(_ id: LinkID, _ out: inout Outbox) {
+    mutating func linkDown(_ id: LinkID, isClosedByPeer: Bool, _ out: inout Outbox) {
         guard let link = linkTable.close(id) else { return }
         detector.followLinks()
         let other = link.member
@@ -55,7 +55,7 @@ extension NewsroomState {
             let peer = detector.peers[other], peer.status != .gone
         else { return }
         // A broken link is the first sign of a crash, so probe immediately.
-        detector.suspect(other)
+        detector.suspect(other, hasClosedLink: isClosedByPeer)
         linkTable.addresses.resetBackoff(of: other, at: moment)
         dialSoon(&out)
     }
@@ -65,7 +65,7 @@ extension NewsroomState {
         linkTable.addresses.failed(endpoint, at: moment, most: longestDialPause(address))
         guard let other = address?.member else { return }
         pathTable.noteFailedDial(to: endpoint, of: other, at: moment)
-        if isRefused { noteRefusal(by: other, at: endpoint, &out) }
+        if isRefused, mayHaveCrashed(other, at: endpoint) { out.add(.probePath(endpoint)) }
         guard let peer = detector.peers[other], peer.isSuspect, peer.status == .quiet else {
             return
         }

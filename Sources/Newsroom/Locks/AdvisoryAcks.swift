@@ -33,9 +33,12 @@ extension NewsroomState {
             guard let (claim, ack) = dueAck(article) else { continue }
             let promised = lockTable.promises[article]?[claim.term]
             let isVoid = promised.map { !roster.includes($0.member) } ?? false
-            guard isVoid || promised ?? claim.id == claim.id,
-                !lockTable.mayHavePromised(claim.term, of: article)
-            else { continue }
+            guard isVoid || promised ?? claim.id == claim.id else { continue }
+            guard !lockTable.mayHavePromised(claim.term, of: article) else {
+                mark(.forgottenPromiseKept)
+                continue
+            }
+            if isVoid { mark(.promiseVoided) }
             if promised != claim.id {
                 guard lockTable.hasRoom(forPromiseTo: claim.member) else {
                     refuse(.promises, of: claim.member)

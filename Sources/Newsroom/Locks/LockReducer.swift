@@ -162,6 +162,7 @@ extension NewsroomState {
         // The current voters may not know the promises of earlier voters.
         let handedOn = Term(clamping: facts.voters.current?.configuration.floor.value ?? 0)
         let past = pastToKeep(article)
+        if past != nil { mark(.pastCertificateCarried) }
         var claim = Claim(
             article: article, id: StampID(lamport: clock.tick(), member: member),
             term: max(
@@ -230,13 +231,16 @@ extension NewsroomState {
         switch out.rules.settle(mine, Array(contest.contenders.values)) {
         case .keep:
             guard mayHaveMissedRival(of: mine) else { return }
+            mark(.forgottenRivalOutranked)
             claimAgain(mine, naming: [mine.id], &out)
         case .withdraw(let winner, _)
         where isUnaware(winner, of: mine, contest) || isMissedTenure(winner, before: mine, contest):
+            mark(winner.isHeld ? .uninformedWinnerSuperseded : .missedTenureSuperseded)
             claimAgain(mine, naming: [mine.id, winner.id], &out)
         case .withdraw(let winner, let reason): lose(mine, to: winner, reason, &out)
         case .claimAgain(let names):
             guard !isCloned(member) else { return }
+            if !needsMajority { mark(.tieWinnerRenews) }
             claimAgain(mine, naming: names, &out)
         }
     }

@@ -89,6 +89,7 @@ extension NewsroomState {
             if !mine.isTakeover, let holder = lockTable.lock(of: article), holder.member != member,
                 detector.isHere(holder.member)
             {
+                mark(.holderReturned)
                 lose(mine, to: holder, .outvoted, &out)
                 continue
             }
@@ -111,6 +112,7 @@ extension NewsroomState {
             let canName =
                 names.count > mine.supersedes.count
                 && mine.supersedes.count < NewsroomLimits.supersedes
+            if canName { mark(.abandonedClaimSuperseded) }
             if attempt.isOutranked || canName {
                 claimAgain(mine, naming: names, &out)
             } else if !isCutOff {

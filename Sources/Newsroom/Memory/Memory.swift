@@ -7,14 +7,22 @@ public struct Memory: Hashable, Sendable, Codable {
     public var peerEntries: [NewsroomEntry] = []
     /// When peers were last heard, by member.
     public var lastSeen: [LastSeen] = []
-    /// The networks on which colleagues were met, oldest first.
+    /// The networks that count as the office, oldest first.
     public var knownNetworks: [NetworkID] = []
+    /// Optional, because recordings of earlier versions lack it.
+    private var candidates: [CandidateNetwork]?
     /// Whether colleagues were present when the node went away, and the locks that are unverified.
     public var departure = Departure()
     /// The known saves, by article and then by id.
     public var saves: [Save] = []
     /// Whether the saves in the journal of an earlier version have been read.
     public var hasImportedSaves = false
+
+    /// The other networks on which colleagues were met, oldest first.
+    public var candidateNetworks: [CandidateNetwork] {
+        get { candidates ?? [] }
+        set { candidates = newValue.isEmpty ? nil : newValue }
+    }
 
     /// Creates the memory of a new home.
     public init() {}
@@ -47,6 +55,8 @@ public enum MemoryRecord: Hashable, Sendable, Codable {
     case lastSeen(LastSeen)
     /// Replaces the known networks.
     case knownNetworks([NetworkID])
+    /// Replaces the candidate networks.
+    case candidateNetworks([CandidateNetwork])
     /// Replaces the departure.
     case departure(Departure)
     /// Stores a save with the signed entry that reported it, unless it is already stored.

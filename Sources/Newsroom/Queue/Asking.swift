@@ -39,7 +39,7 @@ extension NewsroomState {
         (wait.wish.ask, wait.askDeadline) = (ask, deadline)
         wait.extend(to: deadline)
         storeWait(wait, stamp: stamp, &out)
-        out.answer(.asked(lock))
+        out.answerWhenDurable(.asked(lock))
     }
 
     /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
@@ -95,7 +95,8 @@ extension NewsroomState {
             return out.answer(.full(limit: NewsroomLimits.waitEntries))
         }
         publishAnswer(word, message, to: wish, ask, &out)
-        out.answer(.answered(lock, to: wish.member))
+        // If a crash lost the answer, the ask could still time out and give the article away.
+        out.answerWhenDurable(.answered(lock, to: wish.member))
     }
 
     private mutating func publishAnswer(

@@ -47,6 +47,7 @@ extension NewsroomState {
     mutating func sendKey(to ids: [LinkID], _ out: inout Outbox) {
         guard let newsroomKey = keyring.newsroomKey else { return }
         let allowed = ids.filter { linkTable.links[$0].map { mayHaveKey($0.member) } ?? false }
+        if allowed.count < ids.count { mark(.keyWithheld) }
         out.send(
             .newsroomKey(newsroomKey), to: linkTable.handKey(newsroomKey.generation, to: allowed))
     }

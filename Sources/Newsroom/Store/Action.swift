@@ -28,10 +28,12 @@ public indirect enum Event: Hashable, Sendable, Codable {
     case linkUp(LinkID, MemberID, Endpoint, isDialled: Bool)
     /// A message arrived over a link and was verified.
     case message(LinkID, Message)
-    /// A link went down.
-    case linkDown(LinkID)
-    /// A dial failed. `isRefused` means that the machine answered, but nothing listens on the port.
+    /// A link went down. `isClosedByPeer` is true for a close or a reset, and not for a timeout.
+    case linkDown(LinkID, isClosedByPeer: Bool? = nil)
+    /// A dial failed. If `isRefused`, nothing listens on the port, or a firewall rejected the dial.
     case dialFailed(Endpoint, isRefused: Bool)
+    /// The result of `Effect.probePath`.
+    case pathProbed(Endpoint, isSent: Bool)
     /// The machine may be on a different network: it lost a carrier, or an address or the default
     /// route changed.
     case networkChanged

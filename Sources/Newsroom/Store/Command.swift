@@ -68,6 +68,8 @@ public enum Command: Hashable, Sendable, Codable {
     case vouch(MemberID, isOwn: Bool)
     /// Mark notices as seen. Each is identified by the lost claim or by `ReceivedAnswer.id`.
     case see([StampID])
+    /// Trust a network as the office, or forget it.
+    case setNetwork(NetworkID, isKnown: Bool)
 }
 
 /// The preconditions that are checked before a command runs, and whether it counts as activity.
@@ -121,7 +123,8 @@ extension Command {
         case .emit, .vouch, .rename, .setAway, .setFolders:
             Requirements(role: .member, machine: .speaker)
         case .invite, .withdraw, .grant, .remove, .rekey: Requirements(role: .admin, isWork: true)
-        case .adopt, .openSession, .report, .endSession, .see: Requirements(role: .anyone)
+        case .adopt, .openSession, .report, .endSession, .see, .setNetwork:
+            Requirements(role: .anyone)
         }
     }
 
@@ -145,7 +148,7 @@ extension Command {
         case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename: true
         case .claim, .take, .release, .wait, .unwait, .give, .ask, .answer, .emit, .openSession,
             .report, .endSession, .vouch, .see, .saved, .claimAll, .releaseAll, .reportChanges,
-            .setAway, .setFolders:
+            .setAway, .setFolders, .setNetwork:
             false
         }
     }
@@ -266,6 +269,7 @@ extension NewsroomState {
         case .endSession(let id): endSession(id, &out)
         case .vouch(let other, let isOwn): setDeviceLink(for: other, isOwn, &out)
         case .see(let notices): markNoticesSeen(notices, &out)
+        case .setNetwork(let network, let isKnown): setNetwork(network, isKnown: isKnown, &out)
         }
     }
 

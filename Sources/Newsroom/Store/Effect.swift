@@ -5,6 +5,9 @@
 public indirect enum Effect: Hashable, Sendable {
     /// Answer a request.
     case answer(RequestID, Reply)
+    /// Build the response to a request now, from the current state. It is sent when `answer`
+    /// follows.
+    case prepareAnswer(RequestID)
     /// Send an encrypted multicast to all members. This is the fast path, and it may be lost.
     case multicast(Message)
     /// Send over links.
@@ -16,6 +19,8 @@ public indirect enum Effect: Hashable, Sendable {
     case dial(Endpoint)
     /// Close a link after its queued messages have been sent.
     case close(LinkID)
+    /// Test whether this machine can send to an address; `Event.pathProbed` follows.
+    case probePath(Endpoint)
     /// Probe the gateways and query mDNS; `Event.networkSurveyed` follows.
     case surveyNetwork
     /// Look up this peer's network without sending anything; `Event.networkIdentified` follows if

@@ -24,7 +24,7 @@ public enum MembershipState: Hashable, Sendable {
         case .networkChanged, .networkIdentified, .sleeping: isActive
         case .started, .command, .datagram, .linkUp, .message, .linkDown, .dialFailed, .discovered,
             .written, .refused, .gathered, .checked, .sessionClosed, .journalAnswered,
-            .networkSurveyed, .woke, .peersConfigured:
+            .networkSurveyed, .pathProbed, .woke, .peersConfigured:
             true
         }
     }

@@ -39,6 +39,8 @@ public struct NewsroomState: Hashable, Sendable {
     var staged: StagedFacts?
     /// The number of refused or dropped inputs, by reason.
     public internal(set) var drops: [Drop: UInt64] = [:]
+    /// How often this run has taken each rare branch.
+    package private(set) var rareBranches: [RareBranch: Int] = [:]
     /// The number of entries and facts from a later version that were stored and relayed without
     /// being understood.
     public internal(set) var unknownStatements: UInt64 = 0
@@ -60,6 +62,7 @@ public struct NewsroomState: Hashable, Sendable {
     var pathTable = PathTable()
     /// The probes of members that peers have reported as crashed.
     var downProbes = DownProbes()
+    var recentCrashes: [MemberID: Crash] = [:]
     /// When to repeat relayed acks.
     var ackRetries = AckRetries()
     /// Whether this node is connected, alone or cut off.
@@ -134,6 +137,8 @@ public struct NewsroomState: Hashable, Sendable {
     var moment: Moment { now.monotonic }
 
     mutating func drop(_ reason: Drop) { drops[reason, default: 0] += 1 }
+
+    mutating func mark(_ branch: RareBranch) { rareBranches[branch, default: 0] += 1 }
 }
 
 /// A lock as it was announced to local subscribers.

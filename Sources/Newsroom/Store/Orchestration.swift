@@ -42,9 +42,11 @@ extension NewsroomState {
         case .linkUp(let link, let member, let endpoint, let isDialled):
             linkUp(link, member, endpoint, isDialled: isDialled, &out)
         case .message(let link, let message): receive(message, on: link, &out)
-        case .linkDown(let link): linkDown(link, &out)
+        case .linkDown(let link, let isClosedByPeer):
+            linkDown(link, isClosedByPeer: isClosedByPeer == true, &out)
         case .dialFailed(let endpoint, let isRefused):
             dialFailed(endpoint, isRefused: isRefused, &out)
+        case .pathProbed(let endpoint, let isSent): noteProbe(of: endpoint, isSent: isSent, &out)
         case .networkChanged: changeNetwork(&out)
         case .networkSurveyed(let survey):
             monitor.networks.endSurvey(with: survey, at: moment)
@@ -134,6 +136,7 @@ extension NewsroomState {
         verification.forgetClaimTimes()
         updateConnectivity(&out)
         guard slept > NewsroomLimits.horizon else { return }
+        mark(.sleptBeyondHorizon)
         for article in heldArticles { endTenure(of: article) }
         drop(ownClaims, &out)
         out.write(waitQueue.forgetOwn())
@@ -198,12 +201,12 @@ extension NewsroomState {
         ownAway = boot.away
         lockTable.restore(boot)
         let memory = boot.memory
-        monitor.networks.restore(memory.knownNetworks, isEnabled: boot.trustsKnownNetworks)
+        monitor.networks.restore(memory, isEnabled: boot.trustsKnownNetworks)
         verification = ClaimVerification(memory.departure)
         revisions = RevisionLedger(memory.saves)
         inbox = Inbox(
             notices: boot.notices, answers: boot.answers, seenFacts: boot.seenFacts)
-        _ = facts.merge(boot.facts, hash: out.signing.hash)
+        restoreFacts(boot.facts, &out)
         out.follow(policy)
         installRotatedKey(&out)
         if needsMajority {
@@ -251,6 +254,16 @@ extension NewsroomState {
     }
 
     // MARK: Facts
+
+    /// A crash may have come between storing a fact and deleting the one that it displaced. No peer
+    /// would accept that one again, so the fact sets would differ for good.
+    private mutating func restoreFacts(_ stored: [Fact], _ out: inout Outbox) {
+        _ = facts.mergeWithinQuotas(
+            stored, for: member, surplus: out.common.surplusFacts, hash: out.signing.hash)
+        let surplus = stored.filter { facts.facts[$0.id] == nil }
+        if !surplus.isEmpty { mark(.surplusFactsRestored) }
+        out.write(surplus.map { .forgetFact($0.id) })
+    }
 
     /// Merges facts from this member, a peer or a non-member, and applies their consequences.
     ///

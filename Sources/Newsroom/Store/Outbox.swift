@@ -50,6 +50,12 @@ struct Outbox {
         if let request { add(.answer(request, reply), barrier: barrier) }
     }
 
+    /// Answers the request once all writes are durable, with a response that shows the state now.
+    mutating func answerWhenDurable(_ reply: Reply) {
+        if let request { add(.prepareAnswer(request)) }
+        answer(reply, barrier: .onAllWrites)
+    }
+
     mutating func release(_ effects: [Effect]) { released += effects }
 
     mutating func write(_ records: [Record]) { self.records += records }

@@ -50,6 +50,7 @@ package struct CommonRules: Sendable {
     // MARK: Connectivity
 
     package var isHeard: Rule<Bool> = { $0.monitor.acknowledgements.isHeard }
+    package var probation = NewsroomLimits.probation
     package var networkObstacle: Rule<CutOffReason?> = {
         $0.monitor.networks.obstacle(lastHeard: $0.monitor.lastHeard, at: $0.moment)
     }

@@ -105,8 +105,10 @@ struct WriteGate: Hashable, Sendable {
         return due.effects.compactMap { effect in
             switch effect {
             case .answer(let request, _): .answer(request, .diskRefused(isDone: true))
-            case .notify, .dial, .close, .gather, .journal, .surveyNetwork, .identifyNetwork: effect
-            case .multicast, .send, .rotateKey, .write: nil
+            case .notify, .dial, .close, .gather, .journal, .surveyNetwork, .identifyNetwork,
+                .probePath:
+                effect
+            case .multicast, .send, .rotateKey, .write, .prepareAnswer: nil
             }
         } + due.commands.map { .answer($0.request, .diskRefused(isDone: false)) }
     }
@@ -149,6 +151,7 @@ extension NewsroomState {
     ) -> Outbox.DurabilityBarrier {
         // An application action is durable on its author's disk before it is sent.
         if case .notify(.action) = effect { return .onNothing }
+        if case .prepareAnswer = effect { return .onNothing }
         // A survey carries no stamp, and its result is awaited only briefly.
         if case .surveyNetwork = effect { return .onNothing }
         guard clock.isDurable else { return .onAllWrites }

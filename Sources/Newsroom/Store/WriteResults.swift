@@ -41,6 +41,7 @@ extension NewsroomState {
         abandonStagedFacts(upTo: write, &out)
         out.release(gate.refuse(write, at: moment))
         for case .promise(let article, _, let claim) in records where claim.member == member {
+            mark(.ownClaimUnwritten)
             // Peers agree that this member holds the article, but a restart would lose the claim,
             // so it must not be relied on.
             guard gate.noteUnsaved(claim), isTrusted, let lock = lockTable.lock(of: article),

@@ -38,12 +38,16 @@ extension NewsroomState {
         else { return }
         let mine = lockTable.claim(of: stored.article, by: member)
         if let mine, mine.isHeld, mine.id <= stored.id {
-            if !stored.isHeld { return lose(mine, to: nil, .undone, &out) }
+            guard stored.isHeld else {
+                mark(.releaseRecalled)
+                return lose(mine, to: nil, .undone, &out)
+            }
             // The same tenure under a later token, which peers have already seen.
             if mine.id < stored.id { claimAgain(mine, naming: [mine.id, stored.id], &out) }
         } else if stored.isHeld, mine.map({ $0.id < stored.id }) ?? true,
             stored.since >= pastRuns.lastAlive, stored.id.lamport > lockTable.forgotten
         {
+            mark(.claimRecalled)
             noteLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)
         }
     }

@@ -55,6 +55,8 @@ extension NewsroomState {
         ballots.note(pause: random.attemptPause(round: ballots.round), at: moment)
         let open = openClaims
         guard open.size <= NewsroomLimits.openClaimBytes else { return }
+        if ballots.round > 1 { mark(.ballotRepeated) }
+        if !open.isEmpty { mark(.openClaimsHandedOn) }
         if !facts.voters.isSealed(by: member), !facts.voters.isChangeDue {
             ballots.noteNeedless(at: moment)
         }
@@ -108,6 +110,7 @@ extension NewsroomState {
         reindex(&out)
         for article in lockTable.attempts.keys.sorted() {
             guard let mine = ownPending(article), !isCloned(member) else { continue }
+            mark(.claimRenewedForNewVoters)
             claimAgain(mine, naming: mine.supersedes, &out)
         }
         settle(out.touched, &out)

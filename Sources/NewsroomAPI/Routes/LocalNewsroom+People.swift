@@ -14,7 +14,7 @@ extension LocalNewsroom {
             Route(.post, "/v1/devices") { try await linkDevice($0.decode(DeviceRequest.self)) },
             Route(.get, "/v1/notices") { _ in await node.read { Views(state: $0).unseen } },
             Route(.post, "/v1/notices/seen") { try await markSeen($0.decode(SeenRequest.self)) },
-        ] + peerRoutes
+        ] + peerRoutes + networkRoutes
     }
 
     private func linkDevice(_ request: DeviceRequest) async throws(APIError) -> [Device] {

@@ -35,8 +35,8 @@ extension Views {
                 . If the missing machines are lost for good, run `byline recover` with the \
                 newsroom's recovery code, so that the remaining members can form a majority
                 """ : ""
-            return "\(Self.cause(reason)); locks are shown as last known. "
-                + Self.remedy(reason) + recovery
+            return "\(cause(reason)); locks are shown as last known. "
+                + remedy(reason) + recovery
         }
     }
 
@@ -55,9 +55,8 @@ extension Views {
             return "this machine has not seen token\(token) yet; try again in a moment"
         case .cloned(let holder): return Warnings.clone(of: holder, in: state)
         case .cutOff(let reason):
-            let isBrief = [.listening, .syncing, .awaitingGateway].contains(reason)
-            return "\(Self.cause(reason)), so it cannot tell who holds \(article) now; "
-                + (isBrief ? "try again in a moment" : "save once the network is back")
+            return "\(cause(reason)), so it cannot tell who holds \(article) now; "
+                + advice(reason)
         case .lastKnown:
             return lock.map(lastKnown) ?? "this machine is alone, and cannot reach the holder"
         case .unconfirmed:
@@ -83,7 +82,7 @@ extension Views {
             return "\(lastKnown(lock)); wait for a colleague, or take it over anyway"
         }
         return """
-            \(Self.cause(reason)), and \(holder(of: lock)) was the last known holder of \
+            \(cause(reason)), and \(holder(of: lock)) was the last known holder of \
             \(lock.article); wait until this machine is connected, or take the article over \
             anyway
             """
@@ -103,7 +102,7 @@ extension Views {
         return (days < 2 ? Self.length(seconds: seconds) : "\(days) days") + " ago"
     }
 
-    private static func cause(_ reason: Newsroom.CutOffReason) -> String {
+    private func cause(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
         case .listening: "this machine has just started or woken and is listening for colleagues"
         case .sleeping: "this machine is going to sleep"
@@ -116,12 +115,34 @@ extension Views {
         case .unreachable: "this machine has found a colleague's daemon but cannot reach it"
         case .awaitingGateway:
             "this machine cannot reach any colleague and is waiting for the router to answer"
-        case .hearsNobody: "this machine cannot reach any other member"
+        case .hearsNobody:
+            switch state.networkFinding {
+            case nil: "this machine cannot reach any other member"
+            case .blocked: "a firewall or VPN on this machine blocks the local network"
+            case .unknownNetwork:
+                "this machine cannot reach any other member, and this network's router is unknown"
+            }
         }
     }
 
-    private static func remedy(_ reason: Newsroom.CutOffReason) -> String {
+    /// Returns the next step for an editor whose save is refused.
+    private func advice(_ reason: Newsroom.CutOffReason) -> String {
+        switch (reason, state.networkFinding) {
+        case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
+        case (.noMajority, _): "save once more colleagues' daemons are running"
+        case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
+        case (_, .unknownNetwork): "if \(Self.trustAdvice)"
+        default: "save once the network is back"
+        }
+    }
+
+    private static let trustAdvice =
+        "you are in the office and its router was replaced, run `byline networks trust`"
+
+    private func remedy(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
+        case .hearsNobody where state.networkFinding == .unknownNetwork:
+            "If \(Self.trustAdvice). Otherwise run `byline doctor`"
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
         case .unheard, .syncing, .unreachable, .hearsNobody: "Run `byline doctor` to find the cause"
         case .noMajority:

@@ -14,17 +14,22 @@ final class Actions: Checker {
     /// The actions that each host's current run has delivered, by author.
     private var delivered: [DeliveryKey: [LamportStamp]] = [:]
     private var exemptHosts: Set<Int> = []
+    /// The hosts that started or emitted with a wrong clock, which may have been corrected since.
+    private var wrongClocks: Set<Int> = []
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .performs(let host, .answer(_, .emitted(let id))) where !host.hasMisbehaved:
             // A member that floods its peers with versions can hide its own actions among them.
             emitted[host.member, default: []].append(id)
+            if host.clock.wallOffset != 0 { wrongClocks.insert(host.index) }
         case .performs(let host, .notify(.action(let action))): deliver(action, host, simulation)
         case .performs(let host, .multicast(.entries(let entries))):
             for entry in entries { checkSent(entry, host, simulation) }
         case .reduced(let host, .refused, _), .tainted(let host): exemptHosts.insert(host.index)
-        case .starts(let host, _): delivered = delivered.filter { $0.key.host != host.index }
+        case .starts(let host, _):
+            delivered = delivered.filter { $0.key.host != host.index }
+            if host.clock.wallOffset != 0 { wrongClocks.insert(host.index) }
         case .finished: checkAllDelivered(simulation)
         default: return
         }
@@ -59,6 +64,7 @@ final class Actions: Checker {
         // A node that was removed or joined late receives the actions that its peers have then.
         let authors = simulation.newsroomHosts.filter {
             $0.clock.leap == 0 && $0.clock.wallOffset == 0 && !exemptHosts.contains($0.index)
+                && !wrongClocks.contains($0.index)
         }
         for author in authors {
             for host in simulation.newsroomHosts where !exemptHosts.contains(host.index) {

@@ -47,7 +47,7 @@ extension Observation {
             .message(_, .beaconRequest),
             .message(_, .digest), .message(_, .history), .dialFailed, .peersConfigured, .discovered,
             .linkDown,
-            .networkSurveyed, .networkIdentified:
+            .networkSurveyed, .networkIdentified, .pathProbed:
             return nil
         case .tick where effects.isEmpty, .written where effects.isEmpty: return nil
         case .tick, .started, .command, .datagram, .linkUp, .message, .written, .refused,

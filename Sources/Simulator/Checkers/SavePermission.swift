@@ -7,7 +7,6 @@ final class SavePermission: Checker {
     private struct Run {
         /// When the daemon started or the machine woke.
         let awake: Instant
-        var lastEvent: Instant
         /// When each peer's beacon or greeting last arrived.
         var heard: [MemberID: Instant] = [:]
         /// Whether the network may have changed since a peer was last heard.
@@ -19,25 +18,20 @@ final class SavePermission: Checker {
     }
 
     private var runs = PerHost<Run>()
-    private var knownNetworks = PerHost<Set<NetworkID>>()
     /// When another node last received a beacon or a handshake of a member.
     private var received: [MemberID: Instant] = [:]
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         let now = simulation.now
         switch observation {
-        case .starts(let host, let boot):
-            runs[host.index] = Run(awake: now, lastEvent: now)
-            // A cloned disk includes the known networks.
-            if host.isTainted { knownNetworks[host.index] = Set(boot.memory.knownNetworks) }
+        case .starts(let host, _): runs[host.index] = Run(awake: now)
         case .wakes(let host):
-            guard let run = runs[host.index], now - run.lastEvent > Self.undetectedSleep else {
-                return
-            }
-            runs[host.index] = Run(awake: now, lastEvent: now)
+            guard let last = host.process?.state.now.monotonic,
+                host.clock.time(at: now).monotonic - last > Self.undetectedSleep
+            else { return }
+            runs[host.index] = Run(awake: now)
         case .reduced(let host, let event, _):
             guard let process = host.process else { return }
-            runs[host.index]?.lastEvent = now
             note(event, on: host, process, at: now)
             if host.isHonest { checkPermission(host, process, simulation) }
         default: return
@@ -61,9 +55,9 @@ final class SavePermission: Checker {
         case .networkChanged:
             runs[host.index]?.isElsewhere = true
             runs[host.index]?.gatewayAnswered = nil
-        case .networkIdentified(let network): knownNetworks[host.index, default: []].insert(network)
         case .networkSurveyed(let survey):
-            let known = knownNetworks[host.index] ?? []
+            // `FalseSolitude` checks how networks become known.
+            let known = process.state.knownNetworks
             let isKnown = survey.gateways.contains { known.contains($0.network) }
             runs[host.index]?.gatewayAnswered = isKnown ? now : nil
         default: break
@@ -74,8 +68,10 @@ final class SavePermission: Checker {
         let now = simulation.now
         let isHeard = received[host.member].map { now - $0 <= Self.margin } ?? false
         let isQuorum = simulation.options.policy == .quorum
-        guard isQuorum ? simulation.changedHost != nil : !isHeard || isStarting(host, now),
-            let run = runs[host.index]
+        // A node can be alone while a peer has recently heard it, and may then stay alone briefly.
+        let isInDoubt =
+            !isHeard || isStarting(host, now) || process.ask(\.connectivity) == .alone
+        guard isQuorum ? simulation.changedHost != nil : isInDoubt, let run = runs[host.index]
         else { return }
         let state = process.state
         if isQuorum {
@@ -130,5 +126,5 @@ final class SavePermission: Checker {
     private static let arrival = Delay.milliseconds(
         NewsroomLimits.arrivalGrace.milliseconds + 1_300)
     /// The longest sleep that a daemon can fail to detect.
-    private static let undetectedSleep = Delay.milliseconds(5_500)
+    private static let undetectedSleep = Span.milliseconds(5_500)
 }

@@ -157,7 +157,7 @@ final class Sessions: Checker {
             for case .ownClaim(let claim, _) in records where claim.isHeld {
                 guard claim.since == state.now.wall, claim.since != run.owned[claim.article]?.since,
                     let wait = waits[claim.article], let id = wait.session,
-                    claim.agent == wait.wish.agent, !wait.isLasting,
+                    !wait.isLasting,
                     state.sessionTable.claimOwners[claim.article]?.sessions.first == id
                 else { continue }
                 claimed(claim, isNew: true, in: id, host)

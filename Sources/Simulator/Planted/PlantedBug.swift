@@ -29,6 +29,7 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case suspendUnnoticed, cutOffShownAsHeld, twinReportIgnored
     // Permission to save.
     case hearingTakenForBeingHeard, knownNetworksIgnored, revisionsNotStored
+    case firewallTakenForCrash, hotspotTakenForOffice
     // Unsaved changes.
     case unsavedOrphanClaimed, silenceTakenForSave
     // The wait line.
@@ -281,6 +282,14 @@ extension PlantedBug {
                 faults: .network)
         case .actionTwice:
             Row(summary: "an action is delivered twice", invariant: .actions, faults: .none)
+        case .firewallTakenForCrash:
+            Row(
+                summary: "a refused dial counts as a crash although no probe can be sent",
+                invariant: .savePermission, faults: .network)
+        case .hotspotTakenForOffice:
+            Row(
+                summary: "every network with a colleague is known at once",
+                invariant: .savePermission, faults: .network)
         case .beaconReplayAccepted:
             Row(
                 summary: "a replayed beacon counts as a sign of life", invariant: .beacons,

@@ -41,6 +41,7 @@ extension PlantedBug {
             weakenCertificates(&rules) { voters, size in voters * 2 > size }
         case .quorumMinorityCertifies:
             weakenCertificates(&rules) { voters, size in voters * 2 >= size }
+        case .hotspotTakenForOffice: rules.probation = .zero
         case .doneAnsweredAsRefused: rules.hasRoomForStamps = { _, _ in true }
         case .rosterChangedBeforeItsDisk: rules.needsStaging = { _, _ in false }
         case .removedMemberKept: rules.isForgotten = { _, _ in false }

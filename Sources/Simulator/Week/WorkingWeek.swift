@@ -145,7 +145,7 @@ final class WorkingWeek {
     private func rewire() {
         simulation.connectivity.heal()
         for from in editors.indices {
-            if atHome.contains(from) { simulation.connectivity.moveHome(from) }
+            if atHome.contains(from) { simulation.connectivity.move(from, behind: "home-\(from)") }
             for to in editors.indices
             where from != to && (from == unheard || atHome.contains(from) || atHome.contains(to)) {
                 simulation.connectivity.cut(from: from, to: to)

@@ -1,12 +1,22 @@
 /// The network paths between machines that are cut. Datagrams and TCP fail independently, as when a
 /// switch drops multicast or a firewall drops connections.
 struct Connectivity {
+    /// Where a firewall is that refuses a machine's dials.
+    enum Firewall {
+        /// On the machine, like a VPN's kill switch. Its probes cannot be sent either.
+        case local
+        /// Between the machine and its peers. The gateway still answers.
+        case remote
+    }
+
     private var count = 0
     private var datagramsCut: [Bool] = []
     private var streamsCut: [Bool] = []
     private(set) var isAnyCut = false
-    /// The machines that are behind a home router instead of the office's.
-    private var atHome: Set<Int> = []
+    /// The routers of the machines that are not in the office.
+    private var routers: [Int: String] = [:]
+    /// The firewalls that reject all packets of a machine.
+    var firewalls: [Int: Firewall] = [:]
     /// When a path was last cut or restored, or a machine slept or woke.
     var lastChange = Instant(microseconds: 0)
 
@@ -17,7 +27,7 @@ struct Connectivity {
 
     mutating func heal() {
         isAnyCut = false
-        atHome = []
+        (routers, firewalls) = ([:], [:])
         datagramsCut = Array(repeating: false, count: count * count)
         streamsCut = datagramsCut
     }
@@ -29,9 +39,10 @@ struct Connectivity {
         if streams { streamsCut[from * count + to] = true }
     }
 
-    mutating func moveHome(_ host: Int) { atHome.insert(host) }
+    /// Puts a machine behind another router than the office's.
+    mutating func move(_ host: Int, behind router: String) { routers[host] = router }
 
-    func isAtHome(_ host: Int) -> Bool { atHome.contains(host) }
+    func router(of host: Int) -> String { routers[host] ?? "office" }
 
     mutating func restore(from: Int, to: Int) {
         datagramsCut[from * count + to] = false
@@ -43,13 +54,17 @@ struct Connectivity {
     func isStable(_ now: Instant) -> Bool { now - lastChange > .seconds(4) }
 
     func carriesDatagrams(from: Host, to: Host) -> Bool {
-        from.isReachable && to.isReachable
+        from.isReachable && to.isReachable && !isRejected(from, to)
             && (!isAnyCut || !datagramsCut[from.index * count + to.index])
+    }
+
+    private func isRejected(_ one: Host, _ other: Host) -> Bool {
+        !firewalls.isEmpty && (firewalls[one.index] != nil || firewalls[other.index] != nil)
     }
 
     /// Returns whether TCP works between two machines, which requires both directions.
     func carriesStreams(_ one: Host, _ other: Host) -> Bool {
-        guard one.isReachable && other.isReachable else { return false }
+        guard one.isReachable && other.isReachable && !isRejected(one, other) else { return false }
         return !isAnyCut
             || !(streamsCut[one.index * count + other.index]
                 || streamsCut[other.index * count + one.index])

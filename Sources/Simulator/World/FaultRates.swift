@@ -32,29 +32,48 @@ struct FaultRates {
     /// The rates of a healthy LAN.
     static let calm = FaultRates()
 
-    /// Returns random rates for the given kinds of fault.
-    static func drawn(_ faults: FaultKinds, using random: inout SplitMix64) -> FaultRates {
-        var rates = FaultRates()
-        func pick<Value>(_ values: [Value], _ random: inout SplitMix64) -> Value {
-            values[Int.random(in: 0..<values.count, using: &random)]
+    /// Returns the words of a step that sets random rates for the given kinds of fault. It also
+    /// turns multicast off in some runs.
+    static func drawn(_ faults: FaultKinds, using random: inout SplitMix64) -> [Step.Word] {
+        var words: [Step.Word] = []
+        func pick(_ key: Step.Key, _ values: [Int64]) {
+            let value = values[Int.random(in: 0..<values.count, using: &random)]
+            if value > 0 { words.append(.value(key, value)) }
         }
         if faults.contains(.network) {
-            rates.loss = pick([0, 0, 20, 100, 300, 500], &random)
-            rates.duplication = pick([0, 0, 50, 300], &random)
-            rates.flips = pick([0, 0, 5, 50], &random)
-            rates.truncation = pick([0, 0, 5, 50], &random)
-            rates.jitter = .microseconds(pick([250, 1_000, 20_000, 400_000, 2_000_000], &random))
-            rates.stragglers = pick([0, 0, 2, 20], &random)
-            rates.retransmission = pick([0, 0, 10, 100], &random)
-            rates.isMulticastOn = Int.random(in: 0..<5, using: &random) > 0
+            pick(.loss, [0, 0, 20, 100, 300, 500])
+            pick(.duplication, [0, 0, 50, 300])
+            pick(.flips, [0, 0, 5, 50])
+            pick(.truncation, [0, 0, 5, 50])
+            pick(.jitter, [0, 1, 20, 400, 2_000])
+            pick(.stragglers, [0, 0, 2, 20])
+            pick(.retransmission, [0, 0, 10, 100])
+            if Int.random(in: 0..<5, using: &random) == 0 { words.append(.flag(.off)) }
         }
-        if faults.contains(.process) { rates.drift = pick([0, 50, 1_000], &random) }
+        if faults.contains(.process) { pick(.drift, [0, 50, 1_000]) }
         if faults.contains(.disk) {
-            rates.diskDelay = .milliseconds(pick([1, 4, 50, 600], &random))
-            rates.diskRefusals = pick([0, 0, 10, 200], &random)
-            rates.writeCrashes = pick([0, 0, 0, 10, 50], &random)
+            pick(.diskDelay, [1, 4, 50, 600])
+            pick(.diskRefusals, [0, 0, 10, 200])
+            pick(.writeCrashes, [0, 0, 0, 10, 50])
         }
-        return rates
+        return words
+    }
+
+    /// Sets the rates that a step names, and keeps the others.
+    mutating func set(from step: Step) {
+        let counts: [(Step.Key, WritableKeyPath<FaultRates, Int>)] = [
+            (.loss, \.loss), (.duplication, \.duplication), (.flips, \.flips),
+            (.truncation, \.truncation), (.stragglers, \.stragglers),
+            (.retransmission, \.retransmission), (.diskRefusals, \.diskRefusals),
+            (.writeCrashes, \.writeCrashes),
+        ]
+        for (key, rate) in counts {
+            self[keyPath: rate] = step[key].map(Int.init) ?? self[keyPath: rate]
+        }
+        jitter = step[.jitter].map { .milliseconds($0) } ?? jitter
+        diskDelay = step[.diskDelay].map { .milliseconds($0) } ?? diskDelay
+        drift = step[.drift].map(abs) ?? drift
+        if step.has(.off) { isMulticastOn = false }
     }
 }
 

@@ -6,7 +6,7 @@ extension Simulation {
     /// Returns a machine's network. Every home uses the office's subnet, as is common with default
     /// router settings.
     func network(of host: Host) -> NetworkID? {
-        let gateway = connectivity.isAtHome(host.index) ? "home-\(host.index)" : "office"
+        let gateway = connectivity.router(of: host.index)
         guard hasRouters, let subnet = try? Text("10.0.0.0/16", limit: NewsroomLimits.networkBytes),
             let address = try? Text(gateway, limit: NewsroomLimits.networkBytes)
         else { return nil }
@@ -17,6 +17,7 @@ extension Simulation {
         later(.milliseconds(Int64.random(in: 200...1_200, using: &random))) { [weak self] in
             guard let self, host.process === process else { return }
             guard !host.isAsleep else { return surveyNetwork(of: host, process) }
+            let isBlocked = hasRouters && connectivity.firewalls[host.index] == .local
             let gateway = network(of: host).map {
                 NetworkSurvey.Gateway(network: $0, answeredAgo: .zero)
             }
@@ -26,13 +27,27 @@ extension Simulation {
                     && connectivity.carriesDatagrams(from: other, to: host)
             }
             let survey = NetworkSurvey(
-                gateways: gateway.map { [$0] } ?? [], responders: responders.map(\.member))
+                gateways: isBlocked ? [] : gateway.map { [$0] } ?? [],
+                responders: responders.map(\.member), isBlocked: isBlocked)
             dispatch(.networkSurveyed(survey), to: host)
         }
     }
 
-    func identifyNetwork(of host: Host, _ process: Process) {
-        guard let network = network(of: host), !connectivity.isAtHome(host.index) else { return }
+    func probePath(to endpoint: Endpoint, of host: Host, _ process: Process) {
+        later(.microseconds(200)) { [weak self] in
+            guard let self, host.process === process, !host.isAsleep else { return }
+            let isSent =
+                connectivity.firewalls[host.index] != .local || bug == .firewallTakenForCrash
+            dispatch(.pathProbed(endpoint, isSent: isSent), to: host)
+        }
+    }
+
+    func identifyNetwork(of peer: Endpoint, by host: Host, _ process: Process) {
+        guard let network = network(of: host),
+            hosts.contains(where: {
+                $0.endpoint.host == peer.host && self.network(of: $0) == network
+            })
+        else { return }
         later(.milliseconds(1)) { [weak self] in
             guard let self, host.process === process, !host.isAsleep else { return }
             dispatch(.networkIdentified(network), to: host)
@@ -41,8 +56,36 @@ extension Simulation {
 
     /// Moves a machine to its editor's home network and notifies its daemon.
     func carryHome(_ host: Host) {
-        connectivity.moveHome(host.index)
-        isolate(host)
-        changeNetwork(of: host)
+        carry([host], to: "home-\(host.index)")
+    }
+
+    /// Moves machines to a network of their own, such as a phone's hotspot.
+    func carry(_ group: [Host], to router: String) {
+        for host in group {
+            connectivity.move(host.index, behind: router)
+            for other in hosts where !group.contains(where: { $0 === other }) {
+                connectivity.cut(from: host.index, to: other.index)
+                connectivity.cut(from: other.index, to: host.index)
+            }
+        }
+        connectivityChanged()
+        group.forEach(changeNetwork)
+    }
+
+    /// Turns on a firewall that refuses a machine's dials. It resets the machine's links, or else
+    /// they time out.
+    func reject(_ host: Host, at firewall: Connectivity.Firewall, resets: Bool) {
+        connectivity.firewalls[host.index] = firewall
+        connectivityChanged()
+        guard resets, let process = host.process else { return }
+        for link in process.ends.keys.sorted() {
+            // The reset answers the next segment.
+            later(.milliseconds(Int64.random(in: 1...2_000, using: &random))) { [weak self] in
+                guard let self, let (connection, side) = process.ends[link],
+                    connectivity.firewalls[host.index] == firewall
+                else { return }
+                down(connection, side)
+            }
+        }
     }
 }

@@ -19,6 +19,8 @@ final class Host {
     var journal: HostJournal?
     /// The running daemon, if any.
     var process: Process?
+    /// The setting `alone`.
+    var trustsKnownNetworks = true
     /// The number of times that the daemon has started.
     var runs = 0
     /// Whether the machine is powered on, so that its network interface responds.

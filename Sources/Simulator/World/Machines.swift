@@ -14,6 +14,7 @@ extension Simulation {
         var boot = host.disk.boot(member: host.member, newsroom: host.newsroom)
         boot.port = Host.port
         boot.entropy = random.next()
+        boot.trustsKnownNetworks = host.trustsKnownNetworks
         boot.hasJournal = host.journal != nil
         if boot.facts.isEmpty { boot.invitation = host.invitation }
         if options.knowsAddresses {
@@ -51,9 +52,7 @@ extension Simulation {
     func crash(_ host: Host) {
         guard let process = host.process else { return }
         trace.note(now, host.index, "crashes")
-        host.unwritten = process.unwritten
-        host.process = nil
-        observe(.stopped(host))
+        end(process, of: host)
         for link in process.ends.keys.sorted() {
             if let (connection, side) = process.ends[link] { finish(connection, side) }
         }
@@ -63,11 +62,23 @@ extension Simulation {
     func cutPower(_ host: Host) {
         guard let process = host.process else { return }
         trace.note(now, host.index, "loses power")
+        host.isOn = false
+        end(process, of: host)
+        connectivityChanged()
+    }
+
+    private func end(_ process: Process, of host: Host) {
+        pastRareBranches.merge(process.state.rareBranches, uniquingKeysWith: +)
         host.unwritten = process.unwritten
         host.process = nil
-        host.isOn = false
         observe(.stopped(host))
-        connectivityChanged()
+    }
+
+    /// How often all daemons have taken each rare branch.
+    var rareBranches: [RareBranch: Int] {
+        hosts.compactMap { $0.process?.state.rareBranches }.reduce(pastRareBranches) {
+            $0.merging($1, uniquingKeysWith: +)
+        }
     }
 
     /// Stops a host's daemon gracefully, as a service manager does.

@@ -97,6 +97,9 @@ extension Simulation {
 
     private func dialArrives(_ endpoint: Endpoint, from host: Host, _ run: Int) {
         let target = hostsByEndpoint[endpoint]
+        if connectivity.firewalls[host.index] != nil {
+            return dialFails(endpoint, of: host, run, isRefused: true)
+        }
         guard let target, connectivity.carriesStreams(host, target) else {
             return later(SimulatorLimits.dial) { [weak self] in
                 self?.dialFails(endpoint, of: host, run, isRefused: false)
@@ -225,16 +228,18 @@ extension Simulation {
     }
 
     /// Reports the loss of the connection to this side.
-    private func down(_ connection: Connection, _ side: Connection.Side) {
+    func down(_ connection: Connection, _ side: Connection.Side, isTimeout: Bool = false) {
         let end = connection[side]
         guard end.isOpen else { return }
         if end.host.isAsleep {
-            return later(.seconds(1)) { [weak self] in self?.down(connection, side) }
+            return later(.seconds(1)) { [weak self] in
+                self?.down(connection, side, isTimeout: isTimeout)
+            }
         }
         connection[side].isOpen = false
         guard let process = end.host.process, process.run == end.run else { return }
         process.ends[end.link] = nil
-        dispatch(.linkDown(end.link), to: end.host)
+        dispatch(.linkDown(end.link, isClosedByPeer: !isTimeout), to: end.host)
     }
 
     /// Drops one of a machine's connections. The other side is notified, or stays half open if
@@ -286,7 +291,7 @@ extension Simulation {
         guard end.isOpen, !end.host.isAsleep,
             !connectivity.carriesStreams(end.host, connection[side.other].host)
         else { return }
-        down(connection, side)
+        down(connection, side, isTimeout: true)
     }
 
     /// Resets the connections that the other side has closed or lost in a power cut, as happens

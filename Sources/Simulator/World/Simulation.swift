@@ -35,6 +35,8 @@ public final class Simulation {
     /// The number of actions reduced by all nodes' stores.
     public private(set) var actions: UInt64 = 0
     var traffic = Traffic()
+    /// The rare branches that the daemons which have stopped took.
+    var pastRareBranches: [RareBranch: Int] = [:]
     /// Each newsroom's cache of recently verified statements. Its nodes share it, because they all
     /// receive the same bytes.
     private var memories: [NewsroomID: VerifiedStatements] = [:]
@@ -228,8 +230,10 @@ public final class Simulation {
                     self?.endGathering(host, process)
                 }
             case .dial(let endpoint): dial(endpoint, from: host)
+            case .prepareAnswer: break
+            case .probePath(let endpoint): probePath(to: endpoint, of: host, process)
             case .surveyNetwork: surveyNetwork(of: host, process)
-            case .identifyNetwork: identifyNetwork(of: host, process)
+            case .identifyNetwork(let peer): identifyNetwork(of: peer, by: host, process)
             case .close(let link): close(link, of: host)
             case .journal(let task): carryOut(task, of: host, process)
             case .rotateKey(let order):

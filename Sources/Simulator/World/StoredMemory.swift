@@ -15,6 +15,7 @@ struct StoredMemory: Equatable {
         case .forgetPeerEntries(let member): entries[member] = nil
         case .lastSeen(let seen): lastSeen[seen.member] = seen
         case .knownNetworks(let networks): memory.knownNetworks = networks
+        case .candidateNetworks(let candidates): memory.candidateNetworks = candidates
         case .departure(let departure): memory.departure = departure
         case .save(let save, _):
             if saves[save.article]?[save.id] == nil {

@@ -13,14 +13,19 @@ struct Trace {
         mixer.mix(bytes)
     }
 
-    /// Records an event. `line` is evaluated only if there is a sink, and is not hashed.
-    mutating func note(_ at: Instant, _ host: Int?, _ line: @autoclosure () -> String) {
-        mixer.mix(at.microseconds)
-        mixer.mix(host ?? -1)
+    /// Shows a line without changing the hash.
+    func show(_ at: Instant, host: Int? = nil, _ line: @autoclosure () -> String) {
         guard let sink else { return }
         let seconds = at.microseconds / 1_000_000
         let rest = String(at.microseconds % 1_000_000 + 1_000_000).dropFirst()
         let name = host.map { " node \($0)" } ?? ""
         sink("\(seconds).\(rest)\(name): \(line())")
+    }
+
+    /// Records an event. `line` is evaluated only if there is a sink, and is not hashed.
+    mutating func note(_ at: Instant, _ host: Int?, _ line: @autoclosure () -> String) {
+        mixer.mix(at.microseconds)
+        mixer.mix(host ?? -1)
+        show(at, host: host, line())
     }
 }

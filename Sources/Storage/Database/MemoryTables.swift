@@ -24,6 +24,14 @@ extension RecordWriter {
                     "INSERT INTO known_networks VALUES (?, ?, ?)",
                     [position, network.subnet.description, network.gateway.description])
             }
+        case .candidateNetworks(let candidates):
+            try run("DELETE FROM candidate_networks", [])
+            for (position, candidate) in candidates.enumerated() {
+                let (network, time) = (candidate.network, candidate.connected.milliseconds)
+                try run(
+                    "INSERT INTO candidate_networks VALUES (?, ?, ?, ?)",
+                    [position, network.subnet.description, network.gateway.description, time])
+            }
         case .departure(let departure):
             try run("UPDATE meta SET colleagues_present = ?", [departure.colleaguesPresent])
             try run("DELETE FROM unverified_claims", [])
@@ -79,10 +87,15 @@ extension BootReader {
                 at: WallTime(millisecondsSinceEpoch: cells.number("at")),
                 hasLeft: cells.number("has_left", as: Int.self) == 1)
         }
-        memory.knownNetworks = try rows("known_networks", "ORDER BY position").compactMap { cells in
-            try? NetworkID(
-                subnet: Text(cells.string("subnet"), limit: NewsroomLimits.networkBytes),
-                gateway: Text(cells.string("gateway"), limit: NewsroomLimits.networkBytes))
+        memory.knownNetworks = try rows("known_networks", "ORDER BY position").compactMap {
+            try? network($0)
+        }
+        memory.candidateNetworks = try rows("candidate_networks", "ORDER BY position").compactMap {
+            // A damaged time must not make a network known.
+            guard let time: Int64 = try? $0.number("connected_milliseconds"),
+                (0..<NewsroomLimits.probation.milliseconds).contains(time)
+            else { return nil }
+            return try? CandidateNetwork(network: network($0), connected: .milliseconds(time))
         }
         memory.departure = Departure(
             colleaguesPresent: try meta.number("colleagues_present", as: Int.self) == 1,
@@ -95,6 +108,12 @@ extension BootReader {
             try meta.number("saves_imported", as: Int.self) == 1
             && memory.saves.count == saves.count
         return memory
+    }
+
+    private func network(_ cells: CheckedRow) throws -> NetworkID {
+        try NetworkID(
+            subnet: Text(cells.string("subnet"), limit: NewsroomLimits.networkBytes),
+            gateway: Text(cells.string("gateway"), limit: NewsroomLimits.networkBytes))
     }
 
     private func peerEntry(_ cells: CheckedRow) throws -> NewsroomEntry {

@@ -20,6 +20,7 @@ enum Schema {
         Migration(name: "wait deadlines", sql: waitDeadlines),
         Migration(name: "memory", sql: memory),
         Migration(name: "away note", sql: awayNote),
+        Migration(name: "candidate networks", sql: candidateNetworks),
     ]
 
     // Article ids are UTF-8 blobs, because they are compared byte by byte. The key of `peers`
@@ -207,6 +208,15 @@ enum Schema {
     private static let awayNote = """
         ALTER TABLE meta ADD COLUMN away_note TEXT;
         ALTER TABLE meta ADD COLUMN away_since INTEGER;
+        """
+
+    private static let candidateNetworks = """
+        CREATE TABLE candidate_networks (
+            position INTEGER PRIMARY KEY,
+            subnet TEXT NOT NULL,
+            gateway TEXT NOT NULL,
+            connected_milliseconds INTEGER NOT NULL
+        ) STRICT;
         """
 
     private static let devices = """

@@ -13,33 +13,57 @@ struct DefaultGateway: Hashable {
         var gateways: [DefaultGateway] = []
         for interface in interfaces where interface.reach < .noCarrier {
             let routes = routes.filter { $0.interface == interface.index }
-            let addresses = routes.filter { $0.prefixLength == 0 }.compactMap(\.gateway)
-            let ipv4 = addresses.filter { $0.count == 4 }
-            for address in ipv4.isEmpty ? addresses : ipv4 {
-                guard let subnet = subnet(of: address, among: routes) else { continue }
-                let gateway = Self(interface: interface.index, address: address, subnet: subnet)
+            let defaults = defaultRoutes(among: routes, of: interface)
+            let ipv4 = defaults.filter { $0.destination.count == 4 }
+            for route in ipv4.isEmpty ? defaults : ipv4 {
+                guard let address = route.gateway else { continue }
+                let gateway = Self(
+                    interface: interface.index, address: address,
+                    subnet: subnet(of: address, for: route, among: routes))
                 if !gateways.contains(gateway) { gateways.append(gateway) }
             }
         }
         return Array(gateways.prefix(TransportLimits.gateways))
     }
 
-    private static func subnet(of address: [UInt8], among routes: [KernelRoute]) -> String? {
-        let onLink = routes.filter {
-            $0.gateway == nil && $0.destination.count == address.count && $0.prefixLength > 0
+    /// Returns the default routes of the main table or else, under policy routing, of another. A
+    /// VPN may have replaced them with a route to its server, which leads through the same router.
+    private static func defaultRoutes(
+        among routes: [KernelRoute], of interface: NetworkInterface
+    ) -> [KernelRoute] {
+        let routed = routes.filter { $0.gateway != nil }
+        let defaults = routed.filter { $0.prefixLength == 0 }
+        let main = defaults.filter(\.isInMainTable)
+        guard main.isEmpty else { return main }
+        guard defaults.isEmpty else { return defaults }
+        let toHosts = routed.filter { $0.prefixLength == 8 * $0.destination.count }
+        return toHosts.isEmpty || NetworkMap.isTunnel(interface) ? [] : toHosts
+    }
+
+    private static func subnet(
+        of address: [UInt8], for route: KernelRoute, among routes: [KernelRoute]
+    ) -> String {
+        let all = routes.filter {
+            $0.gateway == nil && $0.destination.count == route.destination.count
+                && $0.prefixLength > 0
         }
+        let onLink = all.contains(where: \.isInMainTable) ? all.filter(\.isInMainTable) : all
         // An IPv6 gateway has a link-local address, which is in fe80::/64 on every network. Use the
         // highest other prefix, which prefers a unique local one (fd00::/8) that no provider
         // changes.
         let global = onLink.filter {
-            address.count == 16 && $0.prefixLength < 128 && $0.destination[0] < 0xfe
+            $0.destination.count == 16 && $0.prefixLength < 128 && $0.destination[0] < 0xfe
         }
         let highest = global.max { $0.destination.lexicographicallyPrecedes($1.destination) }
         // DHCP clients add a host route to the gateway, so the widest route is the subnet.
         let widest = onLink.filter { $0.contains(address) }.min {
             $0.prefixLength < $1.prefixLength
         }
-        return (highest ?? widest)?.subnet
+        // A gateway that is declared `onlink`, or is of another family, is in no subnet.
+        let host = KernelRoute(
+            destination: address, prefixLength: 8 * address.count, interface: route.interface,
+            gateway: nil)
+        return (highest ?? widest ?? host).subnet
     }
 
     func entry(among neighbours: [Neighbour]) -> Neighbour? {
@@ -57,4 +81,10 @@ public struct LocalNetwork: Hashable, Sendable {
     public let subnet: String
     /// The link-layer address of its default gateway, such as `aa:bb:cc:dd:ee:ff`.
     public let gateway: String
+
+    /// Creates a value from its fields.
+    public init(subnet: String, gateway: String) {
+        self.subnet = subnet
+        self.gateway = gateway
+    }
 }

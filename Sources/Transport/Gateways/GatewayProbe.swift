@@ -1,4 +1,5 @@
 internal import Glibc
+internal import NIOCore
 public import Newsroom
 internal import Synchronization
 
@@ -15,6 +16,14 @@ public final class GatewayProbe: Sendable {
         public let age: Duration
     }
 
+    /// The result of probing all gateways.
+    public struct Survey: Sendable {
+        /// The gateways that have answered.
+        public let answers: [Answer]
+        /// Whether a probe could not be sent.
+        public let isBlocked: Bool
+    }
+
     private let wanted: [String]
     private let history = Mutex(ProbeHistory())
 
@@ -28,11 +37,15 @@ public final class GatewayProbe: Sendable {
     /// `TransportLimits.probeTimeout` expires.
     ///
     /// - Parameter meanwhile: Other work to run while the probes are in flight.
-    public func survey(meanwhile: () -> Void = {}) -> [Answer] {
+    public func survey(meanwhile: () -> Void = {}) -> Survey {
         let sent = SuspendingClock.now
         let deadline = ContinuousClock.now + TransportLimits.probeTimeout
         history.withLock { $0.recordSleep(slept: Self.timeAsleep, at: sent) }
-        let probes = DefaultGateway.all(on: interfaces).map { ($0, try? ProbeDatagram(to: $0)) }
+        let probes = DefaultGateway.all(on: interfaces).map {
+            ($0, ProbeDatagram.send(to: $0.address, on: $0.interface))
+        }
+        // The kernel still confirms such a gateway by ARP, which no IP firewall stops.
+        let blocked = probes.filter { $0.1 == nil }.map(\.0)
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
         // Read again: the machine may have lost its carrier, or slept, in the meantime.
@@ -41,7 +54,7 @@ public final class GatewayProbe: Sendable {
         return history.withLock { history in
             history.recordSleep(slept: Self.timeAsleep, at: now)
             var answers: [Answer] = []
-            for gateway in gateways {
+            for gateway in gateways where !blocked.contains(gateway) {
                 guard let entry = gateway.entry(among: neighbours) else { continue }
                 let network = gateway.network(with: entry)
                 // A laptop may be on one network by cable and by Wi-Fi.
@@ -51,7 +64,31 @@ public final class GatewayProbe: Sendable {
                     confirmed: entry.confirmedAgo.map { now - $0 })
                 if let proof { answers.append(Answer(network: network, age: now - proof)) }
             }
-            return answers
+            return Survey(answers: answers, isBlocked: !blocked.isEmpty)
+        }
+    }
+
+    /// Returns whether this machine can send to a peer, and to the gateways of the interface that
+    /// leads there. It blocks only to resolve a host name.
+    public func canSend(to peer: Endpoint) -> Bool {
+        let resolved = try? SocketAddress.makeAddressResolvingHost(peer.host, port: Int(peer.port))
+        guard
+            let (address, zone) = NetworkMap.parse(peer.host)
+                ?? resolved?.ipAddress.flatMap(NetworkMap.parse),
+            ProbeDatagram.send(to: address, on: zone) != nil
+        else { return false }
+        let route = KernelRoute.to(address, on: zone)
+        return DefaultGateway.all(on: interfaces.filter { $0.index == route?.interface })
+            .allSatisfy { ProbeDatagram.send(to: $0.address, on: $0.interface) != nil }
+    }
+
+    /// The networks whose gateways are in the neighbour table. Sends no packets.
+    public var networks: [LocalNetwork] { networks(on: interfaces) }
+
+    private func networks(on interfaces: [NetworkInterface]) -> [LocalNetwork] {
+        let neighbours = Neighbour.all()
+        return DefaultGateway.all(on: interfaces).compactMap { gateway in
+            gateway.entry(among: neighbours).map(gateway.network)
         }
     }
 
@@ -60,14 +97,10 @@ public final class GatewayProbe: Sendable {
     /// - Returns: Nil for a host name, an address of this machine, a peer behind a router or a
     ///   tunnel, or a network whose gateway is not in the neighbour table.
     public func network(of peer: Endpoint) -> LocalNetwork? {
-        let parts = peer.host.split(separator: "%").map(String.init)
-        guard let address = parts.first.flatMap(addressBytes),
-            let route = KernelRoute.to(address, on: parts.count > 1 ? if_nametoindex(parts[1]) : 0),
-            route.gateway == nil
+        guard let (address, zone) = NetworkMap.parse(peer.host),
+            let route = KernelRoute.to(address, on: zone), route.gateway == nil
         else { return nil }
-        let neighbours = Neighbour.all()
-        return DefaultGateway.all(on: interfaces.filter { $0.index == route.interface })
-            .compactMap { gateway in gateway.entry(among: neighbours).map(gateway.network) }.first
+        return networks(on: interfaces.filter { $0.index == route.interface }).first
     }
 
     private var interfaces: [NetworkInterface] {

@@ -5,6 +5,8 @@ struct KernelRoute: Equatable {
     /// `RTA_DST`, `RTA_OIF` and `RTA_GATEWAY` (linux/rtnetlink.h).
     private static let (destinationKey, interfaceKey, gatewayKey): (UInt16, UInt16, UInt16) =
         (1, 4, 5)
+    /// `RTA_MULTIPATH`, and `RTA_VIA` for a next hop of another address family.
+    private static let (multipathKey, viaKey): (UInt16, UInt16) = (9, 18)
     /// `RTN_UNICAST` and `RT_TABLE_MAIN`.
     private static let (unicastType, mainTable): (UInt8, UInt8) = (1, 254)
 
@@ -14,11 +16,12 @@ struct KernelRoute: Equatable {
     let interface: UInt32
     /// The next hop, or nil if the destination is on-link.
     let gateway: [UInt8]?
+    /// False for a route in a table of policy routing.
+    var isInMainTable = true
 
-    /// Returns the routes of the main table, with the preferred route to each destination first.
-    static func all() -> [KernelRoute] {
-        RouteNetlink.dump(.routes).filter { $0.header[4] == mainTable }.compactMap(KernelRoute.init)
-    }
+    /// Returns the routes, with the preferred route to each destination first. A route with several
+    /// next hops appears once for each.
+    static func all() -> [KernelRoute] { RouteNetlink.dump(.routes).flatMap(hops) }
 
     /// Returns the route that a packet to `address` takes, or nil for this machine's own addresses.
     ///
@@ -27,7 +30,7 @@ struct KernelRoute: Equatable {
         RouteNetlink.find(
             in: .routes, family: address.count == 4 ? AF_INET : AF_INET6,
             [(destinationKey, address), (interfaceKey, interface.nativeBytes)]
-        ).flatMap(KernelRoute.init)
+        ).flatMap { hops(of: $0).first }
     }
 
     /// The destination in CIDR notation, such as `10.0.0.0/24`.
@@ -49,14 +52,28 @@ struct KernelRoute: Equatable {
 }
 
 extension KernelRoute {
-    private init?(_ entry: RouteNetlink.Entry) {
-        guard entry.header[7] == Self.unicastType,
-            let interface = entry.attributes[Self.interfaceKey]?.integer(as: UInt32.self)
-        else { return nil }
+    private static func hops(of entry: RouteNetlink.Entry) -> [KernelRoute] {
+        guard entry.header[7] == unicastType else { return [] }
         let any = [UInt8](repeating: 0, count: CInt(entry.header[0]) == AF_INET ? 4 : 16)
-        self.init(
-            destination: entry.attributes[Self.destinationKey] ?? any,
-            prefixLength: Int(entry.header[1]), interface: interface,
-            gateway: entry.attributes[Self.gatewayKey])
+        func route(_ interface: UInt32, _ attributes: [UInt16: [UInt8]]) -> KernelRoute {
+            // `struct rtvia` begins with the address family.
+            let via = attributes[viaKey].map { Array($0.dropFirst(2)) }
+            return KernelRoute(
+                destination: entry.attributes[destinationKey] ?? any,
+                prefixLength: Int(entry.header[1]), interface: interface,
+                gateway: attributes[gatewayKey] ?? via, isInMainTable: entry.header[4] == mainTable)
+        }
+        if let interface = entry.attributes[interfaceKey]?.integer(as: UInt32.self) {
+            return [route(interface, entry.attributes)]
+        }
+        // Each `struct rtnexthop` has its length, two bytes of flags, the interface and attributes.
+        var (rest, routes) = (entry.attributes[multipathKey] ?? [], [KernelRoute]())
+        while let length = rest.integer(as: UInt16.self).map(Int.init), length >= 8,
+            length <= rest.count, let interface = rest.integer(at: 4, as: UInt32.self)
+        {
+            routes.append(route(interface, RouteNetlink.attributes(in: Array(rest[8..<length]))))
+            rest.removeFirst(length)
+        }
+        return routes
     }
 }

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// An empty UDP datagram to a closed port of a gateway. Unlike ping, it needs no privileges.
+/// An empty UDP datagram to a closed port, usually a gateway's. Unlike ping, it needs no privileges.
 ///
 /// Most routers answer with an ICMP port-unreachable, which the socket reports as `ECONNREFUSED`.
 /// For the others, the datagram makes the kernel confirm its neighbour entry.
@@ -10,23 +10,28 @@ final class ProbeDatagram {
 
     private let descriptor: Descriptor
 
-    /// Sends the probe. Throws if it cannot leave this machine, for example because a local
-    /// firewall rejects it.
-    init(to gateway: DefaultGateway) throws(TransportError) {
-        let isIPv4 = gateway.address.count == 4
+    /// Sends a probe. Returns nil if it cannot leave this machine, for example because a local
+    /// firewall rejects it. A firewall that lets only Byline's own port out does not count.
+    static func send(to address: [UInt8], on interface: UInt32) -> ProbeDatagram? {
+        (try? ProbeDatagram(address, interface, port: TransportLimits.probePort))
+            ?? (try? ProbeDatagram(address, interface, port: TransportConfiguration.usualPort))
+    }
+
+    private init(_ host: [UInt8], _ interface: UInt32, port: UInt16) throws(TransportError) {
+        let isIPv4 = host.count == 4
         let family = isIPv4 ? AF_INET : AF_INET6
         let type = CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
         descriptor = try Descriptor(socket(family, type, 0), from: "socket")
         // Linux before 5.7 denies this option to unprivileged users. The routing table then selects
         // the interface.
-        try? descriptor.setOption(SOL_SOCKET, Self.bindToInterface, to: CInt(gateway.interface))
+        try? descriptor.setOption(SOL_SOCKET, Self.bindToInterface, to: CInt(interface))
         // struct sockaddr_in or sockaddr_in6.
         var address =
-            sa_family_t(family).nativeBytes + TransportLimits.probePort.bigEndian.nativeBytes
+            sa_family_t(family).nativeBytes + port.bigEndian.nativeBytes
         if isIPv4 {
-            address += gateway.address + UInt64(0).nativeBytes
+            address += host + UInt64(0).nativeBytes
         } else {
-            address += UInt32(0).nativeBytes + gateway.address + gateway.interface.nativeBytes
+            address += UInt32(0).nativeBytes + host + interface.nativeBytes
         }
         let number = descriptor.number
         let connected = address.withUnsafeBytes { bytes in
@@ -34,7 +39,7 @@ final class ProbeDatagram {
                 number, bytes.baseAddress?.assumingMemoryBound(to: sockaddr.self),
                 socklen_t(bytes.count))
         }
-        guard connected == 0, send(number, address, 0, 0) == 0 else {
+        guard connected == 0, Glibc.send(number, address, 0, 0) == 0 else {
             throw .systemCall("send", errorCode: errno)
         }
     }

@@ -21,18 +21,23 @@ enum RouteNetlink {
 
         init?(_ bytes: [UInt8]) {
             guard bytes.count >= Self.headerBytes else { return nil }
-            var attributes: [UInt16: [UInt8]] = [:]
-            var offset = Self.headerBytes
-            while let length = bytes.integer(at: offset, as: UInt16.self).map(Int.init),
-                length >= 4, offset + length <= bytes.count,
-                let type = bytes.integer(at: offset + 2, as: UInt16.self)
-            {
-                attributes[type] = Array(bytes[offset + 4..<offset + length])
-                offset += aligned(length)
-            }
             header = Array(bytes.prefix(Self.headerBytes))
-            self.attributes = attributes
+            attributes = RouteNetlink.attributes(in: Array(bytes.dropFirst(Self.headerBytes)))
         }
+    }
+
+    /// Returns the values of a sequence of `struct rtattr`, by type.
+    static func attributes(in bytes: [UInt8]) -> [UInt16: [UInt8]] {
+        var attributes: [UInt16: [UInt8]] = [:]
+        var offset = 0
+        while let length = bytes.integer(at: offset, as: UInt16.self).map(Int.init),
+            length >= 4, offset + length <= bytes.count,
+            let type = bytes.integer(at: offset + 2, as: UInt16.self)
+        {
+            attributes[type] = Array(bytes[offset + 4..<offset + length])
+            offset += aligned(length)
+        }
+        return attributes
     }
 
     /// The size of `struct nlmsghdr`.

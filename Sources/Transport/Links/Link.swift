@@ -29,6 +29,8 @@ final class Link {
     /// The number of holds that block delivery of the next event: one until the owner has handled
     /// the previous event, and one for every other reason to wait.
     var holds = 0
+    /// Whether the handshake has counted against the remote host's rate limit.
+    var isCharged = false
     /// Whether `linkUp` has been delivered to the owner.
     private(set) var isUpDelivered = false
 

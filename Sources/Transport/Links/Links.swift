@@ -1,3 +1,4 @@
+internal import Glibc
 internal import Logging
 internal import NIOCore
 internal import NIOSSL
@@ -155,6 +156,11 @@ extension Links {
         link.claimedPeer.map { !members.contains($0) } ?? true
     }
 
+    private func chargeHandshake(of link: Link) {
+        link.isCharged = true
+        budget.spendHandshake(on: link.endpoint.host, at: .now())
+    }
+
     /// Returns whether to keep a link whose peer has authenticated. May evict another link.
     private func admits(_ link: Link, of peer: MemberID) -> Bool {
         guard isStranger(link) else {
@@ -198,9 +204,7 @@ extension Links {
         else {
             return tearDown(link, reason: "the other side does not speak byline/1")
         }
-        if isStranger(link), !link.isDialled {
-            budget.spendHandshake(on: link.endpoint.host, at: .now())
-        }
+        if isStranger(link), !link.isDialled { chargeHandshake(of: link) }
         guard admits(link, of: peer) else {
             return tearDown(link, reason: "too many links to non-members", .abrupt)
         }
@@ -222,11 +226,14 @@ extension Links {
 
     func failed(_ link: Link, error: any Error) {
         if error is FrameDecoder.OversizedFrame, link.isUp { sink.drop(.oversizedFrame) }
-        tearDown(link, reason: Self.describe(error), .afterPendingEvents)
+        let code = (error as? IOError)?.errnoCode
+        let isReset =
+            code == ECONNRESET || code == EPIPE || error as? NIOSSLError == .uncleanShutdown
+        tearDown(link, reason: Self.describe(error), isReset ? .byPeer : .afterPendingEvents)
     }
 
     func closed(_ link: Link) {
-        tearDown(link, reason: "the other side closed it", .afterPendingEvents)
+        tearDown(link, reason: "the other side closed it", .byPeer)
         link.isClosed = true
         deliverNext(of: link)
     }
@@ -294,22 +301,26 @@ extension Links {
         case abrupt
         /// Pending events are delivered before `linkDown`.
         case afterPendingEvents
+        /// Like `afterPendingEvents`, for a connection that the other side closed or reset.
+        case byPeer
     }
 
     /// Reports the end of the link once, and starts closing its connection.
     private func tearDown(_ link: Link, reason: String, _ ending: CloseMode = .local) {
         guard !link.isOver else { return }
         let wasHeardOf = link.isUpDelivered
-        if !wasHeardOf || ending != .afterPendingEvents { link.discardPendingEvents() }
+        let keepsEvents = ending == .afterPendingEvents || ending == .byPeer
+        if !wasHeardOf || !keepsEvents { link.discardPendingEvents() }
         link.settle(into: .over)
         if ending == .abrupt { link.closeAbruptly() } else { link.channel.close(promise: nil) }
         if wasHeardOf {
-            let end = TransportEvent.linkDown(link.id, reason: reason)
-            if ending == .afterPendingEvents { deliver(end, of: link) } else { sink.enqueue(end) }
+            let end = TransportEvent.linkDown(
+                link.id, reason: reason, isClosedByPeer: ending == .byPeer)
+            if keepsEvents { deliver(end, of: link) } else { sink.enqueue(end) }
         } else if link.isDialled {
             sink.enqueue(.dialFailed(link.endpoint, .failed(reason)))
-        } else {
-            budget.spendHandshake(on: link.endpoint.host, at: .now())
+        } else if !link.isCharged {
+            chargeHandshake(of: link)
             logger.debug("handshake with \(link.endpoint) failed: \(reason)")
             sink.drop(.handshakeFailed)
         }

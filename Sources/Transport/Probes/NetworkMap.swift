@@ -33,6 +33,8 @@ public struct NetworkMap: Sendable {
     public var networks: [Network] { subnets.map(\.network) }
     /// The names of the tunnels that are up.
     public let tunnels: [String]
+    /// The names of the interfaces that are up, but have no carrier.
+    public var unplugged: [String] { interfaces.filter { $0.reach == .noCarrier }.map(\.name) }
     private var subnets: [(network: Network, range: KernelRoute)] = []
     private var ownAddresses: [[UInt8]] = []
     private let interfaces: [NetworkInterface]
@@ -100,7 +102,7 @@ public struct NetworkMap: Sendable {
         }
     }
 
-    private static func isTunnel(_ interface: NetworkInterface) -> Bool {
+    static func isTunnel(_ interface: NetworkInterface) -> Bool {
         let directory = "/sys/class/net/\(interface.name)"
         let type = try? String(contentsOfFile: "\(directory)/type", encoding: .utf8)
         // Ethernet and Wi-Fi have the type `ARPHRD_ETHER`, and so has a VPN's tap device.

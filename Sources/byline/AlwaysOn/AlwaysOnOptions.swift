@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
-internal import Vocabulary
 
 /// The options of `byline daemon install`.
 struct AlwaysOnOptions: ParsableArguments {
@@ -16,8 +15,8 @@ struct AlwaysOnOptions: ParsableArguments {
         name: .long, parsing: .singleValue,
         help: ArgumentHelp(
             "With install: a colleague's daemon, if multicast is blocked. Can be repeated.",
-            valueName: "host:port"))
-    var peer: [Endpoint] = []
+            valueName: "address"), transform: PeerAddress.init)
+    var peer: [PeerAddress] = []
 
     @Option(
         name: .long, parsing: .singleValue,

@@ -1,7 +1,7 @@
-public import ArgumentParser
+internal import ArgumentParser
 internal import BylineClient
 internal import Glibc
-public import Vocabulary
+internal import Vocabulary
 
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -44,8 +44,8 @@ struct JoinCommand: AsyncParsableCommand {
         name: .long, parsing: .singleValue,
         help: ArgumentHelp(
             "A colleague's daemon, for networks that block multicast. Can be repeated.",
-            valueName: "host:port"))
-    var peer: [Endpoint] = []
+            valueName: "address"), transform: PeerAddress.init)
+    var peer: [PeerAddress] = []
 
     @Option(
         name: .long, parsing: .singleValue,
@@ -94,12 +94,5 @@ struct JoinCommand: AsyncParsableCommand {
             }
             return try InviteCodeInput.prompt()
         }
-    }
-}
-
-extension Endpoint: ExpressibleByArgument {
-    /// Parses `HOST:PORT` or `[IPV6]:PORT`.
-    public init?(argument: String) {
-        self.init(argument)
     }
 }

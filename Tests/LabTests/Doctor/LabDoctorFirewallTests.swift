@@ -9,6 +9,8 @@ extension LabSuite {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab[2].closeFirewall(table: "desktop")
+                // A firewalld that was stopped leaves this behind.
+                try lab[2].sh("mkdir /run/firewalld")
                 try await lab[1].start()
                 try await lab[2].awaitFindings("no-daemon", "firewall-here")
                 try await lab[2].start()
@@ -55,13 +57,20 @@ extension LabSuite {
     }
 
     @Suite struct DoctorFirewallTools {
-        @Test(arguments: [("ufw", "sudo ufw allow Byline"), ("firewalld", "--add-service=byline")])
+        @Test(arguments: [
+            ("ufw", "sudo ufw allow Byline"), ("firewalld", "--zone=dmz --add-service=byline"),
+        ])
         func `an editor without root gets the commands for her firewall`(
             tool: String, command: String
         ) async throws {
             try await Lab.with(hosts: 2) { lab in
                 try await lab.found(["Ada", "Grace"])
                 try lab.run("firewall", "2", tool)
+                if tool == "firewalld" {
+                    try lab[2].sh(
+                        "firewall-cmd --permanent --zone=dmz --add-interface=eth0",
+                        "firewall-cmd --reload")
+                }
                 // The checkout may be closed to other users.
                 let programs = ["byline", "bylined"].map { "\(Programs.directory.path)/\($0)" }
                 try lab[2].sh(

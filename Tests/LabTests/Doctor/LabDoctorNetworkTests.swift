@@ -116,6 +116,27 @@ extension LabSuite {
                 try await lab[1].awaitFinding("no-network")
                 try lab.carryAway(1)
                 try await lab[1].awaitFinding("cut-off")
+                // A café with the office's subnet is no place to open the firewall.
+                try lab[1].closeFirewall()
+                #expect(try await lab[1].awaitFinding("cut-off").cause.contains("is unknown"))
+            }
+        }
+
+        @Test func `the route of an unplugged dock is found, and the fix frees the LAN`()
+            async throws
+        {
+            try await Lab.withOffice(of: ["Ada", "Grace"]) { lab in
+                try lab[1].sh(
+                    "sysctl -w net.ipv4.conf.all.rp_filter=1",
+                    "ip link add dock0 up type veth peer name dock1",
+                    "ip address add 10.77.0.101/24 dev dock0 metric 100",
+                    "ip route add 10.77.0.0/24 dev eth0 metric 600",
+                    "ip route delete 10.77.0.0/24 dev eth0 proto kernel")
+                let finding = try await lab[1].awaitFinding("dead-route")
+                #expect(finding.cause.contains("to dock0, which is unplugged"), "\(finding)")
+                try lab[1].sh(finding.commands)
+                try await lab.meet()
+                try await lab[1].awaitFindings(within: .seconds(90))
             }
         }
 

@@ -52,7 +52,9 @@ final class ClusterLog: Checker {
             messages[ClusterLog.kind(of: message), default: 0] += 1
         case .dial: dials += 1
         case .surveyNetwork: surveys += 1
-        case .write, .gather, .close, .rotateKey, .journal, .identifyNetwork: return
+        case .write, .gather, .close, .rotateKey, .journal, .identifyNetwork, .probePath,
+            .prepareAnswer:
+            return
         }
     }
 

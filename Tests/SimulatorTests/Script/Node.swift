@@ -39,7 +39,7 @@ struct Node {
     // MARK: Commands
 
     /// Sends a command to its daemon, and returns the immediate reply, if any. For a roster change,
-    /// it waits for the disk write.
+    /// an ask or an answer, it waits for the disk write.
     @discardableResult
     func ask(_ command: Command) -> Reply? {
         let seen = cluster.log.answers(of: index).count
@@ -48,7 +48,12 @@ struct Node {
         var reply: Reply? {
             cluster.log.answers(of: index).dropFirst(seen).first { $0.to == request }?.reply
         }
-        for _ in 0..<(command.signsFacts ? 1_000 : 0) where reply == nil {
+        let isDurable =
+            switch command {
+            case .ask, .answer, .setNetwork: true
+            default: command.signsFacts
+            }
+        for _ in 0..<(isDurable ? 1_000 : 0) where reply == nil {
             cluster.run(.milliseconds(1))
         }
         return reply

@@ -1,0 +1,68 @@
+internal import Replication
+
+/// The complete evidence that a member's daemon has crashed.
+struct Crash: Hashable, Sendable {
+    /// The machine that refused the dial. It may run several daemons.
+    let host: String
+    let at: Moment
+}
+
+/// Tells a crash from a firewall that rejects packets. See Architecture.md, Connectivity.
+///
+/// Any firewall on the way can reset a link and refuse a dial, this machine's own included. A crash
+/// therefore needs a link that the other side closed, a refused dial, and then a probe that leaves
+/// this machine.
+extension NewsroomState {
+    /// Returns whether a refused dial at this address is evidence of the member's crash.
+    func mayHaveCrashed(_ other: MemberID, at endpoint: Endpoint) -> Bool {
+        guard let peer = detector.peers[other], !peer.isDown, !linkTable.isLinked(to: other),
+            !detector.hasNetworkChanged
+        else { return false }
+        return isWitness(to: other, at: endpoint) || downProbes.isProbing(other, peer, at: endpoint)
+    }
+
+    /// Returns whether the member closed its link to this node, and listened at this address.
+    private func isWitness(to other: MemberID, at endpoint: Endpoint) -> Bool {
+        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
+        // Neither does one at the port of an earlier run, such as that of `byline join`.
+        let isCurrent =
+            detector.currentBeacon(of: other)?.port ?? endpoint.port == endpoint.port
+            || linkTable.addresses.configured.contains(endpoint)
+        return detector.peers[other]?.hasClosedLink == true && isCurrent
+            && linkTable.addresses.addresses[endpoint]?.isKept == true
+    }
+
+    /// Handles the probe that followed a refused dial.
+    mutating func noteProbe(of endpoint: Endpoint, isSent: Bool, _ out: inout Outbox) {
+        guard let other = linkTable.addresses.addresses[endpoint]?.member,
+            mayHaveCrashed(other, at: endpoint)
+        else { return }
+        let isWitness = isWitness(to: other, at: endpoint)
+        downProbes.conclude(other)
+        guard isSent else {
+            mark(.crashProbeBlocked)
+            return detector.doubtCrash(of: other)
+        }
+        recentCrashes = recentCrashes.filter { moment - $0.value.at <= NewsroomLimits.jointSilence }
+        recentCrashes[other] = Crash(host: endpoint.host, at: moment)
+        guard recentCrashes.values.allSatisfy({ $0.host == endpoint.host }) else {
+            // One firewall is likelier than two crashes.
+            mark(.crashesCoincide)
+            for member in recentCrashes.keys.sorted() { detector.doubtCrash(of: member) }
+            return peerCache.notePresenceChange()
+        }
+        guard monitor.networks.isEnabled || needsMajority || hasPeer(besides: other) else {
+            // Under `alone = false`, only a goodbye accounts for the last peer.
+            return detector.doubtCrash(of: other)
+        }
+        if !isWitness { mark(.reportedCrashConfirmed) }
+        let isNews = detector.peers[other]?.status != .gone
+        markDown(of: other, saysGoodbye: false, &out)
+        if isNews { reportCrash(of: other, isWitness: isWitness, &out) }
+    }
+
+    private func hasPeer(besides other: MemberID) -> Bool {
+        // order-free: any of them
+        detector.peers.contains { $0.key != other && $0.value.status != .gone }
+    }
+}

@@ -1,0 +1,60 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Newsroom
+internal import Node
+internal import Replication
+
+extension LocalNewsroom {
+    /// The routes for known networks. A page must not decide where saves are permitted.
+    var networkRoutes: [Route] {
+        [
+            Route(.get, "/v1/networks") { _ in await networkList() },
+            Route(socketOnly: .post, "/v1/networks") { call in
+                try await setNetwork(call.decode(NetworkRequest.self))
+            },
+        ]
+    }
+
+    private func networkList() async -> NetworkList {
+        let current = await node.currentNetworks
+        return await node.read { $0.networkList(current: current) }
+    }
+
+    private func setNetwork(_ request: NetworkRequest) async throws(APIError) -> NetworkList {
+        let current = await node.currentNetworks
+        let network = await node.read { $0.networks(current: current) }.first {
+            ("\($0.subnet)", "\($0.gateway)") == (request.subnet, request.router)
+        }
+        guard let network else {
+            throw .forbidden(
+                "this machine is not on that network and does not remember it; see "
+                    + "`byline networks list`")
+        }
+        return try await ask(.setNetwork(network, isKnown: request.known)) {
+            $1.networkList(current: current)
+        }
+    }
+}
+
+extension NewsroomState {
+    /// Returns the current networks, and then the known ones and the candidates, newest first.
+    fileprivate func networks(current: [NetworkID]) -> [NetworkID] {
+        var seen: Set<NetworkID> = []
+        return (current + knownNetworks.reversed() + candidateNetworks.reversed().map(\.network))
+            .filter { seen.insert($0).inserted }
+    }
+
+    fileprivate func networkList(current: [NetworkID]) -> NetworkList {
+        let listed = networks(current: current).map { network in
+            let isKnown = knownNetworks.contains(network)
+            let spent = candidateNetworks.first { $0.network == network }?.connected ?? .zero
+            let isFirst = knownNetworks.isEmpty && candidateNetworks.isEmpty
+            let remaining = isFirst ? 0 : NewsroomLimits.probation.milliseconds - spent.milliseconds
+            return NetworkList.Network(
+                subnet: "\(network.subnet)", router: "\(network.gateway)", known: isKnown,
+                current: current.contains(network),
+                remainingSeconds: isKnown ? nil : Int(remaining / 1_000))
+        }
+        return NetworkList(networks: listed, used: usesKnownNetworks)
+    }
+}

@@ -1,0 +1,71 @@
+internal import Newsroom
+internal import Replication
+
+// The last step of every script: the faults stop, and the newsroom must recover in time.
+extension StepRunner {
+    func recover(hasMulticast: Bool) {
+        let options = simulation.options
+        // Without multicast, nodes can only find peers whose addresses they know.
+        repair(hasMulticast: hasMulticast || !options.knowsAddresses)
+        separateClones()
+        // A take-over that waits for a yield still changes a lock.
+        if options.hasWriters { simulation.run(.seconds(6)) }
+        // A lease that ends still changes a lock.
+        if options.hasAgents { simulation.run(.milliseconds(AgentWorkload.longestLease)) }
+        simulation.waitForClocks()
+        // Claims of closed sessions are released after ten seconds, and must then propagate.
+        simulation.run(.seconds(options.hasSessions ? 8 : 5))
+        simulation.recoverVoters()
+        simulation.run(.seconds(5))
+        // State lost through a restored or cloned disk cannot be expected to converge this soon.
+        if !simulation.hosts.contains(where: \.isTainted) { simulation.observe(.converged) }
+        simulation.run(.seconds(25))
+        simulation.observe(.finished)
+        if options.hasHistory { HistoryCheck(simulation: simulation).run() }
+        if options.hasAgents, simulation.violation == nil {
+            AskCheck(simulation, seed: options.seed)?.run()
+        }
+        if options.seed % 4 == 0, simulation.violation == nil {
+            var check = ProgressCheck(simulation, seed: options.seed)
+            check?.run()
+        }
+    }
+
+    /// Closes all programs, repairs what can be repaired, and starts every member's machine,
+    /// including clones.
+    private func repair(hasMulticast: Bool) {
+        let open = connections.keys.sorted { ($0.host, $0.number) < ($1.host, $1.number) }
+        open.forEach(close)
+        simulation.rates = .calm
+        simulation.rates.isMulticastOn = hasMulticast
+        simulation.connectivity.heal()
+        for host in simulation.hosts where host.isAsleep { simulation.wake(host) }
+        for host in simulation.hosts {
+            host.misconduct = nil
+            if !simulation.isOwn(host) { simulation.crash(host) }
+        }
+        for host in simulation.hosts where simulation.isOwn(host) {
+            // Restart a daemon that was in the middle of stopping.
+            let isStopping = host.process?.state.isStopping ?? false
+            if host.hasMisbehaved || isStopping { simulation.crash(host) }
+            simulation.start(host)
+        }
+        simulation.connectivityChanged()
+    }
+
+    /// Lets machines that share a key detect each other. Then stops all but the first of each key,
+    /// as an admin would after the warning.
+    private func separateClones() {
+        let clones = simulation.hosts.filter { host in
+            simulation.hosts.contains { $0.index < host.index && $0.member == host.member }
+        }
+        guard !clones.isEmpty else { return }
+        // With three copies, the second takes over the identity 20 s after the first has gone.
+        simulation.run(.seconds(25))
+        simulation.observe(.clonesMet)
+        simulation.run(.seconds(15))
+        clones.forEach(simulation.crash)
+        // The remaining machine resumes 20 s later.
+        simulation.run(.seconds(20))
+    }
+}

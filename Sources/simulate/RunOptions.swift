@@ -131,10 +131,7 @@ struct RunOptions: ParsableArguments {
 
 extension LockPolicy: ExpressibleByArgument {}
 
-extension PlantedBug: ExpressibleByArgument {
-    /// Empty, because `--planted` lists the bugs.
-    public static var allValueStrings: [String] { [] }
-}
+extension PlantedBug: ExpressibleByArgument {}
 
 /// How a seed's statements are signed.
 enum SignatureChoice: String, CaseIterable, ExpressibleByArgument {

@@ -38,8 +38,8 @@ extension LabSuite {
         func described() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
-                // Excluded: streams never end, a page cannot request links or change peers or networks,
-                // and a recovery code cannot be generated.
+                // Excluded: streams never end, a page cannot request links or change peers or
+                // networks, and a recovery code cannot be generated.
                 let left = [
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
                     "/v1/members/recover",

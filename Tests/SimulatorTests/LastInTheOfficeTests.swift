@@ -30,7 +30,10 @@ import Testing
         for index in 0...1 {
             switch leaving {
             case .stopped: cluster.stop(index)
-            case .crashed: cluster.crash(index)
+            case .crashed:
+                cluster.crash(index)
+                // Two crashes in quick succession look like a firewall.
+                cluster.run(.seconds(11))
             }
         }
         cluster.run(.seconds(25))

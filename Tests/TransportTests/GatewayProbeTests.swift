@@ -90,7 +90,7 @@ struct GatewayProbeTests {
         ),
         (["route add default via 10.77.0.254 table 100"], "10.77.0.0/24"),
         (["route add 192.0.2.1/32 via 10.77.0.254"], "10.77.0.0/24"),
-        (["route add default via inet6 fe80::254 dev lan0"], "fe80::254/128"),
+        (["route add 0.0.0.0/0 via inet6 fe80::254 dev lan0"], "fe80::254/128"),
         (
             ["route add ::/0 nexthop via fe80::253 dev lan0 nexthop via fe80::254 dev lan0"],
             "fe80::/64"

@@ -37,9 +37,10 @@ extension Diagnosis {
                 .cutOff, cause: "\(cause) \(router), and no fault was found on this machine.",
                 fix: isPartition
                     ? "Check the switch. If they have all left, restart the daemon:"
-                    : "Check that this is the office's network, and that a colleague's daemon runs. "
-                        + "If it does, run `byline doctor` there: a network that isolates its "
-                        + "clients and blocks mDNS looks like an empty office. \(Self.remoteAdvice)",
+                    : "Check that this is the office's network, and that a colleague's daemon "
+                        + "runs. If it does, run `byline doctor` there: a network that isolates "
+                        + "its clients and blocks mDNS looks like an empty office. "
+                        + Self.remoteAdvice,
                 commands: isPartition ? restart : [])
         ]
     }

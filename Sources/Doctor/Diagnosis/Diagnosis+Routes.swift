@@ -40,8 +40,8 @@ extension Diagnosis {
                 .deadRoute,
                 cause:
                     "This machine sends packets for its own network \(network.subnet) to \(dead), "
-                    + "which is unplugged, instead of to \(network.interface). With `rp_filter=1` it "
-                    + "also drops the packets that arrive from there.",
+                    + "which is unplugged, instead of to \(network.interface). With "
+                    + "`rp_filter=1` it also drops the packets that arrive from there.",
                 fix: "Plug \(dead) in again, or make the kernel ignore the routes of unplugged "
                     + "interfaces. To keep the setting, add it to /etc/sysctl.conf:",
                 commands: [

@@ -242,13 +242,7 @@ public struct FailureDetector: Hashable, Sendable {
         return changes
     }
 
-    /// Discards the evidence of a crash, so that only the member's silence counts.
-    mutating func doubtCrash(of other: MemberID) {
-        watch.update(other) { peer in
-            if peer.isDown { peer.goneSince = nil }
-            (peer.isDown, peer.hasClosedLink) = (false, false)
-        }
-    }
+    mutating func doubtCrash(of other: MemberID) { watch.update(other) { $0.doubtCrash() } }
 
     mutating func setQuiet(_ other: MemberID, _ changes: inout Changes) {
         watch.update(other) { $0.status = .quiet }

@@ -41,6 +41,12 @@ public struct Peer: Hashable, Sendable {
     /// Whether its side closed that link, which is the first evidence of a crash.
     var hasClosedLink = false
 
+    /// Discards the evidence of a crash, so that only the member's silence counts.
+    mutating func doubtCrash() {
+        if isDown { goneSince = nil }
+        (isDown, hasClosedLink) = (false, false)
+    }
+
     /// Returns whether a scan treats both values alike, ignoring new signs of life.
     func isAlike(_ other: Peer) -> Bool {
         (status, goneSince, isDown, isSuspect, unproven, behindSince) == (

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// An empty UDP datagram to a closed port, usually a gateway's. Unlike ping, it needs no privileges.
+/// An empty UDP datagram to a closed port. Unlike ping, it needs no privileges.
 ///
 /// Most routers answer with an ICMP port-unreachable, which the socket reports as `ECONNREFUSED`.
 /// For the others, the datagram makes the kernel confirm its neighbour entry.

@@ -133,9 +133,8 @@ enum EntryCodec {
         case .claim(let claim):
             let claim = try ClaimCodec.value(of: claim, member: member)
             // Clocks merge only the entry's stamp, so a higher claim stamp would be ahead of every
-            // clock. A higher superseded stamp would name a claim that has not been made yet.
-            let stamps = ([claim.id] + claim.supersedes).map(\.lamport)
-            guard stamps.allSatisfy({ $0.value <= field.lamport }) else { throw .malformed }
+            // clock.
+            guard claim.id.lamport.value <= field.lamport else { throw .malformed }
             (key, body) = (.claim(claim.article), .claim(claim))
         case .action(let action):
             key = try self.key(of: bytes)

@@ -161,6 +161,13 @@ extension MessageCodec {
         }
         let parsed = try ParsedStatement(statement, in: newsroom)
         let entry = try EntryCodec.value(of: parsed)
+        // Such a stamp names a claim that has not been made yet. Stored entries are not checked,
+        // because earlier versions accepted it.
+        if case .claim(let claim) = entry.payload.body,
+            claim.supersedes.contains(where: { $0.lamport > entry.lamport })
+        {
+            throw .malformed
+        }
         guard !isKnown(.entry(entry)) else { return (entry, nil) }
         let fresh = try verified(entry, parsed)
         memory.insert(.entry(fresh), statement)

@@ -19,6 +19,11 @@ extension LabSuite {
                 try lab[2].succeed("claim", "story")
                 _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
                 try lab[1].filter("oif lo accept; \(rule)", hook: "output")
+                if alone == "true" {
+                    // Many kill switches also drop what arrives.
+                    let chain = "type filter hook input priority 0; iif eth0 drop;"
+                    try lab[1].sh("nft 'add chain inet filter input { \(chain) }'")
+                }
                 try await lab[1].awaitCheck("essay", "6 cutOff")
                 // Longer than the timeout of a link, and then the grace period.
                 try await lab[1].expectCheck("essay", toKeep: 6, for: .seconds(30))

@@ -93,7 +93,7 @@ final class Sessions: Checker {
             guard let command = host.process?.waiting[request] else { continue }
             answered(command, reply, host, at: state.now.monotonic) { claim in
                 runs[host.index]?.answered.insert(claim.id).inserted == true
-                    && Sessions.writes(claim, effects)
+                    && claim.since == state.now.wall && Sessions.writes(claim, effects)
             }
         }
     }

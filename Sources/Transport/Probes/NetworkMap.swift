@@ -33,8 +33,10 @@ public struct NetworkMap: Sendable {
     public var networks: [Network] { subnets.map(\.network) }
     /// The names of the tunnels that are up.
     public let tunnels: [String]
-    /// The names of the interfaces that are up, but have no carrier.
-    public var unplugged: [String] { interfaces.filter { $0.reach == .noCarrier }.map(\.name) }
+    /// The names of the interfaces, other than tunnels, that are up but have no carrier.
+    public var unplugged: [String] {
+        interfaces.filter { $0.reach == .noCarrier && !Self.isTunnel($0) }.map(\.name)
+    }
     private var subnets: [(network: Network, range: KernelRoute)] = []
     private var ownAddresses: [[UInt8]] = []
     private let interfaces: [NetworkInterface]

@@ -108,7 +108,8 @@ struct RunOptions: ParsableArguments {
 
     /// The equivalent command-line arguments, for a worker process or for display.
     var commandLineArguments: [String] {
-        var words = ["--policy", policy.rawValue, "--faults", FaultList(kinds: faultKinds).text]
+        var words = mixed ? ["--mixed"] : ["--policy", policy.rawValue]
+        words += ["--faults", FaultList(kinds: faultKinds).text]
         if let nodes { words += ["--nodes", "\(nodes)"] }
         if let minutes { words += ["--minutes", "\(minutes)"] }
         if sessions { words.append("--sessions") }
@@ -116,7 +117,6 @@ struct RunOptions: ParsableArguments {
         if writers { words.append("--writers") }
         if agents { words.append("--agents") }
         if history { words.append("--history") }
-        if mixed { words.append("--mixed") }
         if week { words.append("--week") }
         if upgraded { words.append("--upgraded") }
         return words + ["--signatures", signatures.rawValue]

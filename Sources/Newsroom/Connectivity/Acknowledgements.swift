@@ -12,7 +12,9 @@ struct Acknowledgements: Hashable, Sendable {
     private(set) var isHeardByMajority = false
     /// The time until which a recount of the same voters gives the same result.
     private var countValid = Moment.distantPast
-    private var counted: FactID?
+    /// The voters that were counted. In a newsroom of format 1 they can change within one
+    /// configuration, as its members' facts arrive.
+    private var counted: [MemberID] = []
     private var lastChallenge = Moment.distantPast
 
     /// Records evidence. Returns true if no peer was hearing this node before.
@@ -33,10 +35,10 @@ struct Acknowledgements: Hashable, Sendable {
     mutating func expire(before oldest: Moment) { isHeard = isHeard && newest >= oldest }
 
     mutating func countMajority(
-        of voters: Configuration, id: FactID, as member: MemberID, within span: Span, at now: Moment
+        of voters: Configuration, as member: MemberID, within span: Span, at now: Moment
     ) {
-        guard now > countValid || id != counted else { return }
-        counted = id
+        guard now > countValid || voters.voters != counted else { return }
+        counted = voters.voters
         let ends = voters.voters.compactMap { $0 == member ? .never : times[$0].map { $0 + span } }
         let valid = ends.filter { $0 >= now }.sorted(by: >)
         isHeardByMajority = valid.count >= voters.majority

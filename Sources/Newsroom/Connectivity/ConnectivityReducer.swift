@@ -66,7 +66,7 @@ extension NewsroomState {
         // Nobody else can certify a claim.
         if voters.configuration.voters == [member] { return .connected }
         monitor.acknowledgements.countMajority(
-            of: voters.configuration, id: voters.id, as: member, within: roster.goneAfter,
+            of: voters.configuration, as: member, within: roster.goneAfter,
             at: moment)
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
         guard monitor.acknowledgements.isHeardByMajority else {

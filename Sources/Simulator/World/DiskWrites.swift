@@ -19,7 +19,10 @@ extension Simulation {
             return schedule(.written(host, run: run), in: .seconds(1))
         }
         let records = process.transaction.filter(isKept)
-        if happens(rates.writeCrashes) {
+        // Few writes delete a fact that an earlier write displaced, so aim at those.
+        let isAimedAt =
+            records.contains(where: \.deletesFact) && !records.contains(where: \.addsFact)
+        if happens(isAimedAt && rates.writeCrashes > 0 ? 1_000 : rates.writeCrashes) {
             // The power fails during this write, which reaches the disk either whole or not at all.
             if Bool.random(using: &random) { host.disk.apply(records) }
             trace.note(now, host.index, "crashes during a write")
@@ -39,4 +42,9 @@ extension Simulation {
         default: true
         }
     }
+}
+
+extension Record {
+    fileprivate var addsFact: Bool { if case .fact = self { true } else { false } }
+    fileprivate var deletesFact: Bool { if case .forgetFact = self { true } else { false } }
 }

@@ -81,10 +81,11 @@ extension Simulation {
         for link in process.ends.keys.sorted() {
             // The reset answers the next segment.
             later(.milliseconds(Int64.random(in: 1...2_000, using: &random))) { [weak self] in
-                guard let self, let (connection, side) = process.ends[link],
+                guard let self, host.process === process,
                     connectivity.firewalls[host.index] == firewall
                 else { return }
-                down(connection, side)
+                // The peer's end stays open until its keepalive probe fails.
+                lose(link, of: host, isSilent: true)
             }
         }
     }

@@ -228,7 +228,7 @@ extension Simulation {
     }
 
     /// Reports the loss of the connection to this side.
-    func down(_ connection: Connection, _ side: Connection.Side, isTimeout: Bool = false) {
+    private func down(_ connection: Connection, _ side: Connection.Side, isTimeout: Bool = false) {
         let end = connection[side]
         guard end.isOpen else { return }
         if end.host.isAsleep {

@@ -13,8 +13,8 @@ public struct Outcome: Sendable {
     public let milliseconds: Int64
     /// The number of actions reduced by all stores.
     public let actions: UInt64
-    /// How often the nodes took each rare branch.
-    package let rareBranches: [RareBranch: Int]
+    /// The rare branches that the nodes took.
+    package let rareBranches: Set<RareBranch>
     /// The acts and faults of the run. A working week has none.
     public let script: Script?
 }
@@ -126,7 +126,7 @@ public enum Run {
             Strangers(), Notices(), Unseen(), Refused(), Unverified(), Orphans(), SignsOfLife(),
             Actions(), Sessions(), Lines(), Revisions(), Caps(), Clones(), Admissions(),
             DurableFacts(), SavePermission(), LastRevisions(), Usefulness(), Liveness(),
-            UnsavedLocks(), ReportedSaves(), Exclusivity(), FalseSolitude(),
+            UnsavedLocks(), ReportedSaves(), Exclusivity(), AloneEvidence(),
         ]
     }
 }

@@ -4,11 +4,12 @@ import Simulator
 /// The seeds at which a full search last found the rarer bugs. `fast` starts there. If a code
 /// change alters these runs, the search only takes longer.
 private let lastFound: [PlantedBug: UInt64] = [
-    .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 160,
-    .instanceNotCompared: 28, .relaysRunOpened: 35, .relaysOmissionBelieved: 436,
-    .relayedEntriesDropped: 60, .removedMemberKept: 13, .ceilingNotReserved: 135,
-    .quorumWordBeforeItsDisk: 275, .clockUnbounded: 18, .factsUnbounded: 10,
-    .orphanJudgedFromOwnHearingOnly: 435, .cutOffShownAsHeld: 13,
+    .restampForgotten: 21, .quorumUnnamedTenure: 268, .quorumOpenPromiseIgnored: 187,
+    .quorumAckOfAnyVoters: 22, .instanceNotCompared: 32, .relaysRunOpened: 47,
+    .relaysOmissionBelieved: 584, .relayedEntriesDropped: 112, .removedMemberKept: 23,
+    .ceilingNotReserved: 135, .quorumWordBeforeItsDisk: 275, .clockUnbounded: 21,
+    .factsUnbounded: 10, .orphanJudgedFromOwnHearingOnly: 580, .suspendUnnoticed: 11,
+    .cutOffShownAsHeld: 14,
 ]
 
 /// Searches for planted bugs and prints how each was found. `name` selects one bug, or is `fast` to

@@ -14,8 +14,8 @@ struct SeedResult: Codable {
     var failure: Failure?
     var milliseconds: Int64 = 0
     var actions: UInt64 = 0
-    /// How often the run took each rare branch, by name.
-    var branches: [String: Int] = [:]
+    /// The rare branches that the run took.
+    var branches: [String] = []
 }
 
 extension SeedResult {
@@ -29,8 +29,7 @@ extension SeedResult {
                     invariant: $0.invariant.rawValue, what: "at \($0.milliseconds) ms: \($0.what)")
             },
             milliseconds: outcome.milliseconds, actions: outcome.actions,
-            branches: Dictionary(
-                outcome.rareBranches.map { ($0.rawValue, $1) }, uniquingKeysWith: +))
+            branches: outcome.rareBranches.map(\.rawValue).sorted())
     }
 
     func line(_ runs: RunOptions) -> String {

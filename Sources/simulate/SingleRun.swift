@@ -20,7 +20,8 @@ struct SingleRun {
             ?? Run.play(options, reporting: output)
         if shrinks { return try shrink(outcome) }
         let result = outcome.violation?.description ?? "passed"
-        Output.lines([path.map { "\($0): \(result)" } ?? SeedResult(outcome).line(runs)])
+        let name = path ?? bug.map { "seed \(seed) with \($0)" }
+        Output.lines([name.map { "\($0): \(result)" } ?? SeedResult(outcome).line(runs)])
         if outcome.violation != nil { throw ExitCode(1) }
     }
 

@@ -57,7 +57,7 @@ struct Summary {
         count += 1
         milliseconds += result.milliseconds
         actions += result.actions
-        for name in result.branches.keys { branches[name, default: 0] += 1 }
+        for name in result.branches { branches[name, default: 0] += 1 }
         if result.failure != nil {
             failures.append(result)
             if !json && !listsAll { Output.lines([result.line(runs)]) }

@@ -21,7 +21,7 @@ import Testing
         for script in scripts {
             let outcome = Run.play(script)
             #expect(outcome.violation == nil, "timing \(script.timing)")
-            reached.formUnion(outcome.rareBranches.keys)
+            reached.formUnion(outcome.rareBranches)
         }
         for name in text.matches(of: /# reaches: (\w+)/).map(\.1) {
             #expect(reached.contains(try #require(RareBranch(rawValue: String(name)))))

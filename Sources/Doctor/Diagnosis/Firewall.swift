@@ -41,7 +41,7 @@ struct Firewall: Equatable {
     var tool = Tool.nftables
     /// Whether Byline's profile is installed for the tool.
     var hasProfile = false
-    /// The firewalld zone of the LAN's interface; nil for the default zone.
+    /// The firewalld zone of the LAN's interface; nil if it is not known.
     var zone: String?
     var chains: [Chain] = []
     var isRoot = false

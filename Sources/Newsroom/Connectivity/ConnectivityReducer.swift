@@ -22,6 +22,11 @@ extension NewsroomState {
     /// The other networks on which colleagues were met, oldest first.
     public var candidateNetworks: [CandidateNetwork] { monitor.networks.candidates }
 
+    /// Returns the time of connection after which a network becomes known; nil if it is known.
+    public func remainingProbation(of network: NetworkID) -> Span? {
+        monitor.networks.remainingProbation(of: network)
+    }
+
     /// Whether a known network can show that this node is alone.
     public var usesKnownNetworks: Bool { monitor.networks.isEnabled && !needsMajority }
 

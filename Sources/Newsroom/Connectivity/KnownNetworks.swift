@@ -115,12 +115,12 @@ struct KnownNetworks: Hashable, Sendable {
     /// after `probation` of connection there.
     mutating func learn(_ network: NetworkID, probation: Span, at now: Moment) -> Bool {
         identificationPause = NewsroomLimits.identificationPauseMax
-        if networks.contains(network) || networks.isEmpty && candidates.isEmpty {
+        if networks.contains(network) || isEmpty {
             guard networks.last != network else { return false }
             set(network, isKnown: true)
             return true
         }
-        let before = candidates.first { $0.network == network }?.connected
+        let before = connectedTime(on: network)
         // After a longer gap, the colleagues were reached by another way in the meantime.
         let gap = identified.updateValue(now, forKey: network).map { now - $0 } ?? .zero
         let added = gap <= NewsroomLimits.identificationPauseMax * 2 ? gap : .zero
@@ -129,6 +129,20 @@ struct KnownNetworks: Hashable, Sendable {
         let step = NewsroomLimits.probationStep.milliseconds
         return total >= probation
             || before.map { $0.milliseconds / step } != total.milliseconds / step
+    }
+
+    /// Returns the time of connection after which a network becomes known; nil if it is known.
+    func remainingProbation(of network: NetworkID) -> Span? {
+        guard !networks.contains(network) else { return nil }
+        let spent = connectedTime(on: network) ?? .zero
+        return isEmpty
+            ? .zero : .milliseconds(NewsroomLimits.probation.milliseconds - spent.milliseconds)
+    }
+
+    private var isEmpty: Bool { networks.isEmpty && candidates.isEmpty }
+
+    private func connectedTime(on network: NetworkID) -> Span? {
+        candidates.first { $0.network == network }?.connected
     }
 
     /// Stops counting the time on the current networks, because the node is not connected.

@@ -39,8 +39,8 @@ public struct NewsroomState: Hashable, Sendable {
     var staged: StagedFacts?
     /// The number of refused or dropped inputs, by reason.
     public internal(set) var drops: [Drop: UInt64] = [:]
-    /// How often this run has taken each rare branch.
-    package private(set) var rareBranches: [RareBranch: Int] = [:]
+    /// The rare branches that this run has taken.
+    package private(set) var rareBranches: Set<RareBranch> = []
     /// The number of entries and facts from a later version that were stored and relayed without
     /// being understood.
     public internal(set) var unknownStatements: UInt64 = 0
@@ -138,7 +138,7 @@ public struct NewsroomState: Hashable, Sendable {
 
     mutating func drop(_ reason: Drop) { drops[reason, default: 0] += 1 }
 
-    mutating func mark(_ branch: RareBranch) { rareBranches[branch, default: 0] += 1 }
+    mutating func mark(_ branch: RareBranch) { rareBranches.insert(branch) }
 }
 
 /// A lock as it was announced to local subscribers.

@@ -46,14 +46,11 @@ extension NewsroomState {
 
     fileprivate func networkList(current: [NetworkID]) -> NetworkList {
         let listed = networks(current: current).map { network in
-            let isKnown = knownNetworks.contains(network)
-            let spent = candidateNetworks.first { $0.network == network }?.connected ?? .zero
-            let isFirst = knownNetworks.isEmpty && candidateNetworks.isEmpty
-            let remaining = isFirst ? 0 : NewsroomLimits.probation.milliseconds - spent.milliseconds
+            let remaining = remainingProbation(of: network)
             return NetworkList.Network(
-                subnet: "\(network.subnet)", router: "\(network.gateway)", known: isKnown,
+                subnet: "\(network.subnet)", router: "\(network.gateway)", known: remaining == nil,
                 current: current.contains(network),
-                remainingSeconds: isKnown ? nil : Int(remaining / 1_000))
+                remainingSeconds: remaining.map { Int($0.milliseconds / 1_000) })
         }
         return NetworkList(networks: listed, used: usesKnownNetworks)
     }

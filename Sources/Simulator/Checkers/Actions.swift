@@ -14,7 +14,7 @@ final class Actions: Checker {
     /// The actions that each host's current run has delivered, by author.
     private var delivered: [DeliveryKey: [LamportStamp]] = [:]
     private var exemptHosts: Set<Int> = []
-    /// The hosts that started or emitted with a wrong clock, which may have been corrected since.
+    /// The hosts that started with a wrong clock, which may have been corrected since.
     private var wrongClocks: Set<Int> = []
 
     func observe(_ observation: Observation, in simulation: Simulation) {
@@ -22,7 +22,6 @@ final class Actions: Checker {
         case .performs(let host, .answer(_, .emitted(let id))) where !host.hasMisbehaved:
             // A member that floods its peers with versions can hide its own actions among them.
             emitted[host.member, default: []].append(id)
-            if host.clock.wallOffset != 0 { wrongClocks.insert(host.index) }
         case .performs(let host, .notify(.action(let action))): deliver(action, host, simulation)
         case .performs(let host, .multicast(.entries(let entries))):
             for entry in entries { checkSent(entry, host, simulation) }

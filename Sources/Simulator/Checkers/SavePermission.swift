@@ -56,7 +56,7 @@ final class SavePermission: Checker {
             runs[host.index]?.isElsewhere = true
             runs[host.index]?.gatewayAnswered = nil
         case .networkSurveyed(let survey):
-            // `FalseSolitude` checks how networks become known.
+            // `AloneEvidence` checks how networks become known.
             let known = process.state.knownNetworks
             let isKnown = survey.gateways.contains { known.contains($0.network) }
             runs[host.index]?.gatewayAnswered = isKnown ? now : nil

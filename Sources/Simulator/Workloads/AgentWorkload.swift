@@ -19,9 +19,9 @@ final class AgentWorkload: Workload {
     /// the attribution that it checks.
     static let message = try? Text("from an agent", limit: NewsroomLimits.messageBytes)
 
-    private let runner: StepRunner
+    let runner: StepRunner
     private let articles: [ArticleID]
-    private var random: SplitMix64
+    var random: SplitMix64
 
     /// - Parameter articles: The articles that the editors also work on.
     init(_ runner: StepRunner, _ seed: UInt64, _ articles: [ArticleID]) {
@@ -32,13 +32,8 @@ final class AgentWorkload: Workload {
     }
 
     func begin(on host: Host) {
-        for _ in 0..<2 { scheduleNextAction(Agent(), host) }
-    }
-
-    private func scheduleNextAction(_ agent: Agent, _ host: Host) {
-        runner.later(.random(in: 100...4_000, using: &random), self) {
-            if host.isRunning { $0.act(agent, on: host) }
-            $0.scheduleNextAction(agent, host)
+        for agent in [Agent(), Agent()] {
+            repeatAct(on: host, every: 100...4_000) { $0.act(agent, on: host) }
         }
     }
 

@@ -4,8 +4,8 @@ internal import Replication
 /// The simulated editors. Each pauses for a random time, then sends a command to her daemon. All
 /// editors compete for a few articles.
 final class Editors: Workload {
-    private let runner: StepRunner
-    private var random: SplitMix64
+    let runner: StepRunner
+    var random: SplitMix64
     let articles: [ArticleID]
     private let pause: Int64
 
@@ -20,10 +20,9 @@ final class Editors: Workload {
     }
 
     func begin(on host: Host) {
-        runner.later(.random(in: 1...(2 * pause), using: &random), self) {
+        repeatAct(on: host, every: 1...(2 * pause)) {
             // A machine that is still joining cannot accept commands yet.
-            if host.isRunning, host.process?.state.keyring.newsroomKey != nil { $0.act(host) }
-            $0.begin(on: host)
+            if host.process?.state.keyring.newsroomKey != nil { $0.act(host) }
         }
     }
 

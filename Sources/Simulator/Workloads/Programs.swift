@@ -11,9 +11,9 @@ final class Programs: Workload {
         var isOpen = false
     }
 
-    private let runner: StepRunner
+    let runner: StepRunner
     private let articles: [ArticleID]
-    private var random: SplitMix64
+    var random: SplitMix64
 
     /// - Parameter articles: The articles that the editors also work on.
     init(_ runner: StepRunner, _ seed: UInt64, _ articles: [ArticleID]) {
@@ -23,13 +23,8 @@ final class Programs: Workload {
     }
 
     func begin(on host: Host) {
-        for _ in 0..<2 { scheduleNextAction(Program(), host) }
-    }
-
-    private func scheduleNextAction(_ program: Program, _ host: Host) {
-        runner.later(.random(in: 200...8_000, using: &random), self) {
-            if host.isRunning { $0.act(program, on: host) }
-            $0.scheduleNextAction(program, host)
+        for program in [Program(), Program()] {
+            repeatAct(on: host, every: 200...8_000) { $0.act(program, on: host) }
         }
     }
 

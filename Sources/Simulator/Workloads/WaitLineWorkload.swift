@@ -4,9 +4,9 @@ internal import Replication
 /// The workload for the wait line. Each editor waits in line, temporarily or indefinitely, and also
 /// asks, answers, gives articles away and leaves the line.
 final class WaitLineWorkload: Workload {
-    private let runner: StepRunner
+    let runner: StepRunner
     private let articles: [ArticleID]
-    private var random: SplitMix64
+    var random: SplitMix64
 
     /// - Parameter articles: The articles that the editors also work on.
     init(_ runner: StepRunner, _ seed: UInt64, _ articles: [ArticleID]) {
@@ -16,10 +16,7 @@ final class WaitLineWorkload: Workload {
     }
 
     func begin(on host: Host) {
-        runner.later(.random(in: 200...6_000, using: &random), self) {
-            if host.isRunning { $0.act(on: host) }
-            $0.begin(on: host)
-        }
+        repeatAct(on: host, every: 200...6_000) { $0.act(on: host) }
     }
 
     private func act(on host: Host) {

@@ -10,9 +10,9 @@ final class Writers: Workload {
         let run: Int
     }
 
-    private let runner: StepRunner
+    let runner: StepRunner
     private let articles: [ArticleID]
-    private var random: SplitMix64
+    var random: SplitMix64
     private var programs: [Int: Program] = [:]
 
     /// - Parameter articles: The articles that the other editors also work on.
@@ -23,10 +23,7 @@ final class Writers: Workload {
     }
 
     func begin(on host: Host) {
-        runner.later(.random(in: 100...3_000, using: &random), self) {
-            if host.isRunning { $0.act(on: host) }
-            $0.begin(on: host)
-        }
+        repeatAct(on: host, every: 100...3_000) { $0.act(on: host) }
     }
 
     private func act(on host: Host) {

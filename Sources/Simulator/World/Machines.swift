@@ -68,17 +68,15 @@ extension Simulation {
     }
 
     private func end(_ process: Process, of host: Host) {
-        pastRareBranches.merge(process.state.rareBranches, uniquingKeysWith: +)
+        pastRareBranches.formUnion(process.state.rareBranches)
         host.unwritten = process.unwritten
         host.process = nil
         observe(.stopped(host))
     }
 
-    /// How often all daemons have taken each rare branch.
-    var rareBranches: [RareBranch: Int] {
-        hosts.compactMap { $0.process?.state.rareBranches }.reduce(pastRareBranches) {
-            $0.merging($1, uniquingKeysWith: +)
-        }
+    /// The rare branches that any daemon has taken.
+    var rareBranches: Set<RareBranch> {
+        pastRareBranches.union(hosts.flatMap { $0.process?.state.rareBranches ?? [] })
     }
 
     /// Stops a host's daemon gracefully, as a service manager does.

@@ -36,7 +36,7 @@ public final class Simulation {
     public private(set) var actions: UInt64 = 0
     var traffic = Traffic()
     /// The rare branches that the daemons which have stopped took.
-    var pastRareBranches: [RareBranch: Int] = [:]
+    var pastRareBranches: Set<RareBranch> = []
     /// Each newsroom's cache of recently verified statements. Its nodes share it, because they all
     /// receive the same bytes.
     private var memories: [NewsroomID: VerifiedStatements] = [:]

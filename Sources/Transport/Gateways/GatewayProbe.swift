@@ -71,10 +71,11 @@ public final class GatewayProbe: Sendable {
     /// Returns whether this machine can send to a peer, and to the gateways of the interface that
     /// leads there. It blocks only to resolve a host name.
     public func canSend(to peer: Endpoint) -> Bool {
-        let resolved = try? SocketAddress.makeAddressResolvingHost(peer.host, port: Int(peer.port))
+        var resolved: String? {
+            try? SocketAddress.makeAddressResolvingHost(peer.host, port: Int(peer.port)).ipAddress
+        }
         guard
-            let (address, zone) = NetworkMap.parse(peer.host)
-                ?? resolved?.ipAddress.flatMap(NetworkMap.parse),
+            let (address, zone) = NetworkMap.parse(peer.host) ?? resolved.flatMap(NetworkMap.parse),
             ProbeDatagram.send(to: address, on: zone) != nil
         else { return false }
         let route = KernelRoute.to(address, on: zone)

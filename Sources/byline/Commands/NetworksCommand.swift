@@ -6,9 +6,10 @@ struct NetworksCommand: ParsableCommand {
         commandName: "networks",
         abstract: "List, trust or forget the networks that count as the office.",
         discussion: """
-            When you hear no colleague, you may save only on a known network. The first network on \
-            which your daemon meets a colleague is known at once. A later one may be a phone's \
-            hotspot, so it is known after 4 hours with colleagues there, or when you trust it.
+            On a known network you may save while you hear no colleague, even if you did not see \
+            them leave. The first network on which your daemon meets a colleague is known at once. \
+            A later one may be a phone's hotspot, so it is known after 4 hours with colleagues \
+            there, or when you trust it.
 
             EXAMPLES
               byline networks
@@ -111,7 +112,7 @@ struct NetworkChoice: ParsableArguments {
         let effect =
             isKnown
             ? "counts as the office: you may save there when you hear no colleague"
-            : "does not count as the office: you may not save there when you hear no colleague"
+            : "does not count as the office"
         try Output.lines(
             chosen.map { "The network \($0.subnet) with the router \($0.router) \(effect)." }
                 + (list.used ? [] : [Self.unusedNote]))

@@ -3,7 +3,7 @@ internal import Replication
 
 /// I12: the evidence from which a node concludes that it is alone is true. A firewall is not taken
 /// for a crash, and a hotspot is not taken for the office.
-final class FalseSolitude: Checker {
+final class AloneEvidence: Checker {
     /// The number of networks that each daemon may know: those that it started with or had nearly
     /// learned, and those that its editor trusted.
     private var allowedNetworks = PerHost<Int>()

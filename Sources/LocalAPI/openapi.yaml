@@ -764,7 +764,7 @@ components:
         lease: { type: [integer, 'null'], minimum: 1, maximum: 3600, description: 'claim in a session: the seconds after which the claim ends; until then it lasts even if the session has no connection' }
         changes: { type: [string, 'null'], examples: [unsaved, possiblyUnsaved, unchanged, saved], description: 'changes, saved: the state of the program''s text' }
         cannotSave: { type: [boolean, 'null'], default: false, description: 'changes: tells the daemon after a `yield` not to wait for this program to save' }
-        sequence: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'changes, saved: a number that increases with each report of a session; a state with a lower number is ignored' }
+        sequence: { type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'changes, saved: a number that increases with each report of a session; a state, or a revision that is already recorded, is ignored if its number is lower' }
         now: { type: [boolean, 'null'], default: false, description: 'take: takes over without letting the holder save first' }
         undo: { type: [boolean, 'null'], default: false, description: 'take: takes the article back without confirmation within 10 minutes of losing it; otherwise refused with `nothingToUndo`' }
     ArticleList: { type: array, minItems: 1, maxItems: 16, items: { $ref: '#/components/schemas/ArticleID' } }

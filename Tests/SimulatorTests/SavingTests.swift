@@ -10,11 +10,12 @@ extension Node {
     @discardableResult
     func saved(
         _ revision: String, of article: ArticleID, from base: String? = nil,
-        under claim: StampID? = nil
+        under claim: StampID? = nil, changes: ChangeReport = ChangeReport(.saved)
     ) throws -> Reply? {
         let report = SaveReport(
             revision: try Text(revision, limit: NewsroomLimits.revisionBytes),
-            base: try base.map { try Text($0, limit: NewsroomLimits.revisionBytes) }, claim: claim)
+            base: try base.map { try Text($0, limit: NewsroomLimits.revisionBytes) }, claim: claim,
+            changes: changes)
         return ask(.saved(article, report))
     }
 }
@@ -73,6 +74,27 @@ extension Node {
         #expect(cluster[0].digest == digest)
         try cluster[0].saved("r1", of: article, from: "r2")
         #expect(cluster[0].lastRevision(article) == "r1")
+    }
+
+    @Test func `a late copy of a numbered report does not undo later saves`() throws {
+        let (cluster, claim) = try cluster()
+        func save(_ revision: String, from base: String?, number: UInt64) throws -> String? {
+            let changes = ChangeReport(.saved, session: tab, sequence: number)
+            try cluster[0].saved(revision, of: article, from: base, under: claim, changes: changes)
+            cluster.run(.milliseconds(100))
+            return cluster[0].lastRevision(article)
+        }
+        // An article's first save has no base.
+        #expect(try save("r1", from: nil, number: 2) == "r1")
+        #expect(try save("r2", from: "r1", number: 4) == "r2")
+        #expect(try save("r1", from: nil, number: 1) == "r2")
+        // After a revert, the late copy has the right base.
+        #expect(try save("r1", from: "r2", number: 5) == "r1")
+        #expect(try save("r2", from: "r1", number: 3) == "r1")
+        #expect(try save("r2", from: nil, number: 6) == "r2")
+        cluster[0].ask(.endSession(tab))
+        #expect(try save("r1", from: nil, number: 1) == "r2")
+        #expect(try save("r3", from: "r2", number: 7) == "r3")
     }
 
     @Test func `a release does not record the last save again`() throws {

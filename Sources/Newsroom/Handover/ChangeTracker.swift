@@ -74,6 +74,11 @@ struct ChangeTracker: Hashable, Sendable {
         unsaved.values.allSatisfy(\.cannotSave)
     }
 
+    /// Returns whether a later report of the same session has been applied.
+    func isLate(_ report: ChangeReport) -> Bool {
+        report.sequence ?? .max < sequences[report.session] ?? 0
+    }
+
     mutating func beginYield() {
         unsaved = unsaved.mapValues { Unsaved(changes: $0.changes, isAssumed: $0.isAssumed) }
         hasSavedInYield = false
@@ -87,10 +92,8 @@ struct ChangeTracker: Hashable, Sendable {
         _ report: ChangeReport, revision: Text? = nil, isYielding: Bool, sessions: [SessionID],
         at now: WallTime
     ) {
-        if let sequence = report.sequence {
-            guard sequence >= sequences[report.session] ?? 0 else { return }
-            sequences[report.session] = sequence
-        }
+        guard !isLate(report) else { return }
+        if let sequence = report.sequence { sequences[report.session] = sequence }
         guard !report.state.isUnsaved else {
             let known = unsaved[report.session]?.changes
             let changes = Changes(report.state, since: known?.since ?? now)

@@ -40,9 +40,7 @@ extension NewsroomState {
         guard report.claim ?? mine.id == mine.id else { return out.answer(.superseded) }
         let before = mine
         if let name = report.revision, name != lastRevision(of: article)?.name {
-            guard !isOvertaken(name, from: report.base, of: article) else {
-                return out.answer(.saved(mine))
-            }
+            guard !isOvertaken(report, of: article) else { return out.answer(.saved(mine)) }
             let base = report.base ?? (mine.isHeld ? nil : mine.revision?.name)
             mine.revision = makeRevision(name, from: base, under: mine)
             if mine.isHeld {
@@ -61,10 +59,14 @@ extension NewsroomState {
     }
 
     /// Returns whether a later report arrived before this one. A revert to an earlier revision is
-    /// recognized by its base, which is the last revision.
-    private func isOvertaken(_ name: Text, from base: Text?, of article: ArticleID) -> Bool {
-        guard let base, base != lastRevision(of: article)?.name else { return false }
-        return revisions.knows(name, of: article)
+    /// recognized by its base, which is the last revision, and by its sequence number.
+    private func isOvertaken(_ report: SaveReport, of article: ArticleID) -> Bool {
+        guard let name = report.revision, revisions.knows(name, of: article) else { return false }
+        if handovers.trackers[article]?.isLate(report.changes) == true { return true }
+        if let base = report.base { return base != lastRevision(of: article)?.name }
+        // The sequence numbers of a session are forgotten when it ends.
+        return report.changes.sequence != nil
+            && !sessionTable.hasOpen(article, report.changes.session)
     }
 
     /// Returns whether the article's last revision has this name and was saved under this claim.

@@ -9,7 +9,7 @@ extension LabSuite {
         .enabled(if: Machine.isAvailable, "needs systemd-container, and overlays"),
         .enabled(if: Programs.chosenDirectory != nil, "needs the shipped programs in BYLINE_BIN"))
     struct SystemService {
-        private static let install = "byline daemon install --name spare --peer 127.0.0.1:7947"
+        private static let install = "byline daemon install --name spare --peer 127.0.0.1"
 
         @Test("an administrator installs, uses, upgrades and removes an always-on member")
         func life() async throws {
@@ -47,6 +47,7 @@ extension LabSuite {
                 ("\(Self.install) </dev/null", "no code was given"),
                 ("echo nonsense | \(Self.install)", "code"),
                 ("echo \(code) | \(Self.install) --home /srv/byline", "leave out --home"),
+                ("echo \(code) | \(Self.install) --peer 'a b:1'", "is not a daemon's address"),
                 ("\(unheard) \(elsewhere) 1s", "was not installed"),
                 ("\(unheard) timeout 3 \(elsewhere) 1m", "was not installed"),
             ] {

@@ -115,4 +115,31 @@ import Wire
             #expect(cluster[0].state.connectivity != .connected)
         }
     }
+
+    @Test func `a claim is announced after a sleep that ended the last one and its rival`() throws {
+        let cluster = Cluster(2)
+        cluster.run(.seconds(3))
+        cluster[1].claim(article)
+        cluster.run(.seconds(1))
+        cluster.partition([0], [1])
+        cluster[1].release(article)
+        cluster[0].take(article, offline: true)
+        cluster.run(.seconds(1))
+        cluster.suspend(0)
+        // Node 1 forgets its release, and its presence entry says so.
+        for _ in 1...2 {
+            cluster.suspend(1)
+            cluster.wake(1, leap: .days(4))
+            cluster.run(.seconds(30))
+        }
+        let log = cluster[1].state.replica.namespaces[cluster[1].member]?.current
+        let presence = try #require(log?.entries[.presence])
+        cluster.wake(0, leap: .days(8))
+        cluster[0].dispatch(.datagram(.entries([presence]), from: cluster[1].host.endpoint))
+        cluster.run(.seconds(1))
+        #expect(cluster[0].lock(article) == nil && cluster[0].losses.count == 1)
+        cluster[0].claim(article, offline: true)
+        let claim = try #require(cluster[0].lock(article)?.claim)
+        #expect(cluster[0].announcements.contains(.claimed(claim)))
+    }
 }

@@ -96,15 +96,15 @@ struct RevisionLedger: Hashable, Sendable {
     }
 
     /// Removes and returns the saves of articles that were not saved within the history's retention
-    /// period.
-    mutating func expire(at now: Time) -> [Save] {
+    /// period, unless they are in use.
+    mutating func expire(at now: Time, isInUse: (ArticleID) -> Bool) -> [Save] {
         lastExpiry = now.monotonic
         let expired = saves.keys.sorted().flatMap { article -> [Save] in
             let all = saves[article] ?? []
             let isRecent = all.contains {
                 now.wall.isWithin(NewsroomLimits.revisionsKept, after: $0.learned)
             }
-            return isRecent ? [] : all
+            return isRecent || isInUse(article) ? [] : all
         }
         for save in expired { remove(save) }
         return expired

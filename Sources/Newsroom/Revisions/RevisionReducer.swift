@@ -120,7 +120,10 @@ extension NewsroomState {
         let isDateConfirmed =
             monitor.state == .connected && detector.hasListened(at: moment)
             && isWallClockConfirmed
-        if isDateConfirmed || roster.members.count == 1 { forget(revisions.expire(at: now), &out) }
+        guard isDateConfirmed || roster.members.count == 1 else { return }
+        // A save only looks old if this machine's clock was years behind when it was learned.
+        let contests = lockTable.contests
+        forget(revisions.expire(at: now) { contests[$0] != nil }, &out)
     }
 
     private func forget(_ saves: [Save], _ out: inout Outbox) {

@@ -15,8 +15,9 @@ extension NewsroomState {
     }
 
     private mutating func announceLock(_ article: ArticleID, _ out: inout Outbox) {
-        guard lockTable.vanished[article] == nil else { return }
         let before = lastAnnounced.locks[article]
+        // A colleague's vanished lock may come back. This member's own has ended.
+        guard lockTable.vanished[article] == nil || before?.claim.member == member else { return }
         let after = lockTable.lock(of: article)
         let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
         lastAnnounced.note(

@@ -253,6 +253,8 @@ final class Notices: Checker {
         for case .notice(let notice) in records { noticed.insert(notice.claim) }
         for case .ownClaim(let claim, _) in records
         where !claim.isHeld && !noticed.contains(claim.id) {
+            // On a slow disk, the claim made at the editor's turn may not be announced yet.
+            if hasLines { began(claim, host) }
             guard let place = place(of: claim.id, claim.article, host),
                 let spell = tenures[host.index]?[place], spell.end == nil,
                 spell.since == claim.since

@@ -5,7 +5,8 @@ extension LabSuite {
     /// Firewalls that refuse connections as a crashed daemon's machine does.
     @Suite struct KillSwitch {
         @Test(arguments: [
-            ("reject", "true"), ("meta l4proto tcp reject with tcp reset; reject", "false"),
+            ("ip daddr 10.77.0.254 accept; reject", "true"),
+            ("meta l4proto tcp reject with tcp reset; reject", "false"),
         ])
         func `an editor behind a kill switch gets no colleague's article`(
             rule: String, alone: String
@@ -20,8 +21,10 @@ extension LabSuite {
                 _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
                 try lab[1].filter("oif lo accept; \(rule)", hook: "output")
                 if alone == "true" {
-                    // Many kill switches also drop what arrives.
-                    let chain = "type filter hook input priority 0; iif eth0 drop;"
+                    // Many kill switches also drop what arrives, except from the router.
+                    let chain =
+                        "type filter hook input priority 0; ip saddr 10.77.0.254 accept; "
+                        + "iif eth0 drop;"
                     try lab[1].sh("nft 'add chain inet filter input { \(chain) }'")
                 }
                 try await lab[1].awaitCheck("essay", "6 cutOff")

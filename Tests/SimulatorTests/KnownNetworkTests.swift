@@ -34,6 +34,19 @@ import Testing
         #expect(cluster[0].state.connectivity == .cutOff(.hearsNobody))
     }
 
+    @Test(arguments: [false, true])
+    func `on a hotspot, only goodbyes show that everybody has left`(isOfficeEmpty: Bool) throws {
+        if isOfficeEmpty { cluster.goHome(2) }
+        let hotspot = try shareHotspot()
+        cluster.goHome(1)
+        cluster.run(.seconds(10))
+        #expect(cluster[0].state.connectivity == (isOfficeEmpty ? .alone : .cutOff(.hearsNobody)))
+        #expect(cluster[0].state.networkFinding == (isOfficeEmpty ? nil : .unknownNetwork))
+        cluster[0].ask(.setNetwork(hotspot, isKnown: true))
+        cluster.run(.seconds(1))
+        #expect(cluster[0].state.connectivity == .alone)
+    }
+
     @Test func `the time on a network adds up across restarts, and only while connected`() throws {
         let hotspot = try shareHotspot()
         cluster.goHome(0, 1)

@@ -66,7 +66,7 @@ struct GatewayProbeTests {
     @Test(arguments: [
         ("reject", true, false), ("drop", true, false),
         ("ip daddr 10.77.0.254 reject", true, false), ("ip daddr 10.77.0.2 reject", false, false),
-        ("udp dport != 7947 reject", false, true),
+        ("udp dport != 7947 reject", false, true), ("ip daddr != 10.77.0.254 reject", true, false),
     ])
     func `a local firewall defeats the probes, although ARP confirms the router`(
         rule: String, isBlocked: Bool, canSend: Bool

@@ -58,7 +58,7 @@ extension Diagnosis {
 
     private var firewallOutcome: Outcome {
         guard officeLANs.contains(where: { $0.beacons != nil }) else {
-            return (.skipped, "no colleague is expected on this machine's LAN")
+            return (.skipped, "no colleague is known to be on this machine's LAN")
         }
         return (.ok, "admits UDP port \(TransportConfiguration.usualPort)")
     }

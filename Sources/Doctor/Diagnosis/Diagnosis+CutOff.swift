@@ -30,7 +30,7 @@ extension Diagnosis {
                 + "firewall pass outgoing packets to the router and to colleagues."
             return [Finding(.cutOff, cause: cause, fix: fix)]
         }
-        let router = seen.router.answers ? "The router answers" : "No router answers"
+        let router = seen.router.answers ? "The router answers" : "No default gateway answers"
         let isPartition = reason == "suspectedPartition"
         return [
             Finding(

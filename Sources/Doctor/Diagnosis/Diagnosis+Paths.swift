@@ -45,8 +45,7 @@ extension Diagnosis {
                     + (isFirewallPossible
                         ? " Either the network drops one direction, or a firewall on that side "
                             + "drops everything." : " The network drops one direction."),
-                fix: (isFirewallPossible
-                    ? "Run `byline doctor` there, which tests its firewall. " : "") + network)
+                fix: "Run `byline doctor` there, which tests its firewall and routes. " + network)
         }
     }
 

@@ -90,7 +90,7 @@ extension NewsroomState {
         case .connected:
             guard !detector.hasNetworkChanged else { break }
             verification.verifyAll()
-            verification.noteColleagues(arePresent: !detector.accountsForAll(roster))
+            verification.noteColleagues(arePresent: !haveAllLeft)
         case .alone:
             if roster.members.count == 1 { verification.verifyAll() }
             verification.noteColleagues(arePresent: false)

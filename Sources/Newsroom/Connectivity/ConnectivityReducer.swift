@@ -43,6 +43,14 @@ extension NewsroomState {
     /// Returns whether this node cannot tell if a member is still working on its articles.
     func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
 
+    /// Whether every peer is known to have left. Silence on a hotspot does not show that, because
+    /// the silent ones may be working in the office.
+    var haveAllLeft: Bool {
+        // order-free: all of them
+        detector.accountsForAll(roster)
+            && (!monitor.networks.isOnProbation || detector.peers.values.allSatisfy(\.isDown))
+    }
+
     // MARK: The state
 
     mutating func updateConnectivity(_ out: inout Outbox) {
@@ -54,7 +62,7 @@ extension NewsroomState {
         if monitor.enter(next, at: moment) {
             out.touched.formUnion(lockTable.contests.keys)
             if monitor.state == .alone, roster.members.count > 1 {
-                mark(detector.accountsForAll(roster) ? .aloneAfterDepartures : .aloneOnKnownNetwork)
+                mark(haveAllLeft ? .aloneAfterDepartures : .aloneOnKnownNetwork)
             }
             if monitor.state == .alone { follow(detector.showSilentPeersAsGone(roster), &out) }
         }
@@ -101,7 +109,7 @@ extension NewsroomState {
     private func obstacleToAlone(_ rules: CommonRules) -> CutOffReason? {
         if isListening { return .listening }
         if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
-        if detector.accountsForAll(roster) { return nil }
+        if haveAllLeft { return nil }
         let obstacle = rules.networkObstacle(self)
         if obstacle == .hearsNobody { return .hearsNobody }
         return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
@@ -171,8 +179,7 @@ extension NewsroomState {
         }
         // Start while the peers are only quiet, so that the result is ready when they count as
         // gone.
-        let isNeeded =
-            monitor.isSilent(since: moment - roster.quietAfter) && !detector.accountsForAll(roster)
+        let isNeeded = monitor.isSilent(since: moment - roster.quietAfter) && !haveAllLeft
         if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
     }
 

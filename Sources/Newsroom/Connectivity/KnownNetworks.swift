@@ -23,6 +23,8 @@ struct KnownNetworks: Hashable, Sendable {
     private var identificationPause = NewsroomLimits.surveyPeriod
     /// When a colleague was last found on each network, since this node became connected.
     private var identified: [NetworkID: Moment] = [:]
+    /// The networks on which a colleague was found since `since`.
+    private var meetingPlaces: Set<NetworkID> = []
 
     init(at now: Moment) { since = now }
 
@@ -36,7 +38,7 @@ struct KnownNetworks: Hashable, Sendable {
         since = now
         survey = nil
         isSurveyOutdated = true
-        identified = [:]
+        (identified, meetingPlaces) = ([:], [])
         nextIdentification = .distantPast
         identificationPause = NewsroomLimits.surveyPeriod
     }
@@ -115,6 +117,7 @@ struct KnownNetworks: Hashable, Sendable {
     /// after `probation` of connection there.
     mutating func learn(_ network: NetworkID, probation: Span, at now: Moment) -> Bool {
         identificationPause = NewsroomLimits.identificationPauseMax
+        meetingPlaces.insert(network)
         if networks.contains(network) || isEmpty {
             guard networks.last != network else { return false }
             set(network, isKnown: true)
@@ -138,6 +141,9 @@ struct KnownNetworks: Hashable, Sendable {
         return isEmpty
             ? .zero : .milliseconds(NewsroomLimits.probation.milliseconds - spent.milliseconds)
     }
+
+    /// Whether this node has met colleagues only on a network that may be a phone's hotspot.
+    var isOnProbation: Bool { !meetingPlaces.isEmpty && meetingPlaces.isDisjoint(with: networks) }
 
     private var isEmpty: Bool { networks.isEmpty && candidates.isEmpty }
 

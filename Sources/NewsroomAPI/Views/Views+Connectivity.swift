@@ -132,6 +132,8 @@ extension Views {
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
         case (_, .unknownNetwork): "if \(Self.trustAdvice)"
+        case (.hearsNobody, _) where state.policy == .quorum:
+            "save once it reaches a majority of the newsroom"
         default: "save once the network is back"
         }
     }

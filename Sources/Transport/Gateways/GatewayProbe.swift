@@ -45,7 +45,7 @@ public final class GatewayProbe: Sendable {
             ($0, ProbeDatagram.send(to: $0.address, on: $0.interface))
         }
         // The kernel still confirms such a gateway by ARP, which no IP firewall stops.
-        let blocked = probes.filter { $0.1 == nil }.map(\.0)
+        let blocked = probes.filter { $0.1 == nil || !canMulticast(beside: $0.0) }.map(\.0)
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
         // Read again: the machine may have lost its carrier, or slept, in the meantime.
@@ -66,6 +66,18 @@ public final class GatewayProbe: Sendable {
             }
             return Survey(answers: answers, isBlocked: !blocked.isEmpty)
         }
+    }
+
+    /// A kill switch may pass packets to the gateway, but to nobody else on its network.
+    private func canMulticast(beside gateway: DefaultGateway) -> Bool {
+        // A tunnel carries no multicast.
+        interfaces.contains { $0.index == gateway.interface && NetworkMap.isTunnel($0) }
+            || [TransportConfiguration.ipv4Group, TransportConfiguration.ipv6Group]
+                .compactMap(NetworkMap.parse)
+                .contains {
+                    $0.0.count == gateway.address.count
+                        && ProbeDatagram.send(to: $0.0, on: gateway.interface) != nil
+                }
     }
 
     /// Returns whether this machine can send to a peer, and to the gateways of the interface that

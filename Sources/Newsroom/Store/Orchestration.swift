@@ -340,6 +340,9 @@ extension NewsroomState {
         disconnectNonMembers(&out)
         out.touchedMembers.formUnion(roster.orderedIDs)
         for other in replica.namespaces.keys.sorted() where out.common.isForgotten(other, roster) {
+            // This node may only lack the facts that admit it. It would then resume its run with a
+            // gap in its log, which nobody can fill.
+            guard other != member || isOutsider else { continue }
             index(replica.forget(other), of: other, &out)
         }
         lockTable.forgetAcks(ofOthersThan: roster)

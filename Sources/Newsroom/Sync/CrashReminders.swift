@@ -45,7 +45,9 @@ extension NewsroomState {
             // The same tenure under a later token, which peers have already seen.
             if mine.id < stored.id { claimAgain(mine, naming: [mine.id, stored.id], &out) }
         } else if stored.isHeld, mine.map({ $0.id < stored.id }) ?? true,
-            stored.since >= pastRuns.lastAlive, stored.id.lamport > lockTable.forgotten
+            stored.since >= pastRuns.lastAlive, stored.id.lamport > lockTable.forgotten,
+            // Otherwise the clock was set far back, and `lastAlive` says nothing.
+            stored.since.isWithin(NewsroomLimits.horizon, after: now.wall)
         {
             mark(.claimRecalled)
             noteLoss(of: stored, to: lockTable.lock(of: stored.article), .unwritten, &out)

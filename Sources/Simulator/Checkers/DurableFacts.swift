@@ -30,7 +30,9 @@ final class DurableFacts: Checker {
                 refused[host.index] = (refused[host.index] ?? []).union([fact.id])
             }
         // A copy of the host's key may have signed them on another machine.
-        case .reduced(_, .message(_, .facts(let facts)), _): durable.formUnion(facts.map(\.id))
+        case .reduced(let host, .message(_, .facts(let facts)), _):
+            durable.formUnion(facts.map(\.id))
+            refused[host.index]?.subtract(facts.map(\.id))
         default: break
         }
         guard let host = observation.changedHost, let process = host.process,

@@ -5,7 +5,7 @@ extension LabSuite {
     /// Firewalls that refuse connections as a crashed daemon's machine does.
     @Suite struct KillSwitch {
         @Test(arguments: [
-            ("ip daddr 10.77.0.254 accept; reject", "true"),
+            ("reject", "true"), ("ip daddr 10.77.0.254 accept; reject", "true"),
             ("meta l4proto tcp reject with tcp reset; reject", "false"),
         ])
         func `an editor behind a kill switch gets no colleague's article`(

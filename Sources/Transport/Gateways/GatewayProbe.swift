@@ -41,11 +41,13 @@ public final class GatewayProbe: Sendable {
         let sent = SuspendingClock.now
         let deadline = ContinuousClock.now + TransportLimits.probeTimeout
         history.withLock { $0.recordSleep(slept: Self.timeAsleep, at: sent) }
-        let probes = DefaultGateway.all(on: interfaces).map {
+        let probed = interfaces
+        let probes = DefaultGateway.all(on: probed).map {
             ($0, ProbeDatagram.send(to: $0.address, on: $0.interface))
         }
         // The kernel still confirms such a gateway by ARP, which no IP firewall stops.
-        let blocked = probes.filter { $0.1 == nil || !canMulticast(beside: $0.0) }.map(\.0)
+        let blocked = probes.filter { $0.1 == nil || !canMulticast(beside: $0.0, on: probed) }.map(
+            \.0)
         meanwhile()
         let answered = probes.filter { $0.1?.isAnswered(by: deadline) == true }.map(\.0)
         // Read again: the machine may have lost its carrier, or slept, in the meantime.
@@ -69,15 +71,16 @@ public final class GatewayProbe: Sendable {
     }
 
     /// A kill switch may pass packets to the gateway, but to nobody else on its network.
-    private func canMulticast(beside gateway: DefaultGateway) -> Bool {
+    private func canMulticast(beside gateway: DefaultGateway, on probed: [NetworkInterface]) -> Bool
+    {
         // A tunnel carries no multicast.
-        interfaces.contains { $0.index == gateway.interface && NetworkMap.isTunnel($0) }
-            || [TransportConfiguration.ipv4Group, TransportConfiguration.ipv6Group]
-                .compactMap(NetworkMap.parse)
-                .contains {
-                    $0.0.count == gateway.address.count
-                        && ProbeDatagram.send(to: $0.0, on: gateway.interface) != nil
-                }
+        if probed.contains(where: { $0.index == gateway.interface && NetworkMap.isTunnel($0) }) {
+            return true
+        }
+        let isIPv4 = gateway.address.count == 4
+        let group = isIPv4 ? TransportConfiguration.ipv4Group : TransportConfiguration.ipv6Group
+        guard let (address, _) = NetworkMap.parse(group) else { return false }
+        return ProbeDatagram.send(to: address, on: gateway.interface) != nil
     }
 
     /// Returns whether this machine can send to a peer, and to the gateways of the interface that

@@ -130,7 +130,7 @@ let package = Package(
         .target(
             name: "Folders", dependencies: ["BylineClient", "PrivateFiles", crypto],
             swiftSettings: strict),
-        .target(name: "JSONRPC", swiftSettings: strict),
+        .target(name: "JSONRPC", dependencies: ["BylineClient"], swiftSettings: strict),
         .target(
             name: "LanguageServer",
             dependencies: ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],

@@ -12,9 +12,12 @@ struct AgentIdentity: Sendable {
 
     /// The name from `--agent` or `$BYLINE_AGENT`.
     let explicitName: String?
-    private let process = LocalProcess.caller
+    private let process: LocalProcess?
 
-    init(name: String?) { explicitName = name }
+    /// - Parameter isHook: this process may have been started by a script that the agent has run.
+    init(name: String?, isHook: Bool = false) {
+        (explicitName, process) = (name, LocalProcess.caller(skippingScripts: isHook))
+    }
 
     /// A text that differs for every process; empty if the process is unknown.
     var processKey: String { process?.key ?? "" }
@@ -35,8 +38,11 @@ struct AgentIdentity: Sendable {
     }
 
     /// Returns the context of a claim.
-    func context(_ program: Program, session: String) -> JSONValue {
+    ///
+    /// - Parameter mainSession: for a sub-agent, the session of its conversation's main agent.
+    func context(_ program: Program, session: String, mainSession: String? = nil) -> JSONValue {
         var fields = ["program": "byline " + program.rawValue, "process": processKey]
+        fields["mainSession"] = mainSession
         // The MCP server releases the guard's claim in the guard's session.
         if program == .guard { fields["session"] = session }
         return .object(fields.mapValues(JSONValue.string))

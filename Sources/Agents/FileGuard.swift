@@ -1,65 +1,65 @@
 public import BylineClient
 public import Folders
-public import FoundationEssentials
 internal import PrivateFiles
 
 /// Claims a file for an agent that is about to edit it. The claim has a lease, because no process
 /// stays behind to hold it.
 public struct FileGuard: Sendable {
-    /// What a coding agent passes to a hook before it runs a tool.
-    public struct HookInput: Sendable {
-        /// The file that the tool will write; nil if it names none.
-        public let path: String?
-        /// The agent's conversation.
-        public let conversation: String?
-
-        private struct Fields: Decodable {
-            struct ToolInput: Decodable {
-                let filePath: String?
-                let notebookPath: String?
-            }
-
-            let toolInput: ToolInput
-            let cwd: String?
-            let sessionId: String?
-        }
-
-        /// Parses the hook's JSON.
-        public init(json: Data) throws(Obstacle) {
-            let decoder = JSONDecoder()
-            decoder.keyDecodingStrategy = .convertFromSnakeCase
-            guard let fields = try? decoder.decode(Fields.self, from: json) else {
-                throw Obstacle(
-                    "standard input is not a hook's JSON; pass an object such as "
-                        + #"{"tool_input": {"file_path": "story.md"}}"#)
-            }
-            path = (fields.toolInput.filePath ?? fields.toolInput.notebookPath).map { path in
-                path.hasPrefix("/") ? path : (fields.cwd ?? ".") + "/" + path
-            }
-            conversation = fields.sessionId
-        }
-    }
-
     private let client: DaemonClient
     private let agent: AgentIdentity
     private let session: String
+    /// For a sub-agent, the session of its conversation's main agent.
+    private let mainSession: String?
 
-    /// Creates a guard. Calls with the same agent and conversation continue each other's claims.
+    /// Creates a guard. Calls in one conversation continue each other's claims. Without one, calls
+    /// with the same name or from the same process do.
     ///
-    /// - Parameter name: the agent's name; nil to identify it by the calling process.
-    public init(client: DaemonClient, agent name: String?, conversation: String?) {
-        (self.client, agent) = (client, AgentIdentity(name: name))
-        let owner = name.map { "agent " + $0 } ?? "process " + agent.processKey
-        session = SessionLink.id(from: "byline guard\n\(owner)\n\(conversation ?? "")")
+    /// - Parameter name: the agent's name; nil to use that of the calling process.
+    public init(client: DaemonClient, agent name: String?, hook: HookInput?) {
+        let conversation = hook?.conversation
+        (self.client, agent) = (client, AgentIdentity(name: name, isHook: conversation != nil))
+        // A resumed conversation has a new process.
+        let unnamed = conversation == nil ? "process " + agent.processKey : ""
+        let seed = "byline guard\n\(name.map { "agent " + $0 } ?? unnamed)\n\(conversation ?? "")"
+        session = SessionLink.id(from: seed + (hook?.subagent.map { "\n" + $0 } ?? ""))
+        mainSession = hook?.subagent.map { _ in SessionLink.id(from: seed) }
     }
 
-    /// Claims a file, or renews the claim.
+    /// Claims files, or renews their claims. After a refusal, none of the new claims remains.
     ///
-    /// - Returns: why the agent must not edit the file; nil if it may.
-    public func claim(_ file: FolderFile, for lease: Duration) async throws(ClientError) -> String?
-    {
+    /// - Returns: why the agent must not edit the files; nil if it may.
+    public func claim(
+        _ files: [FolderFile], for lease: Duration
+    ) async throws(ClientError) -> String? {
+        var claimed: [String] = []
+        for file in files {
+            let lock = try await client.lock(of: file.article)
+            if let refusal = try await claim(file, from: lock, for: lease) {
+                for article in claimed { try await client.release(article, in: session) }
+                return refusal
+            }
+            if lock?.contextField("session") != session { claimed.append(file.article) }
+        }
+        return nil
+    }
+
+    /// Returns the session from which a claim passes between a main agent and its sub-agent. It
+    /// never passes between two sub-agents, which run at the same time.
+    private func relatedSession(holding lock: Lock?) -> String? {
+        guard let lock, lock.holder.isSelf, let other = lock.contextField("session") else {
+            return nil
+        }
+        return other == mainSession || lock.contextField("mainSession") == session ? other : nil
+    }
+
+    private func claim(
+        _ file: FolderFile, from current: Lock?, for lease: Duration
+    ) async throws(ClientError) -> String? {
         let article = file.article
-        var lock = try await client.lock(of: article)
+        var lock = current
+        if let other = relatedSession(holding: lock) {
+            try await client.release(article, in: other)
+        }
         if lock.map({ agent.holds($0, through: .mcp) }) != true {
             var opening = SessionRequest(session: session, agent: agent.name())
             opening.exclusive = true
@@ -67,7 +67,7 @@ public struct FileGuard: Sendable {
             defer { withExtendedLifetime(events) {} }
             let request = LockRequest {
                 ($0.session, $0.lease) = (session, Int(lease.components.seconds))
-                $0.context = agent.context(.guard, session: session)
+                $0.context = agent.context(.guard, session: session, mainSession: mainSession)
             }
             let answer = try await client.claimAndSettle(article, request)
             guard answer.outcome == .held else {

@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import Dispatch
 internal import FoundationEssentials
 internal import Glibc
@@ -41,6 +42,7 @@ public final class Connection: Sendable {
     private static let backlogBytes = 16 << 20
 
     private let backlog = Atomic(0)
+    private let batches = Mutex(Batches())
     private let framing: Framing
     private let input: Int32
     private let output: Int32
@@ -68,19 +70,25 @@ public final class Connection: Sendable {
         return await calls.first { _ in true }
     }
 
+    /// Accepts batches from now on. Their calls are returned one by one.
+    public func allowBatches() { batches.withLock { $0.areAllowed = true } }
+
     /// Sends a request's result.
     public func respond(to id: RequestID, with result: some Encodable) {
-        send(Response(id: id, outcome: .success(result)))
+        answer(id, with: Self.encode(Response(id: id, outcome: .success(result))))
     }
+
+    /// Ends a cancelled request without a response.
+    public func abandon(_ id: RequestID) { answer(id, with: nil) }
 
     /// Sends an error. The id is nil if the request's is unknown.
     public func reject(_ id: RequestID?, with error: RPCError) {
-        send(Response<Empty>(id: id, outcome: .failure(error)))
+        answer(id, with: Self.encode(Response<Empty>(id: id, outcome: .failure(error))))
     }
 
     /// Sends a notification.
     public func notify(_ method: String, _ parameters: some Encodable) {
-        send(Notification(method: method, params: parameters))
+        send(Self.encode(Notification(method: method, params: parameters)))
     }
 
     /// Waits up to a second until all messages are written.
@@ -91,14 +99,39 @@ public final class Connection: Sendable {
     }
 
     private func readCall() -> Call? {
-        while let json = readFrame() {
+        while true {
+            if let call = batches.withLock({ $0.nextCall() }) { return call }
+            guard let json = readFrame() else { return nil }
+            if addBatch(json) { continue }
             do {
                 if let call = try Call(json) { return call }
             } catch {
                 reject(error.id, with: error.error)
             }
         }
-        return nil
+    }
+
+    /// Queues the calls of a batch. Returns false for any other message.
+    private func addBatch(_ json: Data) -> Bool {
+        guard batches.withLock({ $0.areAllowed }),
+            let messages = try? JSONDecoder().decode([JSONValue].self, from: json)
+        else { return false }
+        guard (1...Batches.limit).contains(messages.count) else {
+            reject(nil, with: .invalidRequest("send 1 to \(Batches.limit) messages in a batch"))
+            return true
+        }
+        var (calls, errors) = ([Call?](), [Data?]())
+        for message in messages.compactMap(Self.encode) {
+            do {
+                calls.append(try Call(message))
+            } catch {
+                let response = Response<Empty>(id: error.id, outcome: .failure(error.error))
+                errors.append(Self.encode(response))
+            }
+        }
+        let (valid, responses) = (calls.compactMap(\.self), errors.compactMap(\.self))
+        send(batches.withLock { $0.add(valid, errors: responses) })
+        return true
     }
 
     private func readFrame() -> Data? {
@@ -121,10 +154,18 @@ public final class Connection: Sendable {
         }
     }
 
-    private func send(_ message: some Encodable) {
+    private static func encode(_ message: some Encodable) -> Data? {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        guard let json = try? encoder.encode(message) else { return }
+        return try? encoder.encode(message)
+    }
+
+    private func answer(_ id: RequestID?, with response: Data?) {
+        send(batches.withLock { $0.answer(id, with: response) })
+    }
+
+    private func send(_ json: Data?) {
+        guard let json else { return }
         let frame =
             framing == .lines
             ? json + [10] : Data("Content-Length: \(json.count)\r\n\r\n".utf8) + json

@@ -15,6 +15,8 @@ final class Document {
     var link: SessionLink?
     /// Whether that session has the lock or a pending claim.
     var isHeld = false
+    /// When the session's last tenure began.
+    var tenure: Timestamp?
     /// Whether that claim waits for a majority.
     var isPending = false
     /// Whether it has joined the line.
@@ -34,6 +36,8 @@ final class Document {
 
     /// How the lock was lost, until the editor has the lock or the colleague's text.
     var loss: String?
+    /// The claim whose take-over was refused because its holder cannot be reached.
+    var unreachableClaim: String?
     /// Why the last claim failed, if no lock shows that.
     var problem: String?
     /// The article's recorded saves; nil if they must be fetched.
@@ -44,6 +48,7 @@ final class Document {
 
     init(_ file: FolderFile, text: String?) {
         (self.file, article, self.text) = (file, file.article, DocumentText(file, text: text))
+        isRequested = self.text.isDirty
     }
 
     /// Applies a change, and requests the lock unless the change was a reload or an undo.
@@ -59,7 +64,8 @@ final class Document {
     /// Continues with the text of a reload, and keeps the lock.
     func reopen(text: String?) {
         self.text = DocumentText(file, text: text)
-        (closed, loss, lastUsed, isRequested) = (nil, nil, .now, unreportedSave != nil)
+        (closed, loss, lastUsed) = (nil, nil, .now)
+        isRequested = self.text.isDirty || unreportedSave != nil
     }
 
     /// Forgets the claim.

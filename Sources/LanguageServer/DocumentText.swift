@@ -12,7 +12,11 @@ struct DocumentText {
     /// Stands in for ``disk`` where the file must not be opened.
     private var listed: ListedFile?
     private var diskText: TextBuffer?
-    private var isDiskUTF8 = false
+    /// Whether the buffer must equal ``diskText`` after a save. Editors disagree about other
+    /// encodings, and about a lone carriage return.
+    private var isComparable = false
+    /// When the file was last seen to change.
+    private var written: ContinuousClock.Instant?
     /// The revision that the buffer was made from.
     private(set) var base: String?
     /// The base before the buffer last came to match the file, and when that was.
@@ -24,10 +28,10 @@ struct DocumentText {
         buffer = text.map(TextBuffer.init)
         (clean, listed) = (buffer, ListedFile(file))
         if listed == nil { readDisk() }
+        written = nil
         base = listed?.revision(of: bytes) ?? disk?.revision
-        // A restarted server is sent the unsaved text. A file in another encoding cannot be
-        // compared.
-        if isDiskUTF8, buffer != nil, !matches(diskText) { (clean, isDirty) = (diskText, true) }
+        // A restarted server is sent the unsaved text.
+        if isComparable, buffer != nil, !matches(diskText) { (clean, isDirty) = (diskText, true) }
     }
 
     /// Whether the file has changed since the buffer was loaded or saved.
@@ -67,25 +71,30 @@ struct DocumentText {
         if listed == nil, readDisk(), adoptDiskIfSame() { isDirty = false }
     }
 
-    /// Handles a save, and returns the revisions before and after it, and whether the text is new.
-    mutating func didSave() -> (base: String?, revision: String?, isNew: Bool) {
+    /// Handles the editor's report of a save, which it also sends after writing another file.
+    ///
+    /// - Returns: the revisions before and after the save, and whether the text is new; nil if the
+    ///   file was not written.
+    mutating func didSave() -> (base: String?, revision: String?, isNew: Bool)? {
         if listed != nil {
             listed?.refresh(expectsSave: true)
-            // The editor may have saved under another name.
+            guard isBehindDisk || !isDirty else { return nil }
             let revision = isBehindDisk ? listed?.revision(of: bytes) : nil
             listed?.accept()
             clean = buffer
             return (exchange(&base, with: revision), revision, exchange(&isDirty, with: false))
         }
         readDisk()
-        var earlier = base
-        if let former = formerBase.take(),
-            former.at.duration(to: .now) < LanguageServerLimits.lateChange
-        {
-            earlier = former.revision
+        let isRecent = { (time: ContinuousClock.Instant?) in
+            time.map { $0.duration(to: .now) < LanguageServerLimits.lateChange } ?? false
         }
+        guard matches(diskText) || disk != nil && isRecent(written) else { return nil }
+        let former = formerBase.take()
+        let earlier = isRecent(former?.at) ? former?.revision : base
         buffer = buffer ?? diskText
-        (clean, base, isDirty) = (buffer, disk?.revision, false)
+        // A buffer that differs stays unsaved, until a late change makes it equal.
+        isDirty = isComparable && !matches(diskText)
+        (clean, base) = (isDirty ? diskText : buffer, disk?.revision)
         return (earlier, base, earlier != base)
     }
 
@@ -124,7 +133,9 @@ struct DocumentText {
         }
         diskText = text.map(TextBuffer.init)
         // Decoding replaces invalid bytes with U+FFFD.
-        isDiskUTF8 = text?.unicodeScalars.contains("\u{FFFD}") == false
+        isComparable =
+            text?.contains { $0 == "\r" || $0.unicodeScalars.contains("\u{FFFD}") } == false
+        written = .now
         disk?.bytes = nil
         return true
     }

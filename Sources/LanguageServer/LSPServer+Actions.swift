@@ -11,6 +11,7 @@ extension LSPServer {
             let answer = try await request(action, for: document, member: member)
             let text = [
                 answer.text, answer.warning, action == .take ? answer.lock?.handover?.text : nil,
+                action == .take && answer.refusal == .cutOff ? "to do so, choose it again" : nil,
             ]
             show(
                 text.compactMap(\.self).joined(separator: "; "),
@@ -34,7 +35,10 @@ extension LSPServer {
         case .take:
             // The action's title named the holder, so choosing it is the confirmation.
             (request.confirmed, request.from) = (true, member)
+            let claim = newsroom.snapshot.lock(of: article)?.claim
+            request.offline = claim != nil && claim == document.unreachableClaim
             let answer = try await client.perform(.take, article, request)
+            document.unreachableClaim = answer.refusal == .cutOff ? claim : nil
             note(answer, for: document)
             return answer
         case .wait, .ask:

@@ -47,7 +47,13 @@ extension LSPServer {
 
     private func update(_ document: Document) async {
         let lock = newsroom.snapshot.lock(of: document.article)
-        if lock?.isEditorsOwn == true { document.isPending = false }
+        if let lock, lock.isEditorsOwn {
+            document.isPending = false
+            // She has got it back by other means, such as `byline undo`.
+            if lock.since != document.tenure, document.loss.take() != nil {
+                document.isRequested = true
+            }
+        }
         if let lock, !lock.isEditorsOwn, lock.keepsOthersOut {
             if exchange(&document.hasLapsed, with: false) {
                 lose(document, because: "it ended while the daemon was not running")
@@ -84,7 +90,15 @@ extension LSPServer {
         }
         do {
             let answer = try await client.perform(.claim, document.article, request)
-            guard !note(answer, for: document) else { return }
+            let lastTenure = document.tenure
+            guard !note(answer, for: document) else {
+                if let handover = answer.lock?.handover, handover.note != nil,
+                    document.tenure != lastTenure
+                {
+                    show("\(document.article): \(handover.text)", as: .information)
+                }
+                return
+            }
             document.problem = answer.text
         } catch {
             if case .api(_, let error) = error { document.problem = error.message }
@@ -99,6 +113,7 @@ extension LSPServer {
         guard answer.outcome == .held || isOwn else { return false }
         (document.isHeld, document.isWaiting, document.hasLapsed) = (true, false, false)
         (document.loss, document.problem, document.isPending) = (nil, nil, isOwn)
+        document.tenure = answer.lock?.since
         return true
     }
 

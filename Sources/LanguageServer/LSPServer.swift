@@ -194,8 +194,8 @@ public actor LSPServer {
     }
 
     private func didSave(_ document: Document) {
-        let (base, revision, isNew) = document.text.didSave()
         document.lastUsed = .now
+        guard let (base, revision, isNew) = document.text.didSave() else { return }
         guard document.isHeld || isNew else { return document.isRequested = false }
         if document.file.isSafeToRead {
             try? versions.keep(document.file, isIdle: false, because: .saved)

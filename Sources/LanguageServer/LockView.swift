@@ -115,7 +115,9 @@ struct LockView {
                 ]
             } + [(.release, "Release \(article)\(unsaved)", nil)]
         }
-        let take = (LockAction.take, "Take over from \(lock.holder)", lock.holder.member as String?)
+        let risk = lock.claim == document.unreachableClaim ? ", who may still be editing" : ""
+        let title = "Take over from \(lock.holder)\(risk)"
+        let take = (LockAction.take, title, lock.holder.member as String?)
         // An editor does not queue behind her own agent.
         guard !lock.holder.isSelf else { return [take] }
         return [

@@ -100,7 +100,7 @@ struct Byline: AsyncParsableCommand {
 
     private static func end(_ failure: Failure) -> Never {
         if let message = failure.message { Output.error("byline: \(message)") }
-        Glibc.exit(failure.status.rawValue)
+        Glibc.exit(GuardCommand.isHook ? GuardCommand.blocked.rawValue : failure.status.rawValue)
     }
 
     /// Prints the parser's message and exits. The parser also reports a help request as an error.
@@ -111,7 +111,7 @@ struct Byline: AsyncParsableCommand {
         if code == .failure { end(Failure(.other, "\(error)")) }
         guard code.isSuccess else {
             Output.prompt(text + "\n")
-            exit(withError: code)
+            exit(withError: GuardCommand.isHook ? GuardCommand.blocked : code)
         }
         do {
             try Output.write(text + "\n")

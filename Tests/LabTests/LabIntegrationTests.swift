@@ -5,7 +5,10 @@ import Testing
 extension LabSuite {
     /// `byline lsp`, driven message by message.
     @Suite struct LanguageServer {
-        @Test(arguments: ["lifecycle", "handover", "takeover", "death", "restart", "garbage"])
+        @Test(arguments: [
+            "lifecycle", "handover", "takeover", "death", "restart", "garbage", "false_saves",
+            "cut_off",
+        ])
         func `the language server follows its editor`(scenario: String) async throws {
             try await Lab.play(scenario, of: "language_server")
         }
@@ -28,7 +31,10 @@ extension LabSuite {
     /// `byline mcp` and `byline guard`.
     @Suite(.enabled(if: Lab.hasMCPClient, "needs PyPI's mcp, which scripts/test installs"))
     struct Agents {
-        @Test(arguments: ["stateless", "handshake", "people_first", "lifetime", "garbage", "guard"])
+        @Test(arguments: [
+            "stateless", "handshake", "people_first", "lifetime", "garbage", "guard", "names",
+            "batches", "hooks",
+        ])
         func `an agent follows the locks`(scenario: String) async throws {
             try await Lab.play(scenario, of: "agents", python: Lab.python)
         }

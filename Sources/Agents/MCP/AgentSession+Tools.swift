@@ -103,6 +103,7 @@ extension AgentSession {
     private func holding(
         _ arguments: ToolArguments, _ lock: Lock?, warning: String?
     ) async throws(ClientError) -> ToolResult {
+        copies[arguments.article] = AgentCopy(of: arguments.file)
         guard try await client.missingSave(in: arguments.file) == nil else {
             return staleCopy(arguments, lock)
         }
@@ -149,11 +150,20 @@ extension AgentSession {
             ContinuousClock.now
             + .seconds(arguments.number("seconds") ?? AgentLimits.waitSeconds.default)
         var question: String?
-        while true {
+        waitCount += 1
+        let call = waitCount
+        waits[call] = article
+        defer { waits[call] = nil }
+        while waits[call] != nil {
             let session = try await open()
             let request = LockRequest { ($0.session, $0.note) = (session, arguments.text("note")) }
             // Repeating the request keeps the place in line.
             let answer = try await client.perform(.wait, article, request)
+            guard waits[call] != nil else {
+                // This request may have reached the daemon after the release.
+                try await client.release(article, in: session)
+                break
+            }
             let isLate = .now >= end || Task.isCancelled
             if answer.outcome == .held || answer.outcome == .pending && isLate
                 || answer.lock.map({ identity.holds($0, through: .guard) }) == true
@@ -176,6 +186,7 @@ extension AgentSession {
             guard !isLate else { return waiting(arguments, answer.lock, place: answer.place) }
             try? await Task.sleep(for: AgentLimits.poll)
         }
+        return result("left", arguments, nil, next: "You have left the line. Do not edit it.")
     }
 
     private func waiting(_ arguments: ToolArguments, _ lock: Lock?, place: Int?) -> ToolResult {
@@ -213,6 +224,7 @@ extension AgentSession {
 
     private func release(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let article = arguments.article
+        waits = waits.filter { $0.value != article }
         let own = try await open()
         let session = try await session(of: client.lock(of: article)) ?? own
         let answer = try await client.release(article, in: session, note: arguments.text("note"))
@@ -232,6 +244,14 @@ extension AgentSession {
         let answer = try await client.check(arguments.article, request)
         switch answer.outcome {
         case .current where try await client.missingSave(in: arguments.file) == nil:
+            guard copies[arguments.article]?.isCurrent() != false else {
+                return result(
+                    "staleCopy", arguments, lock,
+                    next: """
+                        The file has changed since your last claim or saved. Do not write. Call \
+                        claim, and read the file again.
+                        """)
+            }
             return result("current", arguments, lock, next: "Write it now, and then call saved.")
         case .current, .staleCopy: return staleCopy(arguments, lock)
         case .pending, .unverified:
@@ -253,13 +273,16 @@ extension AgentSession {
             $0.folder.isAvailable
                 ? VersionStore.revision(of: $0, isIdle: lock?.state == .held) : nil
         }
-        let revision = hash ?? arguments.text("revision")
+        let named = arguments.text("revision")
+        let revision =
+            arguments.text("article") == arguments.article ? named ?? hash : hash ?? named
         let request = LockRequest {
             ($0.claim, $0.revision) = (lock?.claim, revision)
             $0.session = held.contains(arguments.article) ? session : nil
         }
         let answer = try await client.saved(arguments.article, request)
         guard answer.outcome == .saved else { return notHeld(arguments, answer.lock) }
+        copies[arguments.article] = AgentCopy(of: arguments.file)
         var result = result(
             "saved", arguments, answer.lock, next: "Release the article if you have finished.")
         result.revision = revision

@@ -12,18 +12,24 @@ actor AgentSession {
     private(set) var held: Set<String> = []
     /// The articles that it has lost, and has not been told of.
     private var lost: Set<String> = []
+    /// The held files, as the agent knows them.
+    var copies: [String: AgentCopy] = [:]
+    /// The articles that running calls wait for, by call. A release removes its article's calls.
+    var waits: [Int: String] = [:]
+    var waitCount = 0
 
     init(client: DaemonClient, identity: AgentIdentity) {
         (self.client, self.identity) = (client, identity)
     }
 
-    /// Runs a tool. Every call also grants the requests of people, and reports losses.
+    /// Runs a tool. A call also reports losses and, unless it is read-only, grants the requests of
+    /// people.
     func run(
         _ tool: Tool, _ arguments: ToolArguments, clientName: String?
     ) async throws(ClientError) -> ToolResult {
         reportedName = reportedName ?? clientName
         // A save is recorded before the article is handed over.
-        try await refresh(granting: tool != .saved)
+        try await refresh(granting: tool != .saved && !tool.isReadOnly)
         let wasHeld = held.contains(arguments.article)
         var result: ToolResult
         do {
@@ -73,6 +79,7 @@ actor AgentSession {
 
     func note(_ article: String, isHeld: Bool) {
         if isHeld { held.insert(article) } else { held.remove(article) }
+        if !isHeld { copies[article] = nil }
     }
 
     /// Returns whether the agent holds a lock, in this session or through `byline guard`.
@@ -95,6 +102,7 @@ actor AgentSession {
         lost.formUnion(before.subtracting(current))
         // A waiting call may have got an article meanwhile.
         held = current.union(held.subtracting(before))
+        for article in before.subtracting(held) { copies[article] = nil }
     }
 
     /// The first event of a session's stream lists what it holds or waits for.

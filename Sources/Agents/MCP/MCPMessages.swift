@@ -7,6 +7,8 @@ enum ProtocolVersion {
     static let stateless = "2026-07-28"
     /// The revisions that begin with `initialize`, the newest first.
     static let withHandshake = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+    /// The only revision in which a client may send batches.
+    static let withBatches = "2025-03-26"
     static let all = [stateless] + withHandshake
 
     static func unsupported(_ requested: String) -> RPCError {

@@ -105,6 +105,7 @@ public actor MCPServer {
         guard !isInitialized else { throw .invalidRequest("the server is already initialized") }
         let parameters = try call.parameters(as: InitializeParameters.self)
         (isInitialized, clientName) = (true, parameters.clientInfo?.name)
+        if parameters.protocolVersion == ProtocolVersion.withBatches { connection.allowBatches() }
         let known = ProtocolVersion.withHandshake
         let result = MCPResult(isStateless: false) {
             $0.describeServer()
@@ -131,7 +132,11 @@ public actor MCPServer {
             await previous?.value
             let result = await result(
                 of: tool, parameters.arguments ?? [:], isStateless: isStateless)
-            if !Task.isCancelled { connection.respond(to: id, with: result) }
+            if Task.isCancelled {
+                connection.abandon(id)
+            } else {
+                connection.respond(to: id, with: result)
+            }
             finish(id)
         }
         calls[id] = (task, tool.isBlocking)
@@ -142,7 +147,9 @@ public actor MCPServer {
         of tool: Tool, _ arguments: [String: JSONValue], isStateless: Bool
     ) async -> MCPResult {
         do {
-            let arguments = try ToolArguments(arguments, for: tool, in: home)
+            var arguments = try ToolArguments(arguments, for: tool)
+            let locks = tool.obtainsLock ? try await session.client.locks() : []
+            try arguments.resolveArticle(in: home, lockedArticles: locks.map(\.article))
             let result = try await session.run(tool, arguments, clientName: clientName)
             let json = String(decoding: try APICoding.encode(result), as: UTF8.self)
             return MCPResult(isStateless: isStateless) {

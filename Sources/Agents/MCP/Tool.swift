@@ -18,6 +18,12 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
     /// Whether a call may last for minutes, so that later calls must not wait for it.
     var isBlocking: Bool { self == .wait || self == .ask }
 
+    /// Whether a call can make the agent an article's holder.
+    var obtainsLock: Bool { self == .claim || isBlocking }
+
+    /// Whether a call changes nothing. Every other one gives articles to people who have asked.
+    var isReadOnly: Bool { [.who, .locks, .history, .why].contains(self) }
+
     private var title: String {
         switch self {
         case .who: "List who is working on what"
@@ -121,10 +127,10 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
             case .why: ("explained.", lock + ["explanation"])
             case .claim: ("held, staleCopy, pending or refused.", lock)
             case .release: ("released, left (the line) or notHeld.", lock)
-            case .wait: ("held, staleCopy, pending, waiting or refused.", lock + ["place"])
+            case .wait: ("held, staleCopy, pending, waiting, left or refused.", lock + ["place"])
             case .ask:
                 (
-                    "held, staleCopy, pending, waiting, declined or refused.",
+                    "held, staleCopy, pending, waiting, left, declined or refused.",
                     lock + ["place", "message"]
                 )
             case .check: ("current, notHeld, staleCopy, pending or unverified.", lock)
@@ -145,7 +151,7 @@ enum Tool: String, CaseIterable, Encodable, Sendable {
         try fields.encode(input, forKey: .inputSchema)
         try fields.encode(output, forKey: .outputSchema)
         let hints = [
-            "readOnlyHint": [.who, .locks, .check, .history, .why].contains(self),
+            "readOnlyHint": isReadOnly,
             "destructiveHint": false, "idempotentHint": self != .ask, "openWorldHint": false,
         ]
         try fields.encode(hints, forKey: .annotations)
@@ -157,10 +163,10 @@ struct ToolArguments: Sendable {
     private let values: [String: JSONValue]
     /// The article's id; empty if the call names none.
     private(set) var article = ""
-    /// The file, if the article was given as a path.
+    /// The article's file, if it is in a folder.
     private(set) var file: FolderFile?
 
-    init(_ arguments: [String: JSONValue], for tool: Tool, in home: HomeLocation) throws(Obstacle) {
+    init(_ arguments: [String: JSONValue], for tool: Tool) throws(Obstacle) {
         values = arguments.filter { $0.value != .null }
         let schema = tool.input
         for name in schema.required ?? [] where values[name] == nil {
@@ -173,9 +179,13 @@ struct ToolArguments: Sendable {
             }
             try Self.check(value, named: name, against: property)
         }
+    }
+
+    /// Finds the article and the file that the argument `article` means.
+    mutating func resolveArticle(in home: HomeLocation, lockedArticles: [String]) throws(Obstacle) {
         guard let typed = text("article") else { return }
         do {
-            file = try FolderFile.named(typed, in: home)
+            file = try FolderFile.meant(by: typed, in: home, lockedArticles: lockedArticles)
         } catch {
             throw Obstacle(error.description)
         }

@@ -25,9 +25,15 @@ public struct LocalProcess: Hashable, Sendable {
     }
 
     /// The program that has started this process, not counting shells that only run a command line.
-    public static var caller: LocalProcess? {
+    ///
+    /// - Parameter skippingScripts: shells that run a script do not count either.
+    public static func caller(skippingScripts: Bool) -> LocalProcess? {
         var process = LocalProcess(pid: getppid())
-        while let shell = process, shell.isWrapper, let parent = shell.parent { process = parent }
+        while let shell = process, shell.isWrapper(orScript: skippingScripts),
+            let parent = shell.parent
+        {
+            process = parent
+        }
         return process
     }
 
@@ -43,11 +49,12 @@ public struct LocalProcess: Hashable, Sendable {
             .flatMap(LocalProcess.init)
     }
 
-    private var isWrapper: Bool {
+    private func isWrapper(orScript: Bool) -> Bool {
         let arguments = (Files.text(of: "/proc/\(pid)/cmdline") ?? "").split(separator: "\0")
         let options = arguments.dropFirst().prefix { $0.hasPrefix("-") }
         let isShell = ["sh", "dash", "bash", "zsh", "fish"].contains(executable)
-        return executable == "timeout"
+        let runsScript = arguments.count > options.count + 1
+        return executable == "timeout" || isShell && orScript && runsScript
             || isShell && options.contains { !$0.hasPrefix("--") && $0.contains("c") }
     }
 

@@ -17,7 +17,7 @@ struct GuardCommand: AsyncParsableCommand {
 
             EXAMPLES
               byline guard story.md --agent linter && lint --fix story.md
-              byline guard --stdin                    as a hook; reads tool_input.file_path
+              byline guard --stdin                    as a coding agent's hook
             """)
 
     @Argument(help: "The file's path. It need not exist yet.", completion: .file())
@@ -41,6 +41,15 @@ struct GuardCommand: AsyncParsableCommand {
 
     @OptionGroup var home: HomeOption
 
+    /// The only exit code that makes an agent skip its edit.
+    static let blocked = ExitCode(2)
+
+    /// Whether this process runs as a hook, so that even a usage error must block the edit.
+    static var isHook: Bool {
+        let arguments = CommandLine.arguments.dropFirst()
+        return arguments.first == configuration.commandName && arguments.contains("--stdin")
+    }
+
     func validate() throws {
         guard (path == nil) == stdin else { throw ValidationError("give either a path or --stdin") }
         guard (1...Double(Limits.leaseSeconds)).contains(lease.seconds) else {
@@ -59,18 +68,18 @@ struct GuardCommand: AsyncParsableCommand {
         }
         guard let refusal else { return }
         Output.error("byline: \(refusal)")
-        throw ExitCode(2)
+        throw Self.blocked
     }
 
     private func claim() async throws -> String? {
-        let hook = stdin ? try FileGuard.HookInput(json: readStandardInput()) : nil
-        guard let path = path ?? hook?.path, let file = try FolderFile.reachable(at: path) else {
-            return nil
+        let hook = stdin ? try HookInput(json: readStandardInput()) : nil
+        let files = try (path.map { [$0] } ?? hook?.paths ?? []).compactMap {
+            try FolderFile.hooked(at: $0, in: try? home.location())
         }
+        guard !files.isEmpty else { return nil }
         return try await home.ask { client in
-            try await FileGuard(
-                client: client, agent: AgentOption.name(agent), conversation: hook?.conversation
-            ).claim(file, for: lease.duration)
+            try await FileGuard(client: client, agent: AgentOption.name(agent), hook: hook)
+                .claim(files, for: lease.duration)
         }
     }
 

@@ -49,7 +49,7 @@ enum HistoryText {
     }
 
     private static func editor(_ holder: Holder) -> String {
-        holder.isSelf ? "you" : holder.editor
+        holder.isSelf ? (holder.agent == nil ? "you" : "your agent") : holder.editor
     }
 
     private static func short(_ way: EndWord, by: String?) -> String {

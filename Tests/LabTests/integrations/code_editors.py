@@ -45,7 +45,7 @@ class Terminal:
         subprocess.check_call(["kill", "-9", self.run("display-message", "-p", "#{pane_pid}").strip()])
 
 
-def edit(ada, grace, terminal, insert, save, reload, take_over, look):
+def edit(ada, grace, terminal, insert, save, reload, take_over, look, write_other=()):
     """The same working day in every editor. The arguments are its keys."""
     terminal.shows("First draft.")
     grace.sees_viewing("Ada", [STORY])
@@ -59,6 +59,7 @@ def edit(ada, grace, terminal, insert, save, reload, take_over, look):
 
     terminal.type(*insert("Two "))
     grace.sees("Ada", "unsaved")
+    terminal.type(*write_other)
     steadily("the editor sends the last keys", lambda: True, 1.5)
     assert grace.byline("take", STORY, "--yes")["lock"]["handover"]["state"] == "unsaved"
     terminal.shows("The lock was lost", after=look)
@@ -92,7 +93,8 @@ def neovim(ada, grace):
     terminal = Terminal(ada, "lua", ".config/nvim/init.lua", "/usr/bin/nvim story.md")
     edit(ada, grace, terminal, vim_keys, (":w", "Enter"), ("Enter", ":e!", "Enter"),
          lambda: choose_take_over(terminal, ":lua vim.lsp.buf.code_action()", "Enter"),
-         look=("Enter", ":lua print((vim.diagnostic.get()[1] or {message=''}).message:sub(1, 99))", "Enter"))
+         look=("Enter", ":lua print((vim.diagnostic.get()[1] or {message=''}).message:sub(1, 99))", "Enter"),
+         write_other=(f":w {ada.scratch}/other.md", "Enter"))
 
 
 def emacs(ada, grace):

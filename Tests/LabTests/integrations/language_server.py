@@ -3,7 +3,7 @@
 import subprocess
 import time
 
-from harness import STORY, Peer, eventually, main, start, steadily
+from harness import ROOT, STORY, Peer, eventually, main, start, steadily
 
 
 class Editor(Peer):
@@ -181,6 +181,58 @@ def takeover(ada, grace):
     steadily("the loser does not claim it again", lambda: not ada.lock(), 1.5)
 
 
+def false_saves(ada, grace):
+    # A restarted server is sent the changed text.
+    editor = Editor(ada)
+    editor.document("didOpen", {"text": "Mine. First draft.\n"})
+    grace.sees("Ada", "unsaved")
+    # She writes another file, also after her own has changed on disk.
+    editor.document("didSave")
+    ada.story.write_text("Changed outside.\n")
+    editor.shows("stale")
+    time.sleep(2.5)
+    editor.document("didSave")
+    steadily("nothing is saved", lambda: ada.lock()["changes"]["state"] == "unsaved", 1.5)
+    assert not ada.lock().get("lastRevision") and "stale" in editor.diagnostics()
+
+    assert grace.byline("take", STORY, "--yes")["lock"]["handover"]["state"] == "unsaved"
+    editor.shows("lost")
+    assert ada.kept_text() == b"Mine. First draft.\n"
+    ada.byline("undo", STORY)
+    eventually("the loss is over", lambda: "lost" not in editor.diagnostics())
+    grace.sees("Ada", "unsaved")
+
+    # The last change arrives after the report of its save.
+    editor.save("Late. Mine. First draft.\n")
+    grace.sees_save(ada)
+    grace.sees("Ada", "unsaved")
+    editor.type("Late. ")
+    grace.sees("Ada", "saved")
+
+
+def cut_off(ada, grace):
+    grace.byline("claim", STORY, "--wait")
+    ada.sees("Grace")
+    grace.byline("release", STORY, "--note", "check the quotes")
+    ada.sees_free()
+    editor = Editor(ada).open()
+    editor.type("New ")
+    eventually("she gets the note", lambda: editor.messages("check the quotes"))
+    grace.sees("Ada", "unsaved")
+    grace.byline("take", STORY, "--yes")
+    editor.shows("lost")
+
+    subprocess.check_call([f"{ROOT}/scripts/lab", "pair-block", "1", "2"])
+    eventually("she is cut off", lambda: ada.byline("status")["connectivity"] == "cutOff")
+    eventually("she has stopped hearing Grace", lambda: ada.run("claim", STORY).stderr.count("--offline"))
+    editor.act("Take over from Grace")
+    eventually("she is warned", lambda: editor.messages("choose it again"))
+    assert ada.lock()["holder"]["editor"] == "Grace"
+    editor.act("Take over from Grace on host-2, who may still be editing")
+    editor.shows("unverified")
+    assert ada.lock()["holder"]["editor"] == "Ada"
+
+
 def death(ada, grace):
     editor = Editor(ada).open()
     editor.type("Unsaved ")
@@ -246,4 +298,7 @@ def garbage(ada, grace):
     assert ada.kept_text() == b"New First draft.\nend"
 
 
-main({scenario.__name__: scenario for scenario in (lifecycle, handover, takeover, death, restart, garbage)})
+main({
+    scenario.__name__: scenario
+    for scenario in (lifecycle, handover, takeover, false_saves, cut_off, death, restart, garbage)
+})

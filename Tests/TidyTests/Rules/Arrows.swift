@@ -23,7 +23,7 @@ enum Arrows {
         "Hooks": ["BylineClient", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
         "Folders": ["BylineClient", "PrivateFiles"],
-        "JSONRPC": [],
+        "JSONRPC": ["BylineClient"],
         "LanguageServer": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
         "Agents": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
         "Logind": ["CDBus"],

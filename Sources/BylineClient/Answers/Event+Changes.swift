@@ -27,7 +27,9 @@ extension Event {
         let isUnsaved = lock?.changes?.state.isUnsaved == true
         switch name {
         case .orphaned where isUnsaved:
-            return "\(holder) is gone with unsaved changes in \(article); only a take-over gets it"
+            let verb = lock?.changes?.state == .unsaved ? "with" : "and may have"
+            return
+                "\(holder) is gone \(verb) unsaved changes in \(article); only a take-over gets it"
         case .verified where isUnsaved:
             return "\(article) is verified: you hold it, and no colleague has saved it meanwhile"
         case .claimed: return "\(holder) claimed \(article)"

@@ -26,8 +26,10 @@ extension EventName {
     public static var fileStale: Self { named() }
     /// The newer version of a stale file has arrived.
     public static var fileArrived: Self { named() }
-    /// A program other than the holder's editor wrote, renamed or deleted a held file.
+    /// A file was written, renamed or deleted in spite of its lock, or has two conflicting texts.
     public static var fileChanged: Self { named() }
+    /// This editor has opened a file whose last holder left a note.
+    public static var fileNote: Self { named() }
     /// The line for an article changed.
     public static var line: Self { named() }
     /// An article was taken over.

@@ -4,6 +4,8 @@ public struct RevisionList: Codable, Hashable, Sendable {
     public let last: Revision?
     /// The identifiers of the recent saves and of their base revisions, oldest first.
     public let known: [String]
+    /// The recent saves, oldest first; nil from daemons before 0.8.0.
+    public var saves: [Revision]?
 
     /// Creates a list.
     public init(last: Revision?, known: [String]) {

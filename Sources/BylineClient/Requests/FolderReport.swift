@@ -33,6 +33,12 @@ public struct FolderReport: Codable, Hashable, Sendable {
         /// The user, if the program's marker names one.
         public let user: String?
 
+        /// The warning for an editor who is about to change the file.
+        package var warning: String {
+            "\(article) may be open outside Byline, in \(program)\(user.map { " (\($0))" } ?? ""); "
+                + "ask who has it open before you save it"
+        }
+
         /// Creates an entry.
         public init(article: String, program: String, user: String?) {
             self.article = article
@@ -95,7 +101,9 @@ public struct FolderList: Codable, Hashable, Sendable {
 /// The body of `POST /v1/folders/alerts`: a message to this machine's editor about a file.
 public struct FileAlert: Codable, Hashable, Sendable {
     /// The event names that an alert may have.
-    public static let names: [EventName] = [.fileHeld, .fileStale, .fileArrived, .fileChanged]
+    public static let names: [EventName] = [
+        .fileHeld, .fileStale, .fileArrived, .fileChanged, .fileNote,
+    ]
 
     /// The event, one of ``names``.
     public let event: EventName

@@ -44,6 +44,11 @@ extension NewsroomState {
         return carried
     }
 
+    /// Returns an article's recorded saves, oldest first.
+    public func savedRevisions(of article: ArticleID) -> [Revision] {
+        (revisions.saves[article] ?? []).map(\.revision)
+    }
+
     /// Returns the names of an article's recorded revisions and their bases, oldest first.
     public func knownRevisions(of article: ArticleID) -> [Text] {
         var seen: Set<Text> = []

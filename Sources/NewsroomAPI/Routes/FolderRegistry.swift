@@ -34,6 +34,10 @@ final class FolderRegistry: Sendable {
         FolderList(folders: folders(in: state) ?? [], alerts: contents.withLock { $0.alerts })
     }
 
+    func openOutside(in state: NewsroomState) -> [FolderReport.OpenOutside] {
+        folders(in: state)?.flatMap(\.openOutside) ?? []
+    }
+
     func version(in state: NewsroomState) -> Int? {
         folders(in: state).map { _ in contents.withLock { $0.version } }
     }

@@ -12,11 +12,7 @@ extension LocalNewsroom {
             Route(.post, "/v1/folders/alerts") { try await show($0.decode(FileAlert.self)) },
             Route(.get, "/v1/locks/{article}/revisions") { call in
                 let article = try id(call.article)
-                return await node.read { state in
-                    RevisionList(
-                        last: state.lastRevision(of: article).map(Views(state: state).revision),
-                        known: state.knownRevisions(of: article).map(\.description))
-                }
+                return await node.read { Views(state: $0).revisions(of: article) }
             },
         ]
     }

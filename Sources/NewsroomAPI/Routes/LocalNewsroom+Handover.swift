@@ -85,7 +85,9 @@ extension LocalNewsroom {
 
     private func performBatch(_ command: Command) async throws(APIError) -> BatchAnswer {
         try await ask(command) { reply, state in
-            Result { () throws(APIError) in try Views(state: state).batchAnswer(to: command, reply)
+            Result { () throws(APIError) in
+                try Views(state: state, openOutside: folders.openOutside(in: state))
+                    .batchAnswer(to: command, reply)
             }
         }.get()
     }

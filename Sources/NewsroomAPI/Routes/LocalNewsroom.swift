@@ -180,7 +180,8 @@ public struct LocalNewsroom: Sendable {
                 respond(
                     Result { () throws(APIError) in
                         let reply = try reply.mapError { APIError.internal("\($0)") }.get()
-                        return try Views(state: state).answer(to: command, reply, having: revision)
+                        return try Views(state: state, openOutside: folders.openOutside(in: state))
+                            .answer(to: command, reply, having: revision)
                     })
             }
         }

@@ -21,9 +21,9 @@ extension Views {
             return LockAnswer(
                 .saved, "your save of \(article) is recorded\(rest)", lock: lock(of: claim.article))
         case .reported(let claim):
+            let verb = claim.isUnsaved ? claim.mayHave(or: "have") : "have no"
             return LockAnswer(
-                .reported, "you have \(claim.isUnsaved ? "" : "no ")unsaved changes in \(article)",
-                lock: lock(for: command))
+                .reported, "you \(verb) unsaved changes in \(article)", lock: lock(for: command))
         case .refused(let claim, let reason): return refused(command, for: claim, reason)
         case .waiting(_, let place): return waiting(for: command, article, at: place)
         case .leftLine:
@@ -122,7 +122,8 @@ extension Views {
 
     private func warning(_ claim: Claim, having copy: Text?) -> String? {
         let stale = warning(aboutCopy: copy, of: claim.article)
-        let warnings = [stale, similarLocksWarning(for: claim.article)].compactMap { $0 }
+        let outside = openOutside.first { $0.article == "\(claim.article)" }?.warning
+        let warnings = [stale, outside, similarLocksWarning(for: claim.article)].compactMap { $0 }
         return warnings.isEmpty ? nil : warnings.joined(separator: "; also, ")
     }
 
@@ -187,7 +188,10 @@ extension Views {
         let outlook =
             isByAgent && !state.isAgentClaim(claim)
             ? "a person keeps the lock unless they give it to the agent"
-            : "if they don't and have been idle for two minutes, the lock passes to you"
+            : claim.isUnsaved
+                ? "they may have unsaved changes, so without an answer they keep the lock until "
+                    + "those are saved"
+                : "if they don't and have been idle for two minutes, the lock passes to you"
         return LockAnswer(
             .asked,
             "you asked \(lock.holder) for \(article); they have \(time) to answer; \(outlook)",

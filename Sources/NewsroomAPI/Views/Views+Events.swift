@@ -203,6 +203,9 @@ extension Views {
                 "\(asker) asks your agent \(request); the lock passes to them\(within)"
             } else if state.isAgentRequest(wish), isFromPerson {
                 "\(asker) asks you \(request); you keep it unless you give it"
+            } else if state.lock(of: wish.article)?.claim.isUnsaved == true {
+                "\(asker) asks you \(request); you keep it while you may have unsaved changes, "
+                    + "so give it or close the document when you have finished"
             } else {
                 "\(asker) asks you \(request); if you stay idle and don't answer\(within), the "
                     + "lock passes to them"
@@ -225,9 +228,9 @@ extension Views {
         case .declined:
             (word, text) = (.decline, "\(holder) declines to hand over \(article)\(said)")
         case .busy where state.lock(of: answer.article)?.claim.isUnsaved == true:
-            (word, text) = (
-                .busy, "\(holder) has unsaved changes in \(article) and is keeping it\(said)"
-            )
+            let verb = state.lock(of: answer.article)?.claim.mayHave(or: "has") ?? "may have"
+            word = .busy
+            text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
         case .busy:
             (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
         case .later(let span):

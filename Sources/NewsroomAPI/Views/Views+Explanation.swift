@@ -57,7 +57,7 @@ extension Views {
             "it is reserved for \(holder($0)), who is next in line"
         }
         let saved = state.lastRevision(of: article).map {
-            "\(holder($0.member)) saved the last revision, \($0.name), "
+            "\(author(of: $0, article)) saved the last revision, \($0.name), "
                 + ago(state.localTime($0.at, of: $0.member))
         }
         let note = state.lockTable.contests[article]?.deciding.flatMap { last in
@@ -100,7 +100,10 @@ extension Views {
 
     private func permission(toSave article: ArticleID) -> (CheckOutcome, String) {
         let no = "this machine may not save"
+        let agent = state.lock(of: article)?.claim.agent
         return switch state.check(article, nil) {
+        case .current where agent != nil:
+            (.current, "only your agent may save, because it holds the article")
         case .current, .staleCopy:
             (
                 .current,

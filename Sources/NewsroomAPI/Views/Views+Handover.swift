@@ -38,16 +38,15 @@ extension Views {
     /// Returns a message such as "Ada has unsaved changes in budget on host-1 since 14:03 (3 min
     /// ago)".
     func unsavedChanges(in lock: Claim) -> String {
-        let who = holder(lock.member)
-        let verb =
-            lock.changes?.state == .possiblyUnsaved ? "may have" : who.isSelf ? "have" : "has"
+        let who = holder(of: lock)
+        let verb = lock.mayHave(or: who.isSelf && who.agent == nil ? "have" : "has")
         let since = lock.changes.map { changes in
             let time = state.localTime(changes.since, of: lock.member)
             return " since \(timestamp(time).minute(now: timestamp(state.now.wall))) (\(ago(time)))"
         }
         return
-            "\(who.isSelf ? "you" : who.editor)\(awayRemark(lock.member)) \(verb) unsaved changes "
-            + "in \(lock.article) on \(who.device)\(since ?? "")"
+            "\(who.isSelf ? "\(who)" : who.editor)\(awayRemark(lock.member)) \(verb) unsaved "
+            + "changes in \(lock.article) on \(who.device)\(since ?? "")"
     }
 
     /// Explains that unsaved changes block a wait, and how to get the article.
@@ -74,7 +73,8 @@ extension Views {
             saved = last.map { "\(holder($0.member)) has saved it since" }
         }
         guard mine.isUnsaved else { return saved.map { "; " + $0 } ?? "" }
-        return "; your unsaved changes are only on this machine, and "
+        let which = mine.changes?.state == .unsaved ? "your" : "any"
+        return "; \(which) unsaved changes are only on this machine, and "
             + (saved ?? "no newer revision is recorded")
     }
 
@@ -96,5 +96,12 @@ extension Views {
         Event(.blocked, "you stay in line: " + blockage(by: lock), of: "\(lock.article)") {
             $0.lock = self.lock(of: lock.article)
         }
+    }
+}
+
+extension Claim {
+    /// The verb for its unsaved changes: `certain` only if a program has reported them.
+    func mayHave(or certain: String) -> String {
+        changes?.state == .possiblyUnsaved ? "may have" : certain
     }
 }

@@ -4,10 +4,25 @@ internal import Replication
 
 /// Revisions as the local API shows them.
 extension Views {
-    func revision(_ revision: Newsroom.Revision) -> BylineClient.Revision {
+    func revision(_ revision: Newsroom.Revision, of article: ArticleID) -> BylineClient.Revision {
         BylineClient.Revision(
-            revision: revision.name.description, by: holder(revision.member),
+            revision: revision.name.description, by: author(of: revision, article),
             at: timestamp(state.localTime(revision.at, of: revision.member)))
+    }
+
+    /// Names an agent for as long as the claim under which it saved is its member's latest.
+    func author(of revision: Newsroom.Revision, _ article: ArticleID) -> Holder {
+        let claim = state.lockTable.contests[article]?.contenders[revision.member]?.claim
+        let isUnderClaim = claim?.term == revision.position?.term
+        return holder(revision.member, agent: isUnderClaim ? claim?.agent?.description : nil)
+    }
+
+    func revisions(of article: ArticleID) -> RevisionList {
+        var list = RevisionList(
+            last: state.lastRevision(of: article).map { revision($0, of: article) },
+            known: state.knownRevisions(of: article).map(\.description))
+        list.saves = state.savedRevisions(of: article).map { revision($0, of: article) }
+        return list
     }
 
     /// Returns a warning about the revision that the editor's copy is based on, or nil if it is the

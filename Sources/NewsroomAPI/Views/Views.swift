@@ -13,9 +13,11 @@ extension OpenEnum {
 struct Views {
     let state: NewsroomState
     let people: People
+    /// The files that the folder watcher has found open on machines without Byline.
+    let openOutside: [FolderReport.OpenOutside]
 
-    init(state: NewsroomState) {
-        self.state = state
+    init(state: NewsroomState, openOutside: [FolderReport.OpenOutside] = []) {
+        (self.state, self.openOutside) = (state, openOutside)
         people = Self.people(of: state.facts)
     }
 
@@ -97,7 +99,9 @@ struct Views {
             seenBy: seenBy ?? leastSeenBy(claim, of: state.membersHere.count), missing: missing,
             reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
             lastActive: state.lastActive(claim.member).map(timestamp),
-            lastRevision: state.lastRevision(of: claim.article).map(revision), line: line)
+            lastRevision: state.lastRevision(of: claim.article).map {
+                revision($0, of: claim.article)
+            }, line: line)
         lock.changes = claim.changes.map { changes($0, of: claim.member) }
         lock.handover = state.handover(before: claim).map(report)
         lock.away = away(claim.member)

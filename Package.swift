@@ -21,6 +21,9 @@ let subprocess: [Target.Dependency] = [
     .product(name: "Subprocess", package: "swift-subprocess"),
     .product(name: "SystemPackage", package: "swift-system"),
 ]
+let documentShell: [Target.Dependency] = [
+    "BylineClient", "DocumentIO", "Documents", "PrivateFiles",
+]
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
 let argumentParser: Target.Dependency = .product(
     name: "ArgumentParser", package: "swift-argument-parser")
@@ -128,15 +131,20 @@ let package = Package(
             name: "Notifications", dependencies: ["BylineClient", "CDBus", logging],
             swiftSettings: strict),
         .target(
-            name: "Folders", dependencies: ["BylineClient", "PrivateFiles", crypto],
+            name: "Documents", dependencies: ["BylineClient", "PrivateFiles"],
             swiftSettings: strict),
+        .target(
+            name: "DocumentIO",
+            dependencies: ["BylineClient", "Documents", "PrivateFiles", crypto],
+            swiftSettings: strict),
+        .target(name: "Folders", dependencies: documentShell, swiftSettings: strict),
         .target(name: "JSONRPC", dependencies: ["BylineClient"], swiftSettings: strict),
         .target(
             name: "LanguageServer",
-            dependencies: ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+            dependencies: documentShell + ["JSONRPC"],
             swiftSettings: strict),
         .target(
-            name: "Agents", dependencies: ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+            name: "Agents", dependencies: documentShell + ["JSONRPC"],
             swiftSettings: strict),
         .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
         .target(
@@ -158,7 +166,8 @@ let package = Package(
         .target(
             name: "Doctor",
             dependencies: subprocess + [
-                "BylineClient", "Discovery", "Folders", "Newsroom", "PrivateFiles", "Replication",
+                "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
+                "Replication",
                 "Storage", "Transport", "Wire",
             ],
             swiftSettings: strict),
@@ -177,7 +186,8 @@ let package = Package(
         .executableTarget(
             name: "byline",
             dependencies: [
-                "Agents", "BylineClient", "CStartup", "Folders", "JSONRPC", "LanguageServer",
+                "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "Folders",
+                "JSONRPC", "LanguageServer",
                 "StandardStreams",
                 "Vocabulary", argumentParser,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -190,9 +200,17 @@ let package = Package(
                 .product(name: "HeapModule", package: "swift-collections"),
             ],
             swiftSettings: strict),
+        .target(
+            name: "DocumentSimulator",
+            dependencies: [
+                "BylineClient", "Documents", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
+            ],
+            swiftSettings: strict),
         .executableTarget(
             name: "simulate",
-            dependencies: ["Newsroom", "Simulator", "StandardStreams", argumentParser],
+            dependencies: [
+                "DocumentSimulator", "Newsroom", "Simulator", "StandardStreams", argumentParser,
+            ],
             swiftSettings: strict),
         .target(name: "CSerialTests", path: "Tests/CSerialTests", publicHeadersPath: "."),
         // What several test targets use.
@@ -246,10 +264,16 @@ let package = Package(
             dependencies: ["BylineClient", "Notifications", "TestSupport", logging],
             swiftSettings: tests),
         .testTarget(
-            name: "FoldersTests", dependencies: ["BylineClient", "Folders", "TestSupport"],
+            name: "DocumentsTests",
+            dependencies: ["BylineClient", "DocumentSimulator", "Documents"],
+            exclude: ["file-events.txt"], swiftSettings: tests),
+        .testTarget(
+            name: "FoldersTests",
+            dependencies: ["BylineClient", "DocumentIO", "Documents", "Folders", "TestSupport"],
             swiftSettings: tests),
         .testTarget(
-            name: "LanguageServerTests", dependencies: ["JSONRPC", "LanguageServer", "Newsroom"],
+            name: "LanguageServerTests",
+            dependencies: ["Documents", "JSONRPC", "LanguageServer", "Newsroom"],
             swiftSettings: tests),
         .testTarget(
             name: "LogindTests", dependencies: ["Logind", "TestSupport", logging],

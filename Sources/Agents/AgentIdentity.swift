@@ -1,5 +1,6 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 
 /// The agent that has started this process.
 ///
@@ -57,13 +58,6 @@ struct AgentIdentity: Sendable {
 }
 
 extension Lock {
-    func contextField(_ name: String) -> String? {
-        guard case .object(let fields) = context, case .string(let text) = fields[name] else {
-            return nil
-        }
-        return text
-    }
-
     /// The first person who has asked for the article.
     var askingPerson: Holder? {
         line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
@@ -101,13 +95,5 @@ extension DaemonClient {
         guard let person = lock.askingPerson else { return nil }
         let request = LockRequest { ($0.answer, $0.to) = (.give, person.member) }
         return try await perform(.answer, lock.article, request).outcome == .given ? person : nil
-    }
-
-    /// Returns the colleague's save that a file on this machine lacks.
-    func missingSave(in file: FolderFile?) async throws(ClientError) -> Revision? {
-        guard let file, file.folder.isAvailable, let content = FileContent(of: file) else {
-            return nil
-        }
-        return content.missingSave(in: try await revisions(of: file.article))
     }
 }

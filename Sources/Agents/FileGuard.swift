@@ -1,11 +1,13 @@
 public import BylineClient
-public import Folders
+public import DocumentIO
+internal import Documents
 internal import PrivateFiles
 
 /// Claims a file for an agent that is about to edit it. The claim has a lease, because no process
 /// stays behind to hold it.
 public struct FileGuard: Sendable {
     private let client: DaemonClient
+    private let home: HomeLocation
     private let agent: AgentIdentity
     private let session: String
     /// For a sub-agent, the session of its conversation's main agent.
@@ -15,14 +17,15 @@ public struct FileGuard: Sendable {
     /// with the same name or from the same process do.
     ///
     /// - Parameter name: the agent's name; nil to use that of the calling process.
-    public init(client: DaemonClient, agent name: String?, hook: HookInput?) {
+    public init(client: DaemonClient, home: HomeLocation, agent name: String?, hook: HookInput?) {
+        self.home = home
         let conversation = hook?.conversation
         (self.client, agent) = (client, AgentIdentity(name: name, isHook: conversation != nil))
         // A resumed conversation has a new process.
         let unnamed = conversation == nil ? "process " + agent.processKey : ""
         let seed = "byline guard\n\(name.map { "agent " + $0 } ?? unnamed)\n\(conversation ?? "")"
-        session = SessionLink.id(from: seed + (hook?.subagent.map { "\n" + $0 } ?? ""))
-        mainSession = hook?.subagent.map { _ in SessionLink.id(from: seed) }
+        session = (seed + (hook?.subagent.map { "\n" + $0 } ?? "")).shortHash
+        mainSession = hook?.subagent.map { _ in seed.shortHash }
     }
 
     /// Claims files, or renews their claims. After a refusal, none of the new claims remains.
@@ -79,17 +82,25 @@ public struct FileGuard: Sendable {
         if let lock, let person = try await client.grantRequest(for: lock) {
             return "\(person.plainName) asked for \(article) and holds it now; do not edit it"
         }
-        if let save = try await client.missingSave(in: file) {
+        let event = WriterEvent.asksToWrite(claim: lock?.claim ?? "", revision: nil)
+        let permission = try await WrittenFile(file, home: home, client: client).observe(event)
+        switch permission ?? .unconfirmed(.unverified) {
+        case .granted: return nil
+        case .lacks(let save):
             try await client.release(article, in: session)
             return
                 "\(save.by.plainName) saved a newer version of \(article), which has not reached "
                 + "this machine; do not edit it until it has been synced"
+        case .openOutside(let outside):
+            try await client.release(article, in: session)
+            return
+                "\(article) may be open outside Byline, in \(outside.program); do not edit it, and "
+                + "ask the user to have it closed, or to delete the marker that a crash has left"
+        case .changed: return "\(article) has changed; read it again before you edit it"
+        case .unconfirmed(let outcome):
+            return "the lock on \(article) cannot be confirmed (\(outcome.rawValue)); do not edit "
+                + "it now, and ask the user to run `byline why \(article.quotedForShell)`"
         }
-        let check = try await client.check(article, LockRequest { $0.claim = lock?.claim })
-        guard check.outcome != .current else { return nil }
-        return
-            "the lock on \(article) cannot be confirmed (\(check.outcome.rawValue)); do not edit "
-            + "it now, and ask the user to run `byline why \(article.quotedForShell)`"
     }
 
     /// The agent reads this as an instruction, so it has no title or note of a colleague.

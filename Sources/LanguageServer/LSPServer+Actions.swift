@@ -1,14 +1,15 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 
 /// Performs the code actions.
 extension LSPServer {
     /// Performs an action, and shows its result.
     func perform(_ action: LockAction, on uri: String, member: String?) async {
-        guard let document = documents[uri] else { return }
+        guard let file = documents[uri] else { return }
         defer { wake() }
         do {
-            let answer = try await request(action, for: document, member: member)
+            let answer = try await request(action, for: file, member: member)
             let text = [
                 answer.text, answer.warning, action == .take ? answer.lock?.handover?.text : nil,
                 action == .take && answer.refusal == .cutOff ? "to do so, choose it again" : nil,
@@ -22,36 +23,37 @@ extension LSPServer {
     }
 
     private func request(
-        _ action: LockAction, for document: Document, member: String?
+        _ action: LockAction, for file: OpenFile, member: String?
     ) async throws(ClientError) -> LockAnswer {
-        let article = document.article
+        let (article, runner) = (file.document.article, file.runner)
         var request = LockRequest()
         if [.ask, .wait, .take].contains(action) {
-            let link = link(of: document)
-            await link.waitUntilOpen(for: LanguageServerLimits.daemonResponse)
-            request.session = link.id
+            runner.observe(.chose(.session))
+            await runner.link?.waitUntilOpen(for: LanguageServerLimits.daemonResponse)
+            runner.receiveEvents()
+            request.session = runner.link?.id
         }
         switch action {
         case .take:
             // The action's title named the holder, so choosing it is the confirmation.
             (request.confirmed, request.from) = (true, member)
-            let claim = newsroom.snapshot.lock(of: article)?.claim
-            request.offline = claim != nil && claim == document.unreachableClaim
+            let claim = mirror.view.lock(of: article)?.claim
+            request.offline = claim != nil && claim == file.unreachableClaim
             let answer = try await client.perform(.take, article, request)
-            document.unreachableClaim = answer.refusal == .cutOff ? claim : nil
-            note(answer, for: document)
+            file.unreachableClaim = answer.refusal == .cutOff ? claim : nil
+            runner.observe(.chose(.answer(answer)))
             return answer
         case .wait, .ask:
             // Joining the line first makes the lock end with the document.
             let answer = try await client.perform(.wait, article, request)
-            guard !note(answer, for: document), answer.outcome == .waiting else { return answer }
-            document.isWaiting = true
+            runner.observe(.chose(.answer(answer)))
+            guard answer.outcome == .waiting else { return answer }
             return action == .ask ? try await client.perform(.ask, article, request) : answer
         case .unwait:
-            document.isWaiting = false
+            runner.observe(.chose(.leaveLine))
             return try await client.perform(.unwait, article)
         case .release:
-            document.isRequested = false
+            runner.observe(.chose(.release))
             return try await client.perform(.release, article)
         case .give, .decline, .later:
             request.to = member

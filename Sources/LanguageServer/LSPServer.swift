@@ -1,5 +1,6 @@
 public import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 internal import FoundationEssentials
 public import JSONRPC
 
@@ -15,13 +16,18 @@ public actor LSPServer {
     let home: HomeLocation
     let client: DaemonClient
     /// By URI. Files outside a folder are not listed.
-    var documents: [String: Document] = [:]
-    var newsroom = DaemonState()
+    var documents: [String: OpenFile] = [:]
+    let mirror = NewsroomMirror()
+    var hasReportedAbsence = false
+    /// The messages of colleagues' requests, by article and member id.
+    var askMessages: [String: [String: String]] = [:]
     var viewing = ViewingState()
     nonisolated let wake: @Sendable () -> Void
     private let wakes: AsyncStream<Void>
     private var phase = Phase.new
-    private var ignored: Set<String> = []
+    var ignored: Set<String> = []
+    /// Whether the editor ends a line at a lone carriage return, as the protocol demands.
+    var endsLinesAtCR = true
     private var editor: LocalProcess?
 
     /// Creates a server for the daemon of a home.
@@ -37,19 +43,21 @@ public actor LSPServer {
     ///
     /// - Returns: whether the editor has shut the server down in order.
     public func run() async -> Bool {
+        let following = Task {
+            await mirror.follow(client, keeping: { $0.action == nil }, wake: wake)
+        }
+        // The newsroom's events are needed until the last save is recorded, even after a signal.
+        defer { following.cancel() }
         await withTaskGroup { group in
             group.addTask { await self.serve() }
             group.addTask { await self.reconcile() }
-            group.addTask { await self.followNewsroom() }
             group.addTask { await self.pollUntilEditorDies() }
             await group.next()
             group.cancelAll()
         }
-        for document in documents.values where document.closed == nil {
-            keepUnsavedText(of: document)
-        }
-        // An editor that shuts down has saved or discarded its changes. A dead one has not.
-        await finish(hasDiscardedChanges: phase == .shutDown)
+        // An editor that has shut down has ended its documents already.
+        for file in documents.values { file.report(.ended(hasDied: true)) }
+        await finish()
         connection.flush()
         return phase == .shutDown
     }
@@ -70,7 +78,7 @@ public actor LSPServer {
     private func serve() async {
         while let call = await connection.next(), call.method != "exit" {
             do {
-                if let id = call.id { try answer(call, id) } else { try handle(call) }
+                if let id = call.id { try await answer(call, id) } else { try handle(call) }
             } catch {
                 guard call.id == nil else {
                     connection.reject(call.id, with: error)
@@ -84,17 +92,18 @@ public actor LSPServer {
         }
     }
 
-    private func requireRunning(_ call: Call) throws(RPCError) {
+    func requireRunning(_ call: Call) throws(RPCError) {
         let method = call.method.prefix(64)
         if phase == .new { throw RPCError(code: -32_002, "send initialize before \(method)") }
         if phase == .shutDown { throw .invalidRequest("\(method) is not allowed after shutdown") }
     }
 
-    private func answer(_ call: Call, _ id: RequestID) throws(RPCError) {
+    private func answer(_ call: Call, _ id: RequestID) async throws(RPCError) {
         if call.method == "initialize" {
             guard phase == .new else { throw .invalidRequest("the server is already initialized") }
-            editor = try call.parameters(as: InitializeParameters.self).processId
-                .flatMap(LocalProcess.init)
+            let parameters = try call.parameters(as: InitializeParameters.self)
+            editor = parameters.processId.flatMap(LocalProcess.init)
+            endsLinesAtCR = parameters.clientInfo?.name != "Neovim"
             phase = .running
             let info = ["name": "byline", "version": Version.current]
             return connection.respond(to: id, with: InitializeResult(serverInfo: info))
@@ -103,7 +112,10 @@ public actor LSPServer {
         switch call.method {
         case "shutdown":
             phase = .shutDown
-            for document in documents.values { close(document) }
+            for file in documents.values { file.report(.ended(hasDied: false)) }
+            // Helix kills the server as soon as it has the response.
+            let end = ContinuousClock.now + DocumentLimits.flicker
+            repeat { wake() } while await hasDocumentsAfterPause() && .now < end
             connection.respond(to: id, with: Connection.Empty?.none)
         case "textDocument/codeAction":
             let uri = try call.parameters(as: DocumentParameters.self).textDocument.uri
@@ -123,94 +135,6 @@ public actor LSPServer {
             Task { await perform(action, on: uri, member: command.arguments.dropFirst().first) }
         default: throw .unknownMethod(call.method)
         }
-    }
-
-    private func handle(_ call: Call) throws(RPCError) {
-        guard call.method.hasPrefix("textDocument/did") else { return }
-        try requireRunning(call)
-        let item = try call.parameters(as: DocumentParameters.self).textDocument
-        if call.method == "textDocument/didOpen" { return try open(item) }
-        guard !ignored.contains(item.uri) else {
-            if call.method == "textDocument/didClose" { ignored.remove(item.uri) }
-            return
-        }
-        // Its didOpen may have been too large. It is protected anyway, without a copy of its text.
-        let isMissed = documents[item.uri].map { $0.closed != nil } ?? true
-        if isMissed, call.method == "textDocument/didChange" {
-            try open(.init(uri: item.uri, version: nil, text: nil))
-        }
-        if let document = documents[item.uri], document.closed == nil {
-            switch call.method {
-            case "textDocument/didChange": try change(document, to: item.version, call)
-            case "textDocument/didSave": didSave(document)
-            case "textDocument/didClose": close(document)
-            default: break
-            }
-        }
-        if isMissed {
-            throw .invalidRequest("\(call.method.prefix(64)) came before the document's didOpen")
-        }
-    }
-
-    private func open(_ item: DocumentParameters.Item) throws(RPCError) {
-        if let document = documents[item.uri] {
-            let isRepeated = document.closed == nil
-            if isRepeated { keepUnsavedText(of: document) }
-            document.reopen(text: item.text)
-            document.version = item.version
-            if isRepeated { throw .invalidRequest("the document is already open") }
-            return
-        }
-        ignored.insert(item.uri)
-        guard let url = URL(string: item.uri), url.isFileURL else { return }
-        do {
-            guard let file = try FolderFile.at(url.path(percentEncoded: false)), file.isDocument
-            else { return }
-            ignored.remove(item.uri)
-            documents[item.uri] = Document(file, text: item.text)
-            documents[item.uri]?.version = item.version
-        } catch {
-            show("\(url.lastPathComponent) is not protected: \(error)", as: .warning)
-        }
-    }
-
-    private func change(_ document: Document, to version: Int?, _ call: Call) throws(RPCError) {
-        if let version, let last = document.version, version < last {
-            throw .invalidRequest("version \(version) came after version \(last) and was ignored")
-        }
-        document.version = version
-        do throws(RPCError) {
-            let changes = try call.parameters(as: ChangeParameters.self).contentChanges
-            guard changes.allSatisfy({ $0.range.map { $0.start <= $0.end } ?? true }) else {
-                throw .invalidParameters("a change's range ends before it starts")
-            }
-            document.change(changes)
-        } catch {
-            // The text has changed in an unknown way. Keep what was known of it until now.
-            keepUnsavedText(of: document)
-            document.change(nil)
-            throw error
-        }
-    }
-
-    private func didSave(_ document: Document) {
-        document.lastUsed = .now
-        guard let (base, revision, isNew) = document.text.didSave() else { return }
-        guard document.isHeld || isNew else { return document.isRequested = false }
-        if document.file.isSafeToRead {
-            try? versions.keep(document.file, isIdle: false, because: .saved)
-        } else if let bytes = document.text.bytes {
-            try? versions.keep(text: bytes, of: document.article, because: .saved)
-        }
-        versions.pruneUnlessWatched(at: home)
-        document.unreportedSave = (revision, document.unreportedSave?.base ?? base)
-        document.isRequested = true
-    }
-
-    private func close(_ document: Document) {
-        // She may be closing it because she cannot save, or the terminal may have gone.
-        if document.closed == nil { keepUnsavedText(of: document) }
-        document.closed = document.closed ?? .now
     }
 
     /// Shows a message in the editor.

@@ -1,16 +1,18 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 internal import PrivateFiles
 
 /// What the editor sees of one document's lock: its diagnostics and code actions.
 struct LockView {
-    let document: Document
+    let file: OpenFile
     let lock: Lock?
     /// Whether the daemon has been away for longer than a restart takes.
     let isDaemonAway: Bool
     /// The messages of colleagues' requests, by member id.
     let messages: [String: String]
 
+    private var document: Document { file.document }
     private var article: String { document.article }
 
     /// The lock that keeps this editor out: a colleague's, or that of an agent on her machine.
@@ -29,23 +31,29 @@ struct LockView {
             let text =
                 "Your lock on \(article) is unverified, because the Byline daemon is not running. "
                 + "Run `byline daemon start`."
-            return document.isHeld || document.text.isDirty
+            return document.claim.isHeld || file.isDirty
                 ? [Diagnostic(.unverified, .warning, text)] : []
         }
-        return [lockDiagnostic, staleDiagnostic].compactMap(\.self) + askers.map(diagnostic)
+        let note =
+            document.claim.isHeld
+            ? file.note.map { Diagnostic(.note, .information, $0 + ".") } : nil
+        return [lockDiagnostic, staleDiagnostic, note].compactMap(\.self) + askers.map(diagnostic)
     }
 
     private var lockDiagnostic: Diagnostic? {
         let holding = obstacle.map(describe)
-        if let loss = document.loss {
-            let text = ["The lock was lost: \(loss).", holding].compactMap(\.self)
+        if document.claim.isLost {
+            let text = ["The lock was lost: \(file.loss).", holding].compactMap(\.self)
             return Diagnostic(.lost, .error, text.joined(separator: " "))
         }
         if let holding {
-            let isDirty = document.text.isDirty
+            let isDirty = file.isDirty
             return Diagnostic(
                 .held, isDirty ? .error : .warning,
                 holding + (isDirty ? " Do not save: you would overwrite their work." : ""))
+        }
+        if let outside = document.openOutside, document.claim.held?.handover == nil {
+            return Diagnostic(.held, .warning, outside.warning.withoutControls + ".")
         }
         if lock?.state == .unverified {
             return Diagnostic(
@@ -53,20 +61,21 @@ struct LockView {
                 "Your lock on \(article) is unverified: a colleague may have taken it. Run `byline "
                     + "why \(article.quotedForShell)` before you save.")
         }
-        if document.isHeld, document.isPending {
+        if document.claim.isPending {
             return Diagnostic(
                 .pending, .information,
                 "Your claim of \(article) is pending until a majority acknowledges it.")
         }
-        return document.problem.flatMap {
-            document.isRequested
+        return document.claim.problem.flatMap {
+            document.claim.isRequested
                 ? Diagnostic(.unprotected, .error, "You do not hold \(article): \($0).") : nil
         }
     }
 
     private func describe(_ lock: Lock) -> String {
         let details = [
-            lock.changes?.state.isUnsaved == true ? "with unsaved changes" : nil,
+            lock.changes?.state == .unsaved ? "with unsaved changes" : nil,
+            lock.changes?.state == .possiblyUnsaved ? "who may have unsaved changes" : nil,
             lock.state == .orphaned ? "and is offline" : nil,
             lock.away.map { "and is away: \"\($0.note)\"" },
         ]
@@ -81,9 +90,11 @@ struct LockView {
             text =
                 "\(save.by) saved a newer version at \(save.at.minute(now: .now)), which has not "
                 + "reached this machine. Wait for it, then reload the file."
-        } else if document.text.isBehindDisk {
-            let last = document.revisions?.last
-            let save = last?.revision == document.text.disk?.revision ? last : nil
+        } else if document.isBehindFile {
+            let last = document.lastSave
+            // An older daemon does not tell her own saves from her agents'.
+            let isByOther = last.map { !$0.by.isSelf || $0.by.agent != nil } == true
+            let save = last?.revision == document.revision && isByOther ? last : nil
             text =
                 (save.map { "\($0.by) saved a newer version at \($0.at.minute(now: .now))" }
                     ?? "the file has changed on disk") + ". Reload the file before you edit it."
@@ -105,7 +116,7 @@ struct LockView {
     var actions: [(action: LockAction, title: String, member: String?)] {
         guard let lock, !isDaemonAway else { return [] }
         guard !lock.isEditorsOwn else {
-            let unsaved = document.text.isDirty ? ", without saving" : ""
+            let unsaved = file.isDirty ? ", without saving" : ""
             let minutes = LanguageServerLimits.laterMinutes
             return askers.flatMap { asker in
                 [
@@ -115,7 +126,7 @@ struct LockView {
                 ]
             } + [(.release, "Release \(article)\(unsaved)", nil)]
         }
-        let risk = lock.claim == document.unreachableClaim ? ", who may still be editing" : ""
+        let risk = lock.claim == file.unreachableClaim ? ", who may still be editing" : ""
         let title = "Take over from \(lock.holder)\(risk)"
         let take = (LockAction.take, title, lock.holder.member as String?)
         // An editor does not queue behind her own agent.
@@ -126,9 +137,4 @@ struct LockView {
             take,
         ]
     }
-}
-
-extension Lock {
-    /// Whether the editor of this machine holds it, and not a colleague or one of her agents.
-    var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
 }

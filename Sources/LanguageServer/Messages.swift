@@ -30,6 +30,8 @@ struct DocumentParameters: Decodable, Sendable {
     }
 
     let textDocument: Item
+    /// The saved text, in didSave.
+    let text: String?
 }
 
 struct ChangeParameters: Decodable {
@@ -37,7 +39,10 @@ struct ChangeParameters: Decodable {
 }
 
 struct InitializeParameters: Decodable {
+    struct Client: Decodable { let name: String? }
+
     let processId: Int32?
+    let clientInfo: Client?
 }
 
 struct InitializeResult: Encodable {
@@ -46,7 +51,7 @@ struct InitializeResult: Encodable {
             let openClose = true
             /// Incremental changes.
             let change = 2
-            let save = ["includeText": false]
+            let save = ["includeText": true]
         }
 
         let textDocumentSync = Synchronization()
@@ -67,7 +72,7 @@ enum Severity: Int, Encodable, Sendable {
 struct Diagnostic: Encodable, Hashable, Sendable {
     /// A stable name for the kind of problem.
     enum Code: String, Encodable {
-        case held, lost, unverified, pending, stale, asked, unprotected
+        case held, lost, unverified, pending, stale, asked, unprotected, note
     }
 
     let code: Code

@@ -1,37 +1,42 @@
-/// The text of an open document, with `\n` for every line ending.
+internal import Documents
+
+/// The text of an open document, with `\n` for every `\r\n`.
 ///
-/// It is stored in chunks, so an edit copies one chunk and reads only the line counts of the
-/// others.
+/// It is stored in chunks, so an edit copies one chunk and reads only the line counts and hashes of
+/// the others.
 struct TextBuffer: Sendable {
     private struct Chunk {
         let units: [UInt16]
-        let lineBreaks: Int
-        let sum: Int
+        var lineBreaks = 0
+        /// A polynomial hash, and the factor by which it shifts the hash of the text before it.
+        var hash: UInt64 = 0
+        var factor: UInt64 = 1
 
-        init(_ slice: ArraySlice<UInt16>) {
-            var (lineBreaks, sum) = (0, 0)
+        init(_ slice: ArraySlice<UInt16>, otherBreak: UInt16) {
+            units = Array(slice)
             for unit in slice {
-                sum += Int(unit)
-                if unit == TextBuffer.lineBreak { lineBreaks += 1 }
+                (hash, factor) = (hash &* hashBase &+ UInt64(unit) &+ 1, factor &* hashBase)
+                if unit == lineBreak || unit == otherBreak { lineBreaks += 1 }
             }
-            (units, self.lineBreaks, self.sum) = (Array(slice), lineBreaks, sum)
         }
     }
 
     private static let lineBreak: UInt16 = 10
+    private static let hashBase: UInt64 = 0x9E37_79B9_7F4A_7C15
 
     /// Never empty.
-    private var chunks: [Chunk]
-    /// The sum of all code units, which tells most different texts apart without reading them.
-    private var sum: Int
+    private var chunks: [Chunk] = []
+    /// The carriage return if it ends a line, and otherwise the line feed again.
+    private let otherBreak: UInt16
     /// Whether the text came with Windows line endings.
     let usesCRLF: Bool
 
-    init(_ text: String) {
+    init(_ text: String, endsLinesAtCR: Bool = true) {
         let units = Self.normalized(text)
-        usesCRLF = units.count < text.utf16.count
-        chunks = Self.chunks(of: units)
-        sum = chunks.reduce(0) { $0 + $1.sum }
+        (usesCRLF, otherBreak) = (
+            units.count < text.utf16.count, endsLinesAtCR ? 13 : Self.lineBreak
+        )
+        chunks = chunks(of: units)
     }
 
     /// Replaces a range. Positions beyond the end of a line or of the text mean that end.
@@ -43,19 +48,18 @@ struct TextBuffer: Sendable {
             chunks[start.chunk].units[..<start.offset] + Self.normalized(text)
             + chunks[end.chunk].units[end.offset...]
         let isEmptied = units.isEmpty && chunks.count > end.chunk - start.chunk + 1
-        let new = isEmptied ? [] : Self.chunks(of: Array(units))
-        sum +=
-            new.reduce(0) { $0 + $1.sum }
-            - chunks[start.chunk...end.chunk].reduce(0) { $0 + $1.sum }
+        let new = isEmptied ? [] : chunks(of: Array(units))
         chunks.replaceSubrange(start.chunk...end.chunk, with: new)
     }
 
-    /// Returns whether both have the same text. A final line break is ignored, because some editors
-    /// add one.
-    func hasSameText(as other: TextBuffer) -> Bool {
-        guard sum - finalBreak == other.sum - other.finalBreak else { return false }
-        return withoutFinalBreak.elementsEqual(other.withoutFinalBreak)
+    /// Ignores a final line break, because some editors add one.
+    var id: TextID {
+        let hash = chunks.reduce(0) { $0 &* $1.factor &+ $1.hash }
+        let isEnded = chunks.last?.units.last == Self.lineBreak
+        return TextID(isEnded ? hash &- UInt64(Self.lineBreak + 1) : hash &* Self.hashBase)
     }
+
+    func contains(_ unit: UInt16) -> Bool { chunks.contains { $0.units.contains(unit) } }
 
     /// The text as a file would hold it.
     func utf8(withCRLF: Bool) -> [UInt8] {
@@ -63,16 +67,7 @@ struct TextBuffer: Sendable {
         return withCRLF ? bytes.flatMap { $0 == 10 ? [13, 10] : [$0] } : Array(bytes)
     }
 
-    /// What a line break at the end adds to the sum.
-    private var finalBreak: Int {
-        chunks.last?.units.last == Self.lineBreak ? Int(Self.lineBreak) : 0
-    }
-
-    private var withoutFinalBreak: some Sequence<UInt16> {
-        var parts = chunks.map { $0.units[...] }
-        if finalBreak > 0 { parts[parts.count - 1].removeLast() }
-        return parts.joined()
-    }
+    private func isBreak(_ unit: UInt16) -> Bool { unit == Self.lineBreak || unit == otherBreak }
 
     private func locate(_ position: Position) -> (chunk: Int, offset: Int) {
         var (chunk, offset, lines) = (0, 0, position.line)
@@ -82,7 +77,7 @@ struct TextBuffer: Sendable {
         }
         var units = chunks[chunk].units
         while lines > 0 {
-            guard let index = units[offset...].firstIndex(of: Self.lineBreak) else {
+            guard let index = units[offset...].firstIndex(where: isBreak) else {
                 return (chunk, units.count)
             }
             (offset, lines) = (index + 1, lines - 1)
@@ -91,7 +86,7 @@ struct TextBuffer: Sendable {
         while true {
             let lineEnd =
                 chunks[chunk].lineBreaks == 0
-                ? nil : units[offset...].firstIndex(of: Self.lineBreak)
+                ? nil : units[offset...].firstIndex(where: isBreak)
             let room = (lineEnd ?? units.count) - offset
             if remaining <= room || lineEnd != nil || chunk == chunks.count - 1 {
                 return (chunk, offset + min(remaining, room))
@@ -112,10 +107,12 @@ struct TextBuffer: Sendable {
     }
 
     /// Splits text into chunks of equal size, so that typing does not leave tiny ones behind.
-    private static func chunks(of units: [UInt16]) -> [Chunk] {
+    private func chunks(of units: [UInt16]) -> [Chunk] {
         let count = units.count / LanguageServerLimits.chunkUnits + 1
         return (0..<count).map {
-            Chunk(units[units.count * $0 / count..<units.count * ($0 + 1) / count])
+            Chunk(
+                units[units.count * $0 / count..<units.count * ($0 + 1) / count],
+                otherBreak: otherBreak)
         }
     }
 }

@@ -1,9 +1,6 @@
 enum CommandLimits {
     /// How long a new folder watcher waits for the previous one to exit.
     static let watcherLock = Duration.seconds(3)
-    /// The delay between attempts to reconnect to the daemon. A restart takes about a second, and
-    /// the daemon then gives its sessions ten seconds to reconnect.
-    static let reconnect = Duration.milliseconds(250)
     /// How long a shell prompt or completion waits for the daemon; too short to notice.
     static let quickRequestMicroseconds = 40_000
     /// The largest response that a prompt or completion reads, enough for a few thousand locks.

@@ -17,12 +17,15 @@ struct Simulate: ParsableCommand {
               simulate --seed 42 --shrink > a.script     reduce a failing run to a script
               simulate --script a.script --trace         play the script
               simulate scale 64,256                      measure large newsrooms
+              simulate documents --seeds 200             editor programs and their files
 
             EXIT STATUS
               0  all seeds passed
               1  a seed failed; one line per failure shows the cause and the replay command
               64 invalid usage
             """,
-        subcommands: [SeedsCommand.self, ScaleCommand.self, WorkerCommand.self],
+        subcommands: [
+            SeedsCommand.self, ScaleCommand.self, DocumentsCommand.self, WorkerCommand.self,
+        ],
         defaultSubcommand: SeedsCommand.self)
 }

@@ -3,6 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 @Suite struct MarkerTests {
@@ -75,16 +77,13 @@ import Testing
         try scratch.sh("ln -s me@\(user.host).\(child.pid) '.#a.md'; mkfifo .a.md.swp")
         var table = MarkerTable(folder: folder)
         table.refresh([".a.md.kate-swp", ".#a.md", ".a.md.swp"])
-        func document(_ path: String) -> OpenDocument? {
-            table.markers[path].flatMap { OpenDocument($0, at: path, in: folder, user: user) }
+        func document(_ path: String) -> ProgramProbe? {
+            table.markers[path].flatMap {
+                ProgramProbe($0, at: path, id: 1, in: folder, user: user)
+            }
         }
-        let kate = try await eventually("it is open") { document(".a.md.kate-swp") }
-        #expect(
-            kate.changes == .unsaved && document(".#a.md") == nil && document(".a.md.swp") == nil)
-        kate.update(nil, in: folder, quietTime: .seconds(100))
-        #expect(kate.changes == .unchanged && kate.closed == nil)
-        kate.update(nil, in: folder, quietTime: .zero)
-        #expect(kate.closed != nil)
+        _ = try await eventually("it is open") { document(".a.md.kate-swp") }
+        #expect(document(".#a.md") == nil && document(".a.md.swp") == nil)
         child.send(SIGKILL)
         child.wait()
         #expect(document(".a.md.kate-swp") == nil)

@@ -1,5 +1,7 @@
 import Testing
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 @Suite struct MountTests {
@@ -49,7 +51,7 @@ import Testing
         try scratch.sh("head -c 1024 /dev/zero > .a.md.swp; touch .b.md.swp '.~lock.c.odt#'")
         var table = MarkerTable(
             folder: Folder(root: scratch.root, name: "A"),
-            listings: Listings(on: Mount(kind: .cifs)))
+            listings: Listings(on: Mount(of: "/a", table: "//server/a /a cifs rw")))
         let names = [".a.md.swp", ".b.md.swp", ".~lock.c.odt#"]
         table.refresh(names)
         #expect(names.map { table.markers[$0]?.marker?.program } == [.nano, .vim, .libreOffice])

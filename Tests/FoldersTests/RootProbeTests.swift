@@ -2,6 +2,8 @@ import Dispatch
 import TestSupport
 import Testing
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 @Suite struct RootProbeTests {

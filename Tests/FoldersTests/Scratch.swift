@@ -2,6 +2,8 @@ import BylineClient
 import Foundation
 import TestSupport
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 /// A temporary directory that is deleted with its last reference.

@@ -3,6 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 @Suite struct SyncToolTests {

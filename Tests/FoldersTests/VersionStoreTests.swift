@@ -3,6 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import DocumentIO
+@testable import Documents
 @testable import Folders
 
 @Suite struct VersionStoreTests {
@@ -16,7 +18,7 @@ import Testing
 
     @discardableResult
     private func save(_ text: String, of article: String = "a", daysAgo: Int64 = 0) throws
-        -> VersionStore.Content
+        -> FileContent
     {
         let content = try store.capture(
             try scratch.write("a.md", text), size: Int64(text.utf8.count))

@@ -26,6 +26,13 @@ extension LabSuite {
         func `an editor claims, saves, loses and takes over`(editor: String) async throws {
             try await Lab.play(editor, of: "code_editors")
         }
+
+        @Test(arguments: ["neovim_beside_watcher", "emacs_save_as", "helix_saves_and_quits"])
+        func `only the editor's own saves count, under their own name`(scenario: String)
+            async throws
+        {
+            try await Lab.play(scenario, of: "code_editors")
+        }
     }
 
     /// `byline mcp` and `byline guard`.

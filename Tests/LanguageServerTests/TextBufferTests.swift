@@ -1,3 +1,4 @@
+import Documents
 import Newsroom
 import Testing
 
@@ -35,16 +36,26 @@ import Testing
             units.replaceSubrange(span, with: new.utf16)
             let expected = String(decoding: units, as: UTF16.self)
             #expect(buffer.utf8(withCRLF: false).elementsEqual(expected.utf8), "step \(step)")
-            #expect(buffer.hasSameText(as: TextBuffer(expected)))
+            #expect(buffer.id == TextBuffer(expected).id)
         }
     }
 
     @Test func `line endings and a final line break do not make texts different`() {
         let buffer = TextBuffer("a\r\nb\r\n")
         #expect(buffer.usesCRLF && buffer.utf8(withCRLF: true) == Array("a\r\nb\r\n".utf8))
-        #expect(buffer.hasSameText(as: TextBuffer("a\nb")))
-        #expect(!buffer.hasSameText(as: TextBuffer("b\na\n")))
-        #expect(!buffer.hasSameText(as: TextBuffer("a\nb\n\n")))
+        #expect(buffer.id == TextBuffer("a\nb").id)
+        #expect(buffer.id != TextBuffer("b\na\n").id)
+        #expect(buffer.id != TextBuffer("a\nb\n\n").id)
+        #expect(TextBuffer("").id == .empty && TextBuffer("\n").id == .empty)
+    }
+
+    @Test(arguments: [(true, "a\rXb\nc"), (false, "a\rb\nXc")])
+    func `a lone carriage return ends a line, unless the editor differs`(ends: Bool, result: String)
+    {
+        var buffer = TextBuffer("a\rb\nc", endsLinesAtCR: ends)
+        let start = Position(line: 1, character: 0)
+        buffer.replace(TextRange(start: start, end: start), with: "X")
+        #expect(buffer.utf8(withCRLF: false) == Array(result.utf8))
     }
 
     @Test func `a negative position in a long line does not trap`() {

@@ -46,7 +46,7 @@ struct SourceFile: Sendable {
 
     /// Whether the file must be deterministic: the pure core, and the simulator, in which a seed
     /// determines the run.
-    var isDeterministic: Bool { isPure || isSource && target == "Simulator" }
+    var isDeterministic: Bool { isPure || isSource && target?.hasSuffix("Simulator") == true }
 
     /// Whether line `index` or the previous line gives a reason why the order does not matter.
     func isOrderFree(_ index: Int) -> Bool {

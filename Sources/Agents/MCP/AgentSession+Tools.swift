@@ -1,5 +1,6 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 
 /// What each tool does. None of them takes an article from its holder.
 extension AgentSession {
@@ -68,6 +69,19 @@ extension AgentSession {
                 """)
     }
 
+    private func openOutside(_ outcome: String, _ arguments: ToolArguments, _ lock: Lock?)
+        -> ToolResult
+    {
+        var result = result(
+            outcome, arguments, lock,
+            next: """
+                Do not write it: somebody may have it open in a program that does not use Byline. \
+                Try again later, or tell your user.
+                """)
+        result.reason = "openOutside"
+        return result
+    }
+
     /// Returns the session in which the agent holds a lock; nil if it does not hold it.
     private func session(of lock: Lock?) async throws(ClientError) -> String? {
         guard let lock, isOwn(lock) else { return nil }
@@ -103,9 +117,15 @@ extension AgentSession {
     private func holding(
         _ arguments: ToolArguments, _ lock: Lock?, warning: String?
     ) async throws(ClientError) -> ToolResult {
-        copies[arguments.article] = AgentCopy(of: arguments.file)
-        guard try await client.missingSave(in: arguments.file) == nil else {
-            return staleCopy(arguments, lock)
+        switch try await observe(.claimed, arguments) {
+        case .lacks?: return staleCopy(arguments, lock)
+        case .openOutside?:
+            if let session = try await session(of: lock) {
+                try await client.release(arguments.article, in: session)
+            }
+            note(arguments.article, isHeld: false)
+            return openOutside("refused", arguments, nil)
+        default: break
         }
         var result = result(
             "held", arguments, lock,
@@ -238,30 +258,34 @@ extension AgentSession {
     private func check(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let lock = try await client.lock(of: arguments.article)
         guard let lock, isOwn(lock) else { return notHeld(arguments, lock) }
-        let request = LockRequest {
-            ($0.claim, $0.revision) = (lock.claim, arguments.text("revision"))
+        let revision = arguments.text("revision")
+        var permission = try await observe(
+            .asksToWrite(claim: lock.claim, revision: revision), arguments)
+        if permission == nil {
+            let request = LockRequest { ($0.claim, $0.revision) = (lock.claim, revision) }
+            let outcome = try await client.check(arguments.article, request).outcome
+            permission = outcome == .current ? .granted : .unconfirmed(outcome)
         }
-        let answer = try await client.check(arguments.article, request)
-        switch answer.outcome {
-        case .current where try await client.missingSave(in: arguments.file) == nil:
-            guard copies[arguments.article]?.isCurrent() != false else {
-                return result(
-                    "staleCopy", arguments, lock,
-                    next: """
-                        The file has changed since your last claim or saved. Do not write. Call \
-                        claim, and read the file again.
-                        """)
-            }
+        switch permission {
+        case .granted?:
             return result("current", arguments, lock, next: "Write it now, and then call saved.")
-        case .current, .staleCopy: return staleCopy(arguments, lock)
-        case .pending, .unverified:
+        case .changed?:
             return result(
-                answer.outcome.rawValue, arguments, lock,
+                "staleCopy", arguments, lock,
+                next: """
+                    The file has changed since your last claim or saved. Do not write. Call claim, \
+                    and read the file again.
+                    """)
+        case .lacks?, .unconfirmed(.staleCopy)?: return staleCopy(arguments, lock)
+        case .openOutside?: return openOutside("unverified", arguments, lock)
+        case .unconfirmed(let outcome)? where outcome == .pending || outcome == .unverified:
+            return result(
+                outcome.rawValue, arguments, lock,
                 next: """
                     The daemon cannot confirm your lock. Do not write: check again in a few \
                     seconds, or call why and tell your user.
                     """)
-        default: return notHeld(arguments, answer.lock)
+        default: return notHeld(arguments, try await client.lock(of: arguments.article))
         }
     }
 
@@ -269,20 +293,19 @@ extension AgentSession {
         let lock = try await client.lock(of: arguments.article)
         guard let session = try await session(of: lock) else { return notHeld(arguments, lock) }
         // A file's revision is its hash, as for every other program. The agent waits for this call.
-        let hash = arguments.file.flatMap {
-            $0.folder.isAvailable
-                ? VersionStore.revision(of: $0, isIdle: lock?.state == .held) : nil
-        }
+        let base = file(of: arguments)?.document.writersBase
+        try await observe(.saved(isIdle: lock?.state == .held), arguments)
+        let hash = file(of: arguments)?.document.revision
         let named = arguments.text("revision")
         let revision =
             arguments.text("article") == arguments.article ? named ?? hash : hash ?? named
         let request = LockRequest {
             ($0.claim, $0.revision) = (lock?.claim, revision)
+            $0.base = revision == hash ? base : nil
             $0.session = held.contains(arguments.article) ? session : nil
         }
         let answer = try await client.saved(arguments.article, request)
         guard answer.outcome == .saved else { return notHeld(arguments, answer.lock) }
-        copies[arguments.article] = AgentCopy(of: arguments.file)
         var result = result(
             "saved", arguments, answer.lock, next: "Release the article if you have finished.")
         result.revision = revision

@@ -1,8 +1,10 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 
 /// One agent's exclusive session, and the articles that it holds there.
 actor AgentSession {
+    let home: HomeLocation
     let client: DaemonClient
     let identity: AgentIdentity
     /// The name that the agent's client has sent.
@@ -13,13 +15,13 @@ actor AgentSession {
     /// The articles that it has lost, and has not been told of.
     private var lost: Set<String> = []
     /// The held files, as the agent knows them.
-    var copies: [String: AgentCopy] = [:]
+    private var copies: [String: WrittenFile] = [:]
     /// The articles that running calls wait for, by call. A release removes its article's calls.
     var waits: [Int: String] = [:]
     var waitCount = 0
 
-    init(client: DaemonClient, identity: AgentIdentity) {
-        (self.client, self.identity) = (client, identity)
+    init(home: HomeLocation, identity: AgentIdentity) {
+        (self.home, client, self.identity) = (home, DaemonClient(socketPath: home.socket), identity)
     }
 
     /// Runs a tool. A call also reports losses and, unless it is read-only, grants the requests of
@@ -65,16 +67,30 @@ actor AgentSession {
 
     /// Returns the session's id, and opens the session at the first use.
     func open() async throws(ClientError) -> String {
-        var request = SessionRequest(
-            session: SessionLink.randomID, agent: identity.name(reported: reportedName))
-        request.exclusive = true
-        let link = link ?? SessionLink(request, client: client)
+        let name = identity.name(reported: reportedName)
+        let link = link ?? SessionLink(agent: name, isExclusive: true, client: client)
         self.link = link
         if link.connection == nil, await client.isListening() {
             await link.waitUntilOpen(for: AgentLimits.acknowledgements)
         }
         guard link.connection != nil else { throw .noDaemon(socket: client.socketPath) }
         return link.id
+    }
+
+    /// The model of an article's file; nil if the article is no file.
+    func file(of arguments: ToolArguments) -> WrittenFile? {
+        copies[arguments.article]
+            ?? arguments.file.map { WrittenFile($0, home: home, client: client) }
+    }
+
+    /// Tells the model what the agent does with a file that it holds.
+    @discardableResult
+    func observe(_ event: WriterEvent, _ arguments: ToolArguments) async throws(ClientError)
+        -> Permission?
+    {
+        guard let file = file(of: arguments) else { return nil }
+        copies[arguments.article] = file
+        return try await file.observe(event) ?? .unconfirmed(.unverified)
     }
 
     func note(_ article: String, isHeld: Bool) {

@@ -24,8 +24,7 @@ public actor MCPServer {
         connection: Connection, home: HomeLocation, agent name: String?, idleLimit: Duration
     ) {
         (self.connection, self.home, self.idleLimit) = (connection, home, idleLimit)
-        session = AgentSession(
-            client: DaemonClient(socketPath: home.socket), identity: AgentIdentity(name: name))
+        session = AgentSession(home: home, identity: AgentIdentity(name: name))
     }
 
     /// Serves until the client closes the connection or the task is cancelled, and then releases

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 
 /// The tools of the MCP server, and how they are described to an agent.
 enum Tool: String, CaseIterable, Encodable, Sendable {

@@ -115,7 +115,7 @@ struct LockData: Encodable, Sendable {
             "holder": MemberData.schema("Who holds it."),
             "isYours": .boolean("Whether you hold it, and not your user or another agent."),
             "since": .time, "token": .integer("The fencing token, for a CMS that checks it."),
-            "hasUnsavedChanges": .boolean("Whether the holder has unsaved changes."),
+            "hasUnsavedChanges": .boolean("Whether the holder has, or may have, unsaved changes."),
             "line": .array("Who is waiting, in order.", of: MemberData.schema("A waiting member.")),
             "lastRevision": .colleagueText, "desk": .colleagueText, "title": .colleagueText,
             "note": .colleagueText, "awayNote": .colleagueText, "handoverNote": .colleagueText,

@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 
 /// The home's folders as they look without the watcher.
 struct FolderSurvey {

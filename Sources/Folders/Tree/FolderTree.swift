@@ -1,3 +1,5 @@
+internal import DocumentIO
+internal import Documents
 internal import Glibc
 
 /// The directories of a folder, kept current through inotify, by polling, or both.
@@ -7,14 +9,8 @@ internal import Glibc
 final class FolderTree {
     /// What the kernel has reported about a file.
     struct Activity {
-        var wasChanged = false
-        /// Whether the last write was a sync tool's moving its download there; nil without a write.
-        var wasDownloaded: Bool?
-        /// When it last reported a change.
-        var lastChange: ContinuousClock.Instant?
+        var changes = FileActivity()
         var wasOpened = false
-        /// Reports may be missing, because the folder was away or the kernel dropped some.
-        var hasGap = false
     }
 
     private struct Directory {
@@ -24,6 +20,7 @@ final class FolderTree {
         var isRacy = false
         var subdirectories: Set<String> = []
         var markers: Set<String> = []
+        var conflictFiles: [String] = []
         var fileCount = 0
         var problem: String?
     }
@@ -34,6 +31,8 @@ final class FolderTree {
     /// Rises whenever a file may have appeared.
     private(set) var generation = 0
     private(set) var fileCount = 0
+    /// The conflict files of sync tools.
+    private(set) var conflictFiles: Set<String> = []
     /// When the kernel last dropped events.
     private(set) var lastOverflow: ContinuousClock.Instant?
 
@@ -105,7 +104,8 @@ final class FolderTree {
             if let directory = take(event) { restructured.insert(directory) }
         }
         for directory in restructured.sorted() where has(directory: directory) { scan(directory) }
-        for (path, activity) in activity where activity.lastChange != nil {
+        for (path, activity) in activity where activity.changes.wasChanged && !has(directory: path)
+        {
             recent.note(path, listings.stamp(of: Path.join(root, path)))
         }
         if isPolled, nextPoll <= .now { nextPoll = paced(poll) }
@@ -117,7 +117,7 @@ final class FolderTree {
     func document(at path: String) -> String? {
         let (typed, name) = Path.split(path)
         // Strings are equal in all normal forms.
-        guard FolderFile.isDocument(named: name), let index = directories.index(forKey: typed)
+        guard FileName.isDocument(name), let index = directories.index(forKey: typed)
         else {
             return nil
         }
@@ -134,7 +134,7 @@ final class FolderTree {
     func findDocument(where isWanted: (_ path: String, _ inode: UInt64) -> Bool) -> String? {
         for directory in directories.keys {
             for entry in (try? Files.list(Path.join(root, directory)))?.entries ?? []
-            where entry.isFile && FolderFile.isDocument(named: entry.name) {
+            where entry.isFile && FileName.isDocument(entry.name) {
                 let path = Path.join(directory, entry.name)
                 if isWanted(path, entry.inode) { return path }
             }
@@ -145,7 +145,7 @@ final class FolderTree {
     /// Does periodic work, and gives the time for its next turn.
     private func paced(_ work: () -> Void) -> ContinuousClock.Instant {
         let duration = ContinuousClock().measure(work)
-        let least = FolderLimits.pollPause - FolderLimits.busyPause
+        let least = DocumentLimits.pollPause - DocumentLimits.busyPause
         return .now + max(least, duration * FolderLimits.pollFactor)
     }
 
@@ -175,7 +175,7 @@ final class FolderTree {
             if event.has(IN_ATTRIB), troubled.contains(path) { return path }
             guard isStructural else { return nil }
             drop(path)
-            activity[path] = Activity(wasChanged: true)
+            activity[path, default: Activity()].changes.wasChanged = true
             return directory
         }
         if event.name == Folder.nameFile { return isStructural ? directory : nil }
@@ -186,13 +186,14 @@ final class FolderTree {
             } else {
                 directories[directory]?.markers.insert(event.name)
             }
-        } else if event.has(IN_MOVED_FROM), SyncTool.isDownload(named: event.name) {
+        } else if event.has(IN_MOVED_FROM), FileName.isDownload(event.name) {
             download = event.cookie
-        } else if FolderFile.isDocument(named: event.name) {
+        } else if FileName.isDocument(event.name) {
             takeDocument(event, at: path)
             if isStructural {
                 uncounted.insert(directory)
                 generation += 1
+                if FileName.original(ofConflict: event.name) != nil { return directory }
             }
         }
         return nil
@@ -203,10 +204,9 @@ final class FolderTree {
             activity[path, default: Activity()].wasOpened = true
             return
         }
-        activity[path, default: Activity()].wasChanged = true
-        activity[path]?.lastChange = .now
+        activity[path, default: Activity()].changes.wasChanged = true
         guard !event.has(IN_ATTRIB) else { return }
-        activity[path]?.wasDownloaded = event.has(IN_MOVED_TO) && event.cookie == download
+        activity[path]?.changes.wasDownloaded = event.has(IN_MOVED_TO) && event.cookie == download
     }
 
     /// Reads a directory, and those below it that are new.
@@ -224,11 +224,16 @@ final class FolderTree {
                 }
             } else if MarkerName(entry.name) != nil {
                 new.markers.insert(entry.name)
-            } else if entry.isFile, FolderFile.isDocument(named: entry.name) {
+            } else if entry.isFile, FileName.isDocument(entry.name) {
                 documents.append(entry.name)
             }
         }
         new.fileCount = documents.count
+        new.conflictFiles = documents.filter { FileName.original(ofConflict: $0) != nil }.map {
+            Path.join(path, $0)
+        }
+        conflictFiles.subtract(old.conflictFiles)
+        conflictFiles.formUnion(new.conflictFiles)
         // FAT and some servers keep times to two seconds.
         new.isRacy = new.stamp.map { abs(($0.changed - .wallClock) / .seconds(1)) < 2 } ?? false
         if readingTimes { recent.replace(directory: path, of: root, with: documents) }
@@ -295,6 +300,7 @@ final class FolderTree {
         if let watch = directory.watch { unwatch(watch, of: path) }
         unwatched.remove(path)
         troubled.remove(path)
+        conflictFiles.subtract(directory.conflictFiles)
         fileCount -= directory.fileCount
         recent.replace(directory: path, of: root, with: [])
         changedMarkers.formUnion(directory.markers.map { Path.join(path, $0) })

@@ -1,3 +1,6 @@
+internal import DocumentIO
+internal import Documents
+
 /// The most recently written documents of a folder, for the board.
 struct RecentFiles {
     /// Modification times by directory and name. Twice the listed number leaves room for deletions.

@@ -1,4 +1,6 @@
 public import BylineClient
+public import DocumentIO
+internal import Documents
 internal import FoundationEssentials
 
 /// Claims the documents that this editor opens in her folders, and shows her colleagues' locks to
@@ -10,6 +12,7 @@ public final class FolderWatcher {
     private let home: HomeLocation
     private let context: WatchContext
     private let wakes: AsyncStream<Void>
+    private let endWakes: @Sendable () -> Void
     private var settings: FolderSettings
     private var settingsStamp: FileStamp?
     /// By path. A folder that has not been available yet has none.
@@ -23,7 +26,9 @@ public final class FolderWatcher {
     private var warnings: Set<String> = []
     private var sent: (request: FoldersRequest, connection: Int)?
     private var nextReport = ContinuousClock.now
+    private var nextRecall = ContinuousClock.now
     private var lastPrune: ContinuousClock.Instant?
+    private var sparedContents: Set<String> = []
 
     /// Reads a home's folders.
     ///
@@ -35,19 +40,26 @@ public final class FolderWatcher {
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.wakes = wakes
         context = WatchContext(
-            client: DaemonClient(socketPath: home.socket),
-            versions: VersionStore(in: home.state, limits: settings.versions),
+            home: home, versions: VersionStore(in: home.state, limits: settings.versions),
             wake: { waker.yield() }, log: log)
+        endWakes = { waker.finish() }
     }
 
-    /// Watches until the task is cancelled. The sessions of open documents stay behind, so a
-    /// watcher that starts within ten seconds keeps their locks.
-    public func run() async {
-        let (mirror, client, wake) = (NewsroomMirror(), context.client, context.wake)
-        async let _: Void = mirror.follow(client, wake: wake)
-        let stalls = stalls
+    /// Watches until `stop` ends. The sessions of open documents stay behind, so a watcher that
+    /// starts within ten seconds keeps their locks.
+    public func run(until stop: AsyncStream<Void>) async {
+        let (mirror, client, wake) = (NewsroomMirror(), context.client, context.services.wake)
+        async let _: Void = mirror.follow(
+            client, keeping: { $0.action?.type == ChangeNotice.actionType }, wake: wake)
+        let (stalls, endWakes) = (stalls, endWakes)
         async let _: Void = stalls.run(reportingTo: client)
-        let session = SessionLink(for: "folders", client: client, wake: wake)
+        async let _: Void = {
+            for await _ in stop {}
+            endWakes()
+        }()
+        let session = SessionLink(id: context.sessionID(for: "folders"), client: client) {
+            if case .item = $0 { wake() }
+        }
         var timer: Task<Void, any Error>?
         wake()
         for await _ in wakes {
@@ -61,8 +73,16 @@ public final class FolderWatcher {
             try? await Task.sleep(for: .milliseconds(10))
         }
         timer?.cancel()
+        // The machine may be shutting down right after the editor has saved and quit.
+        let end = ContinuousClock.now + FolderLimits.lastPasses
+        repeat {
+            await pass(mirror, session)
+            guard files.contains(where: \.document.isSettling) else { break }
+        } while (try? await Task.sleep(for: DocumentLimits.busyPause)) != nil && .now < end
         for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
     }
+
+    private var files: [WatchedFile] { folders.values.flatMap(\.files.values) }
 
     /// Removes the markers that a watcher has left in the folders.
     ///
@@ -77,7 +97,8 @@ public final class FolderWatcher {
     }
 
     private func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
-        let (newsroom, reports) = mirror.take()
+        let (newsroom, events) = mirror.take()
+        let reports = events.compactMap(\.action).compactMap(\.changeNotice)
         context.beginPass(newsroom)
         await reloadSettings()
         for entry in settings.folders {
@@ -95,8 +116,18 @@ public final class FolderWatcher {
                         + "with \(tree.fileCount) files\(tree.isPolled ? ", polled" : "")")
             }
         }
+        recallSaves()
         await report(in: session)
         prune()
+    }
+
+    /// Takes over the saves that a stopped watcher or a language server could not report.
+    private func recallSaves() {
+        guard nextRecall <= .now else { return }
+        nextRecall = .now + DocumentLimits.idlePause
+        for (article, save) in context.services.notes.abandonedSaves {
+            for folder in folders.values { folder.recall(save, of: article) }
+        }
     }
 
     private func reloadSettings() async {
@@ -167,14 +198,21 @@ public final class FolderWatcher {
         }
         guard let since = lostNames[entry.path, default: .now] else { return }
         lostNames[entry.path] = since
-        guard context.newsroom.isLive, since + FolderLimits.missingName < .now else { return }
+        guard context.newsroom.absence == nil, since + FolderLimits.missingName < .now else {
+            return
+        }
         lostNames.updateValue(nil, forKey: entry.path)
         let article = [entry.name, Folder.nameFile].compactMap(\.self).joined(separator: "/")
-        await context.alert(.fileChanged, article, outage.description)
+        context.log(outage.description)
+        try? await context.client.alert(
+            FileAlert(.fileChanged, article: article, text: outage.description))
     }
 
     private func stopWatching(_ folder: WatchedFolder) async {
-        for file in folder.files.values { await file.claim.letGo(isClean: false, atOnce: true) }
+        for file in folder.files.values {
+            file.runner.observe(.unwatched)
+            await file.runner.flush()
+        }
         folder.removeOwnMarkers(isFinal: true)
         context.log("no longer watching \(folder.folder.name) at \(folder.folder.root)")
     }
@@ -183,9 +221,9 @@ public final class FolderWatcher {
     private func report(in session: SessionLink) async {
         let connection = session.connection
         guard nextReport <= .now || connection ?? sent?.connection != sent?.connection else {
-            return context.lookAgain(within: FolderLimits.flicker)
+            return context.lookAgain(within: DocumentLimits.flicker)
         }
-        nextReport = .now + FolderLimits.pollPause
+        nextReport = .now + DocumentLimits.pollPause
         var request = FoldersRequest(session: session.id, folders: settings.folders.map(report))
         let current = Set(request.folders.flatMap(\.warnings))
         for warning in current.subtracting(warnings).sorted() { context.log("warning: \(warning)") }
@@ -209,12 +247,13 @@ public final class FolderWatcher {
     }
 
     private func prune() {
-        let pause = Duration.seconds(context.hasCopied ? 5 : 3_600)
+        let contents = Set(files.flatMap(\.document.contentsInUse))
+        let pause = Duration.seconds(context.hasCopied || contents != sparedContents ? 5 : 3_600)
         guard lastPrune.map({ $0.duration(to: .now) > pause }) ?? true else { return }
         (lastPrune, context.hasCopied) = (.now, false)
-        let files = folders.values.flatMap(\.files.values)
-        let contents = files.flatMap { [$0.content, $0.change?.content] }
-        context.versions.prune(sparing: Set(contents.compactMap { $0?.digest }))
+        sparedContents = contents
+        context.versions.prune(sparing: contents)
+        context.services.notes.prune()
     }
 }
 
@@ -224,5 +263,18 @@ extension FolderReport {
         if files.isEmpty { warnings.removeLast(warnings.count / 2) }
         files = Array(files.prefix(files.count / 2))
         if openOutside.count > files.count { openOutside.removeLast(openOutside.count / 2) }
+    }
+}
+
+extension EmittedAction {
+    /// A colleague's message about a file; nil if it has a text that no watcher sends.
+    fileprivate var changeNotice: (notice: ChangeNotice, by: Holder)? {
+        guard !emission.by.isSelf, let payload = content.payload,
+            let notice = try? APICoding.decode(ChangeNotice.self, from: APICoding.encode(payload)),
+            [notice.article, notice.revision, notice.to].allSatisfy({
+                $0?.utf8.count ?? 0 <= Limits.articleBytes
+            })
+        else { return nil }
+        return (notice, emission.by)
     }
 }

@@ -1,4 +1,6 @@
 internal import BylineClient
+internal import DocumentIO
+internal import Documents
 internal import Glibc
 
 /// Makes the watcher's own markers in a folder match the locks. Each pass states what should
@@ -10,10 +12,8 @@ final class MarkerPlanter {
     private var verdicts: [String: (verdict: PlantingVerdict, at: ContinuousClock.Instant)] = [:]
     /// How often each wanted marker was planted.
     private var plantings: [String: Int] = [:]
-    /// The documents whose editor knows that their marker stays replaced.
-    private var explained: Set<String> = []
     /// What did not work in the last pass.
-    private(set) var problems: [String] = []
+    var problems: [String] = []
 
     /// - Parameter isConfirmed: the editor says that an unrecognized sync tool ignores markers.
     init(folder: Folder, isConfirmed: Bool) {
@@ -37,10 +37,9 @@ final class MarkerPlanter {
 
     /// Plants the markers for these files' locks, and removes all other planted ones.
     func plant(for files: [WatchedFile], in table: inout MarkerTable, user: LocalUser) {
-        problems = []
         var wanted: [String: PlantedMarker] = [:]
         for file in files {
-            guard let lock = file.shownLock?.lock, file.stamp != nil else { continue }
+            guard let lock = file.document.shownLock else { continue }
             let directory = Path.split(file.path).directory
             let verdict = verdict(on: directory)
             if let problem = verdict.problem ?? travelling(to: file, in: table, user) {
@@ -60,7 +59,7 @@ final class MarkerPlanter {
             // It may be the temporary file in which a sync tool receives a colleague's marker.
             let hasDocument = seen.document.flatMap { FileStamp(folder.absolute($0)) } != nil
             let age = Duration.wallClock - seen.stamp.changed
-            if !hasDocument, (.zero..<FolderLimits.flicker).contains(age) { continue }
+            if !hasDocument, (.zero..<DocumentLimits.flicker).contains(age) { continue }
             remove(path, from: &table)
             plantings[path] = nil
         }
@@ -70,58 +69,23 @@ final class MarkerPlanter {
         }
     }
 
-    /// Stops the saves of LibreOffice documents that their editor has lost, and allows them again.
-    func guardSaves(of file: WatchedFile, in table: inout MarkerTable) async {
-        for document in file.documents where document.program == .libreOffice {
-            let path = document.markerPath
-            guard document.closed == nil, let seen = table.markers[path] else { continue }
-            switch seen.marker?.author {
-            case .editor?:
-                guard seen.marker?.host.map(file.context.user.isOn) == true,
-                    let (holder, since) = await successor(
-                        of: document, marked: seen.stamp, in: file),
-                    verdict(on: Path.split(path).directory).safe.contains(.libreOffice)
-                else { continue }
-                let bytes = PlantedMarker.replacement(
-                    of: seen.bytes, revision: document.base ?? "", for: holder, since: since)
-                overwrite(path, with: bytes, in: &table)
-                explained.remove(path)
-            case .replaced(let original, let revision)?:
-                guard file.isMine, file.change == nil, let revisions = await file.revisions() else {
-                    continue
-                }
-                if file.content?.revision == revision, file.missingSave(in: revisions) == nil {
-                    overwrite(path, with: original, in: &table)
-                } else if explained.insert(path).inserted {
-                    await file.context.alert(
-                        .fileStale, file.article,
-                        "\(file.article) has changed since you lost it, so LibreOffice will not "
-                            + "save over it; use Save As for your text, then open the file again")
-                }
-            case .planted?, nil: continue
-            }
-        }
+    /// Writes a colleague's name into this machine's own LibreOffice marker.
+    func replace(
+        _ path: String, revision: String, for holder: Holder, since: Timestamp,
+        in table: inout MarkerTable
+    ) {
+        guard let seen = table.markers[path], seen.marker?.host.map(LocalUser.current.isOn) == true,
+            verdict(on: Path.split(path).directory).safe.contains(.libreOffice)
+        else { return }
+        let bytes = PlantedMarker.replacement(
+            of: seen.bytes, revision: revision, for: holder, since: since)
+        overwrite(path, with: bytes, in: &table)
     }
 
-    /// The colleague who holds an open document, or who has saved it since its marker was written.
-    /// This machine may have slept through her whole tenure.
-    private func successor(
-        of document: OpenDocument, marked: FileStamp, in file: WatchedFile
-    ) async -> (Holder, Timestamp)? {
-        if let lock = file.colleaguesLock { return (lock.holder, lock.since) }
-        guard let last = file.isMine ? file.lock?.lastRevision : await file.revisions()?.last,
-            !last.by.isSelf, last.isOfFile, last.revision != document.base,
-            last.at.since1970 > marked.changed
-        else { return nil }
-        return (last.by, last.at)
-    }
-
-    /// Gives LibreOffice its own markers back.
-    func restoreOriginals(in table: inout MarkerTable) {
-        for (path, seen) in table.markers {
-            guard case .replaced(let original, _) = seen.marker?.author else { continue }
-            overwrite(path, with: original, in: &table)
-        }
+    /// Gives LibreOffice its own marker back.
+    func restore(_ path: String, in table: inout MarkerTable) {
+        guard case .replaced(let original, _) = table.markers[path]?.marker?.author else { return }
+        overwrite(path, with: original, in: &table)
     }
 
     /// Changes a marker unless a program has done so since it was read.
@@ -152,7 +116,7 @@ final class MarkerPlanter {
     {
         let hasArrived = table.markers.values.contains { seen in
             guard seen.document == file.path, let marker = seen.marker, marker.author == .editor,
-                let host = marker.host, let since = file.shownLock?.lock.since.since1970
+                let host = marker.host, let since = file.document.shownLock?.since.since1970
             else { return false }
             return !user.isOn(host: host) && seen.stamp.changed > since - FolderLimits.newMarker
         }

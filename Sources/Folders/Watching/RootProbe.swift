@@ -1,5 +1,6 @@
 internal import Dispatch
-internal import Glibc
+internal import DocumentIO
+internal import Documents
 internal import PrivateFiles
 internal import Synchronization
 
@@ -30,7 +31,7 @@ final class RootProbe: Sendable {
     /// - Parameter contact: a call that no cache answers; false if the server is away.
     init(
         root: String, isOnNetwork: Bool,
-        contact: @escaping @Sendable (String) -> Bool = RootProbe.askForFreeSpace
+        contact: @escaping @Sendable (String) -> Bool = Files.askForFreeSpace
     ) {
         (self.root, self.isOnNetwork, self.contact) = (root, isOnNetwork, contact)
     }
@@ -85,10 +86,5 @@ final class RootProbe: Sendable {
             : "\(root) is unavailable or has lost its file .byline, so nothing is claimed there; "
                 + "mount it, or add it again"
         return .failure(Outage(description: text, hasLostName: hasFiles))
-    }
-
-    @Sendable static func askForFreeSpace(_ path: String) -> Bool {
-        var status = statvfs()
-        return statvfs(path, &status) == 0 || !Files.serverErrors.contains(errno)
     }
 }

@@ -1,4 +1,6 @@
 internal import BylineClient
+internal import DocumentIO
+internal import Documents
 internal import Synchronization
 
 /// Reports a file server that has gone in the middle of a pass, which it then blocks.
@@ -26,7 +28,7 @@ final class StallMonitor: Sendable {
         while (try? await Task.sleep(for: FolderLimits.serverAnswer)) != nil {
             let seen = state.withLock { $0 }
             guard let (path, probe, since) = seen.current, !seen.hasReported,
-                since + FolderLimits.flicker < .now, var request = seen.request,
+                since + DocumentLimits.flicker < .now, var request = seen.request,
                 let index = request.folders.firstIndex(where: { $0.path == path }),
                 case .failure(let outage) = await probe.read()
             else { continue }

@@ -1,36 +1,40 @@
 internal import BylineClient
+internal import DocumentIO
+internal import Documents
 
 /// What all parts of the watcher share during a pass.
 final class WatchContext {
-    let client: DaemonClient
     let user = LocalUser.current
-    /// Asks for another pass at once.
-    let wake: @Sendable () -> Void
-    let log: @Sendable (String) -> Void
-    var versions: VersionStore
+    private(set) var services: DocumentRunner.Services
+    var versions: VersionStore { didSet { services.versions = versions } }
     var newsroom = NewsroomMirror.View()
-    /// Whether a file was copied since the store was last pruned.
+    /// Whether a version was kept since the store was last pruned.
     var hasCopied = true
     /// How soon the next pass is needed.
-    private(set) var pause = FolderLimits.idlePause
+    private(set) var pause = DocumentLimits.idlePause
 
     init(
-        client: DaemonClient, versions: VersionStore, wake: @escaping @Sendable () -> Void,
+        home: HomeLocation, versions: VersionStore, wake: @escaping @Sendable () -> Void,
         log: @escaping @Sendable (String) -> Void
     ) {
-        (self.client, self.versions, self.wake, self.log) = (client, versions, wake, log)
+        self.versions = versions
+        services = .init(
+            home: home, client: DaemonClient(socketPath: home.socket), versions: versions)
+        (services.wake, services.log) = (wake, log)
+    }
+
+    var client: DaemonClient { services.client }
+
+    func log(_ text: String) { services.log(text) }
+
+    /// A restarted watcher derives the same id, and so continues the session.
+    func sessionID(for purpose: String) -> String {
+        "byline folder\n\(client.socketPath)\n\(purpose)".shortHash
     }
 
     func beginPass(_ newsroom: NewsroomMirror.View) {
-        (self.newsroom, pause) = (newsroom, FolderLimits.idlePause)
+        (self.newsroom, pause) = (newsroom, DocumentLimits.idlePause)
     }
 
     func lookAgain(within limit: Duration) { pause = min(pause, limit) }
-
-    /// Tells the editor, through the daemon's desktop notifications and board.
-    func alert(_ event: EventName, _ article: String, _ text: String, session: String? = nil) async
-    {
-        log(text)
-        try? await client.alert(FileAlert(event, article: article, text: text, session: session))
-    }
 }

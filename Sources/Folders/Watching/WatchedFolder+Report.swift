@@ -1,4 +1,6 @@
 internal import BylineClient
+internal import DocumentIO
+internal import Documents
 internal import Glibc
 
 extension WatchedFolder {
@@ -21,23 +23,23 @@ extension WatchedFolder {
 
     /// The files on a share that have a marker of another user or machine, but no lock.
     var openOutside: [FolderReport.OpenOutside] {
+        foreignMarkers.compactMap { $0.openOutside(in: folder, user: context.user) }
+            .filter { context.newsroom.lock(of: $0.article) == nil }
+            .sorted { ($0.article, $0.program) < ($1.article, $1.program) }
+    }
+
+    /// The marker of another user or machine that may be editing a file on a share.
+    func outsideMarker(of path: String) -> FolderReport.OpenOutside? {
+        foreignMarkers.lazy.filter { $0.document == path && !$0.isOnlyViewed }
+            .compactMap { [self] in $0.openOutside(in: folder, user: context.user) }.first
+    }
+
+    private var foreignMarkers: [SeenMarker] {
         guard mode == .share else { return [] }
-        let (user, own) = (context.user, Set(documents.map(\.markerPath)))
-        return table.markers.filter { !own.contains($0.key) }.values.compactMap { seen in
-            guard let marker = seen.marker, marker.author == .editor, let document = seen.document
-            else { return nil }
-            let isOwn =
-                isSafeToRead && seen.stamp.owner == geteuid() && marker.program == .kate
-                || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
-            let article = folder.article(of: document)
-            // A colleague's claim takes a moment.
-            guard !isOwn, context.newsroom.lock(of: article) == nil,
-                seen.seen.duration(to: .now) > FolderLimits.flicker
-            else { return nil }
-            return FolderReport.OpenOutside(
-                article: article, program: marker.program.rawValue,
-                user: marker.user.map { String($0.prefix(64)).withoutControls })
-        }.sorted { ($0.article, $0.program) < ($1.article, $1.program) }
+        let own = Set(probes.map(\.markerPath))
+        // A colleague's claim takes a moment.
+        return table.markers.filter { !own.contains($0.key) }.values
+            .filter { $0.seen.duration(to: .now) > DocumentLimits.flicker }
     }
 
     /// What does not work in an available folder, a sentence each.
@@ -57,8 +59,10 @@ extension WatchedFolder {
         if mode == .copy, let problem = planter.verdict(on: "", maximumAge: .seconds(60)).problem {
             all.append(problem)
         }
-        all += files.values.flatMap { [$0.problem, $0.claim.problem] }.compactMap(\.self)
-        return Array(Set(all).sorted().prefix(FolderLimits.warnings))
+        all += files.values.compactMap(\.runner.problem)
+        // Many old conflict files must not hide the other warnings.
+        let ofDocuments = files.values.flatMap(\.document.warnings).map(\.withoutControls)
+        return Array((Set(all).sorted() + ofDocuments.sorted()).prefix(FolderLimits.warnings))
     }
 
     private var markerProblems: [String] {

@@ -1,4 +1,6 @@
 internal import BylineClient
+internal import DocumentIO
+internal import Documents
 
 /// One folder: its tree, its markers, and the files that are open or held.
 final class WatchedFolder {
@@ -8,7 +10,8 @@ final class WatchedFolder {
     let planter: MarkerPlanter
     /// Nil while the folder is unavailable.
     private(set) var tree: FolderTree?
-    private(set) var table: MarkerTable
+    var table: MarkerTable
+    private(set) var conflicts = ConflictTable()
     /// By article.
     private(set) var files: [String: WatchedFile] = [:]
     /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
@@ -17,6 +20,7 @@ final class WatchedFolder {
     /// Those of the last tree, which outlast it.
     private(set) var listings = Listings(on: Mount())
     private var isHung = false
+    private var probeCount = 0
     private var rootIdentity: FileStamp.Identity?
     /// The held articles that have no file here, and the tree's generation at the last search.
     private var unresolved: [String: (generation: Int, at: ContinuousClock.Instant)] = [:]
@@ -34,30 +38,40 @@ final class WatchedFolder {
     /// A copy needs its files' hashes and its markers' signatures.
     var mode: FolderMode { isSafeToRead ? entry.mode : .share }
     var isAvailable: Bool { tree != nil }
-    var documents: [OpenDocument] { files.values.flatMap(\.documents) }
+    /// Whether the folder is a copy whose tools' writes can be told from this editor's.
+    private(set) lazy var recognizesArrivals: Bool = {
+        let tools = mode == .copy ? SyncTool.carrying(folder.root).map(\.kind) : []
+        return !tools.isEmpty && !tools.contains(.dropbox)
+    }()
+    var probes: [ProgramProbe] { files.values.flatMap(\.probes) }
 
     /// One pass.
     ///
     /// - Parameter outage: why the folder is unavailable now.
-    func update(outage: RootProbe.Outage?, reports: [NewsroomMirror.Report]) async {
-        isHung = outage?.isHung == true
+    func update(outage: RootProbe.Outage?, reports: [(notice: ChangeNotice, by: Holder)]) async {
+        (isHung, planter.problems) = (outage?.isHung == true, [])
         // The directory may still be there without its name.
         if outage != nil, !isHung { planter.plant(for: [], in: &table, user: context.user) }
         readDisk(isAvailable: outage == nil)
         findHeldFiles()
-        for report in reports { await files[report.notice.article]?.take(report) }
-        for file in Array(files.values) { await file.update() }
-        files = files.filter { !$0.value.isFinished }
+        for file in Array(files.values) {
+            await file.update(
+                reports: reports.filter { $0.notice.article == file.document.article })
+        }
+        files = files.filter { !$0.value.document.isFinished }
         guard tree != nil else { return }
         // Right after its start, the watcher does not know yet which markers are still right.
-        if context.newsroom.awaySince.map({ $0 + FolderLimits.daemonRestart < .now }) ?? true {
+        if context.newsroom.absence.map({ $0 > DocumentLimits.daemonRestart }) ?? true {
             planter.plant(
                 for: mode == .copy ? Array(files.values) : [], in: &table, user: context.user)
         }
-        if mode == .copy {
-            for file in files.values { await planter.guardSaves(of: file, in: &table) }
-        }
-        planter.removeReplacements(except: Set(documents.map(\.markerPath)), in: &table)
+        planter.removeReplacements(except: Set(probes.map(\.markerPath)), in: &table)
+    }
+
+    /// Takes over a save that another process could not report.
+    func recall(_ save: Save, of article: String) {
+        guard let tree, let path = path(of: article, in: tree) else { return }
+        watch(path).runner.observe(.recalled(save))
     }
 
     /// Removes the watcher's markers.
@@ -68,9 +82,9 @@ final class WatchedFolder {
         guard !isHung else { return }
         readDisk(isAvailable: true)
         planter.plant(for: [], in: &table, user: context.user)
-        let open = documents.filter { $0.closed == nil }.map(\.markerPath)
-        planter.removeReplacements(except: Set(open), in: &table)
-        if isFinal { planter.restoreOriginals(in: &table) }
+        let open = probes.filter(\.process.isRunning)
+        planter.removeReplacements(except: Set(open.map(\.markerPath)), in: &table)
+        if isFinal { for path in Array(table.markers.keys) { planter.restore(path, in: &table) } }
     }
 
     // MARK: The disk
@@ -82,26 +96,24 @@ final class WatchedFolder {
         )
         if isNewTree {
             tree = identity.map { _ in
-                FolderTree(root: folder.root, pollsOnly: entry.poll == true, wake: context.wake)
+                FolderTree(
+                    root: folder.root, pollsOnly: entry.poll == true, wake: context.services.wake)
             }
             listings = tree?.listings ?? listings
             (table, listed) = (MarkerTable(folder: folder, listings: listings), nil)
-            for file in files.values where file.shownLock != nil { reportOpens(of: file.path) }
+            for file in files.values where file.document.shownLock != nil {
+                reportOpens(of: file.path)
+            }
         }
-        guard let tree else {
-            for document in documents { document.updateWithoutFolder() }
-            return
-        }
+        guard let tree else { return }
         let (markers, reported) = tree.update()
-        if tree.isPolled { context.lookAgain(within: FolderLimits.pollPause) }
+        if tree.isPolled { context.lookAgain(within: DocumentLimits.pollPause) }
         // Polling sees no write into an existing marker, and a server's directory times are cached.
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
-        table.refresh(markers.union(doubtful).union(documents.map(\.markerPath)))
-        for document in documents {
-            document.update(
-                table.markers[document.markerPath], in: folder, quietTime: entry.quietTime)
-        }
-        findOpenDocuments()
+        table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
+        findPrograms()
+        conflicts.update(tree.conflictFiles, in: folder, listings: listings)
+        for path in conflicts.documents { watch(path) }
         // The kernel reports a name as the program has spelled it.
         let activity = Dictionary(grouping: reported) { folder.key($0.key) }
         for file in files.values {
@@ -110,34 +122,28 @@ final class WatchedFolder {
             if directories.contains(where: { activity[$0] != nil }) {
                 file.activity.wasChanged = true
             }
-            for (_, new) in activity[folder.key(file.path)] ?? [] { file.note(new) }
+            for (_, new) in activity[folder.key(file.path)] ?? [] {
+                file.activity.add(new.changes)
+                file.wasOpened = file.wasOpened || new.wasOpened
+            }
         }
     }
 
-    private func findOpenDocuments() {
-        let known = Set(documents.filter { $0.closed == nil }.map(\.markerPath))
+    private func findPrograms() {
+        let known = Set(files.values.flatMap(\.runningMarkers))
         // LibreOffice and Kate name no process. A search through all is made only for a new marker.
         lastSearch = lastSearch.filter { table.markers[$0.key] != nil }
         for (path, seen) in table.markers where !known.contains(path) {
             let last = lastSearch[path].flatMap { $0 >= seen.seen ? $0 : nil }
-            if seen.isNew { context.lookAgain(within: FolderLimits.pollPause) }
-            guard last.map({ seen.isNew && $0.duration(to: .now) > FolderLimits.settle }) ?? true
+            if seen.isNew { context.lookAgain(within: DocumentLimits.pollPause) }
+            guard last.map({ seen.isNew && $0.duration(to: .now) > DocumentLimits.settle }) ?? true
             else { continue }
-            lastSearch[path] = .now
-            guard let document = OpenDocument(seen, at: path, in: folder, user: context.user)
+            (lastSearch[path], probeCount) = (.now, probeCount + 1)
+            guard let document = seen.document,
+                let probe = ProgramProbe(
+                    seen, at: path, id: probeCount, in: folder, user: context.user)
             else { continue }
-            watch(document.path).documents.append(document)
-        }
-        // A program that does not know of a rename saves under the old name again.
-        for file in Array(files.values) {
-            for document in file.documents where document.path != document.originalPath {
-                guard let stamp = listings.stamp(of: folder.absolute(document.originalPath)) else {
-                    continue
-                }
-                // The file may also have been renamed back.
-                let isNew = (stamp.size, stamp.modified) != (file.stamp?.size, file.stamp?.modified)
-                move(document, from: file, to: watch(document.originalPath, isNew: isNew))
-            }
+            watch(document).probes.append(probe)
         }
     }
 
@@ -147,12 +153,6 @@ final class WatchedFolder {
         let file = files[article] ?? WatchedFile(article, at: path, in: self, isNew: isNew)
         files[article] = file
         return file
-    }
-
-    private func move(_ document: OpenDocument, from old: WatchedFile, to new: WatchedFile) {
-        old.documents.removeAll { $0 === document }
-        (document.path, document.isKnown) = (new.path, false)
-        new.documents.append(document)
     }
 
     // MARK: Locks
@@ -165,7 +165,8 @@ final class WatchedFolder {
         let earlier = exchange(&unresolved, with: [:])
         for article in held {
             // A shortened id takes a search of the whole tree.
-            let pause = Folder.mayBeShortened(article) ? FolderLimits.newMarker : FolderLimits.retry
+            let pause =
+                Folder.mayBeShortened(article) ? FolderLimits.newMarker : DocumentLimits.retry
             if let last = earlier[article],
                 last.generation == tree.generation || last.at.duration(to: .now) < pause
             {
@@ -188,8 +189,17 @@ final class WatchedFolder {
         return tree.findDocument { found, _ in folder.article(of: found) == article }
     }
 
-    /// Where a file is now that has left its path. A save may have changed its letter case.
-    func newPath(of stamp: FileStamp, from old: String) -> String? {
+    /// Where a file is now that has left its path.
+    func newName(of stamp: FileStamp, from old: String) -> NewName? {
+        newPath(of: stamp, from: old).map {
+            NewName(
+                path: $0, article: folder.article(of: $0),
+                isRespelled: folder.key($0) == folder.key(old))
+        }
+    }
+
+    private func newPath(of stamp: FileStamp, from old: String) -> String? {
+        // A save may have changed its letter case.
         if case let path = folder.spelling(of: old), path != old { return tree?.document(at: path) }
         return tree?.findDocument { path, inode in
             // On SMB, a listing may have other inode numbers, and the last save's time may change.
@@ -201,44 +211,18 @@ final class WatchedFolder {
         }
     }
 
-    /// Moves this editor's documents and lock to a file's new name.
-    func followRename(of old: WatchedFile, to path: String) async {
-        guard old.isMine || !old.documents.isEmpty else { return }
-        context.versions.copyVersions(from: old.article, to: folder.article(of: path))
-        let new = watch(path)
-        guard new !== old else { return }
-        new.isOwnText = old.isOwnText || folder.key(path) == folder.key(old.path)
-        let hadDocuments = !old.documents.isEmpty
-        for document in old.documents where document.closed == nil {
-            move(document, from: old, to: new)
-        }
-        context.wake()
-        guard let lock = try? await context.client.lock(of: old.article), lock.holder.isSelf else {
-            return
-        }
-        guard lock.lasting == true else {
-            guard !hadDocuments else { return }
-            // Another program's session holds the old name, and decides when both end.
-            let former = exchange(&old.formerArticle, with: nil) ?? old.article
-            new.formerArticle = former == new.article ? nil : former
-            return new.claim.request()
-        }
-        let request = LockRequest {
-            ($0.desk, $0.title, $0.note) = (lock.desk, lock.title, lock.note)
-            $0.agent = lock.holder.agent
-        }
-        guard let answer = try? await context.client.perform(.claim, new.article, request),
-            answer.outcome != .refused
-        else { return }
-        _ = try? await context.client.perform(.release, old.article)
+    /// Moves this editor's programs and versions to a file's new name.
+    func perform(_ transfer: Transfer, from old: WatchedFile) {
+        let new = watch(transfer.name.path, isNew: transfer.leftBehind != nil)
+        let ids = transfer.programs.map(\.id)
+        context.versions.copyVersions(from: old.document.article, to: new.document.article)
+        new.probes += old.probes.filter { ids.contains($0.id) }
+        old.probes.removeAll { ids.contains($0.id) }
+        new.runner.observe(.received(transfer))
+        context.services.wake()
     }
 
     // MARK: Questions of its files
-
-    /// Whether a member's watcher has announced this folder.
-    func isWatched(by holder: Holder) -> Bool {
-        context.newsroom.folders[holder.member]?.contains(folder.name) == true
-    }
 
     /// Whether the kernel reports exactly this machine's changes of a file.
     func tellsLocalChanges(of path: String) -> Bool {
@@ -248,14 +232,6 @@ final class WatchedFolder {
         // The file's own directory may have gone with it.
         let directory = Path.ancestors(from: Path.split(path).directory).first(where: tree.has)
         return tree.isWatched(directory: directory ?? "")
-    }
-
-    /// Whether the watcher has replaced a document's marker.
-    func isSaveBlocked(_ document: OpenDocument) -> Bool {
-        guard case .replaced = table.markers[document.markerPath]?.marker?.author else {
-            return false
-        }
-        return true
     }
 
     func reportOpens(of path: String) { tree?.reportOpens(in: Path.split(path).directory) }

@@ -71,14 +71,25 @@ public struct Shrinker {
     }
 
     private mutating func removeSteps() {
-        var size = script.steps.count
+        Self.removeRuns(within: 1..<script.steps.count - 1) { run in
+            let kept = script.steps[run].filter { $0.verb == .setup(.found) }
+            attempt { $0.steps.replaceSubrange(run, with: kept) }
+            return script.steps.count - 1
+        }
+    }
+
+    /// Offers ever smaller runs of a list for removal, from its end to its start.
+    ///
+    /// - Parameter remove: removes a run if the failure remains, and returns the new end of
+    ///   `range`.
+    package static func removeRuns(within range: Range<Int>, _ remove: (Range<Int>) -> Int) {
+        var (size, last) = (range.count + 2, range.upperBound)
         while size > 1 {
             size = (size + 1) / 2
-            var end = script.steps.count - 1
-            while end > 1 {
-                let start = max(1, end - size)
-                let kept = script.steps[start..<end].filter { $0.verb == .setup(.found) }
-                attempt { $0.steps.replaceSubrange(start..<end, with: kept) }
+            var end = last
+            while end > range.lowerBound {
+                let start = max(range.lowerBound, end - size)
+                last = remove(start..<end)
                 end = start
             }
         }

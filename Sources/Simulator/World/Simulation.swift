@@ -118,6 +118,12 @@ public final class Simulation {
 
     func watch(with checkers: [any Checker]) { self.checkers += checkers }
 
+    /// Drops the checkers, the scheduled events and the daemons, which refer to one another.
+    func end() {
+        (checkers, queue) = ([], EventQueue())
+        for host in hosts { host.process = nil }
+    }
+
     // MARK: Time
 
     func schedule(_ occurrence: ScheduledEvent, in delay: Delay) {

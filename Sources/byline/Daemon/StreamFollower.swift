@@ -19,24 +19,20 @@ enum StreamFollower {
     ) async throws -> Result {
         var absence = OutageReporter(notify: notify)
         var hasBegun = hasBegun
-        while true {
-            do {
-                for try await item in try await open() {
-                    absence.end()
-                    hasBegun = true
-                    if let result = try await each(item) { return result }
-                }
-                // A cancelled stream ends in the same way as a broken one.
-                try Task.checkCancellation()
-                absence.begin()
-            } catch let error as ClientError {
-                try Task.checkCancellation()
+        return try await Reconnection.follow(open) { update in
+            switch update {
+            case .item(let item):
+                absence.end()
+                hasBegun = true
+                return try await each(item)
+            case .interrupted(nil): absence.begin()
+            case .interrupted(let error?):
                 guard hasBegun, error.isTransient, end.map({ $0 > .now }) ?? true else {
                     throw error
                 }
                 if error.isDaemonUnavailable { absence.begin() }
             }
-            try await Task.sleep(for: CommandLimits.reconnect)
+            return nil
         }
     }
 }

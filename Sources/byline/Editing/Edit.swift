@@ -30,17 +30,19 @@ extension EditCommand {
                 YieldResponder(command: $0, article: article, session: session, client: client)
             }
             await responder?.markPossiblyUnsaved()
-            let file = EditedFile(
-                target.article, home: try home.location(), under: lock, isAlone: !wasHeld)
+            let file = await EditedFile(
+                target.article, home: try home.location(), under: lock, in: session, client: client,
+                isAlone: !wasHeld)
+            let isFile = file != nil
             let status = await ChildProcess.run(target.command, with: inherited) { child in
                 let monitor = LockMonitor(
                     lock: lock, options: self, child: child, client: client, responder: responder,
-                    isFile: file != nil)
+                    isFile: isFile)
                 async let monitoring: Void = monitor.run(hearing: news)
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring
             }
-            await file?.recordSave(in: session, through: client, hasEnded: !editor.hasLeftProcesses)
+            await file?.recordSave(hasEnded: !editor.hasLeftProcesses)
             if status == 0, let warning = editor.warning(about: article) {
                 Output.error("byline: warning: \(warning)")
             }

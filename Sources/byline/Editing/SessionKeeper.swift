@@ -25,39 +25,21 @@ struct SessionKeeper: Sendable {
         ) async throws -> Int32
     ) async throws -> Int32 {
         let (updates, continuation) = AsyncStream<SessionUpdate>.makeStream()
-        async let _: Void = maintainConnection(reporting: continuation)
-        let session = try await opened(updates)
-        let code = try await body(session, updates, continuation)
-        // If the daemon is unavailable, it expires the session by itself later.
-        _ = try? await client.endSession(session)
-        return code
-    }
-
-    private func opened(_ updates: AsyncStream<SessionUpdate>) async throws -> String {
+        let link = SessionLink(agent: agent, client: client) { update in
+            switch update {
+            case .item(let event): continuation.yield(.event(event))
+            case .interrupted(let error): if let error { continuation.yield(.disconnected(error)) }
+            }
+        }
         for await first in updates {
             if case .disconnected(let error) = first { throw error }
-            if case .event(let event) = first, let session = event.session { return session }
+            break
         }
-        throw CancellationError()
-    }
-
-    private func maintainConnection(reporting updates: AsyncStream<SessionUpdate>.Continuation)
-        async
-    {
-        var id: String?
-        while !Task.isCancelled {
-            do {
-                for try await event in try await client.session(id, agent: agent) {
-                    if event.name == .session { id = event.session }
-                    updates.yield(.event(event))
-                }
-            } catch let error as ClientError {
-                guard !Task.isCancelled else { return }
-                updates.yield(.disconnected(error))
-            } catch {
-                return
-            }
-            guard (try? await Task.sleep(for: CommandLimits.reconnect)) != nil else { return }
-        }
+        try Task.checkCancellation()
+        let code = try await body(link.id, updates, continuation)
+        // If the daemon is unavailable, it expires the session by itself later.
+        _ = try? await client.endSession(link.id)
+        withExtendedLifetime(link) {}
+        return code
     }
 }

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Folders
+internal import DocumentIO
 
 struct FolderIDCommand: ParsableCommand {
     static let configuration = CommandConfiguration(

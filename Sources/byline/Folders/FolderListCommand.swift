@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 
 struct FolderListCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

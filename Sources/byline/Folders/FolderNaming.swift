@@ -1,5 +1,5 @@
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 
 /// Chooses a folder's name so that two machines do not give one folder two names.
 struct FolderNaming {

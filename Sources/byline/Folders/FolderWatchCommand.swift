@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
+internal import DocumentIO
 internal import Folders
 internal import FoundationEssentials
 internal import Glibc
@@ -42,8 +43,15 @@ struct FolderWatchCommand: AsyncParsableCommand {
         let guardian = startGuardian(location)
         let signals = await UnixSignalsSequence(trapping: [.sigint, .sigterm, .sighup])
         try await withThrowingTaskGroup { group in
-            group.addTask { for await _ in signals { return } }
-            group.addTask { try await FolderWatcher(home: location, log: Self.log).run() }
+            let (stop, stopper) = AsyncStream<Void>.makeStream()
+            group.addTask {
+                for await _ in signals { break }
+                stopper.finish()
+                try? await Task.sleep(for: FolderLimits.lastPasses * 2)
+            }
+            group.addTask {
+                try await FolderWatcher(home: location, log: Self.log).run(until: stop)
+            }
             try await group.next()
             group.cancelAll()
             try await group.waitForAll()

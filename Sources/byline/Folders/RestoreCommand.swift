@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 internal import FoundationEssentials
 
 struct RestoreCommand: ParsableCommand {

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import DocumentIO
 internal import Folders
 
 /// Makes sure that a new folder and the tools that sync it do each other no harm.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
+internal import Documents
 
 struct VersionsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -39,7 +40,7 @@ struct VersionsCommand: ParsableCommand {
             })
     }
 
-    private static func explain(_ reason: VersionStore.Reason) -> String {
+    private static func explain(_ reason: VersionReason) -> String {
         switch reason {
         case .opened: "you opened it"
         case .saved: "you saved it"

@@ -1,7 +1,7 @@
 internal import Agents
 internal import ArgumentParser
 internal import BylineClient
-internal import Folders
+internal import DocumentIO
 internal import FoundationEssentials
 internal import Glibc
 
@@ -78,8 +78,10 @@ struct GuardCommand: AsyncParsableCommand {
         }
         guard !files.isEmpty else { return nil }
         return try await home.ask { client in
-            try await FileGuard(client: client, agent: AgentOption.name(agent), hook: hook)
-                .claim(files, for: lease.duration)
+            try await FileGuard(
+                client: client, home: home.location(), agent: AgentOption.name(agent), hook: hook
+            )
+            .claim(files, for: lease.duration)
         }
     }
 

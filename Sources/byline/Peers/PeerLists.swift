@@ -77,7 +77,7 @@ struct PeerLists {
         while addresses.contains(where: { peer(at: $0)?.state == .connecting }),
             ContinuousClock.now < deadline
         {
-            try await Task.sleep(for: CommandLimits.reconnect)
+            try await Task.sleep(for: Reconnection.pause)
             peers = try await option.ask { try await $0.peers() }
         }
     }

@@ -61,7 +61,9 @@ extension Lab {
         try Command.run("install", "-d", "-m", "755", scratch, "\(scratch)/bin")
         let programs =
             ["byline", "bylined"].map { "\(Programs.directory.path)/\($0)" }
-            + ["office", "saver"].map { "\(Command.root.path)/Tests/LabTests/editors/\($0).py" }
+            + ["office", "saver", "file_events"].map {
+                "\(Command.root.path)/Tests/LabTests/editors/\($0).py"
+            }
             + ["\(scratch)/bin"]
         if (try? Command.run(["cp", "-l"] + programs)) == nil {
             try Command.run(["cp", "-f"] + programs)

@@ -80,7 +80,7 @@ extension LabSuite {
                 for (command, result) in changes.sorted(by: <) {
                     try grace.sh(command)
                     try await grace.isTold("fileChanged", "\(result) on this machine while Ada")
-                    try await ada.isTold("fileChanged", "\(result) by Grace on host-2 while you")
+                    try await ada.isTold("fileChanged", "story.md on host-2 \(result) while you")
                 }
                 #expect(try grace.versions(of: "story.md").first == "replaced \(first)")
                 try ada.sh("cp \"$1\" story.md", grace.path("moved.md"))
@@ -142,6 +142,35 @@ extension LabSuite {
                         + "git push ~/remote HEAD")
                 #expect(push.status != 0)
                 #expect(push.errors.contains("Ada on host-1 holds Articles/story.md"), "\(push)")
+            }
+        }
+
+        @Test("a colleague's checkout and pull alarm nobody, but her own change does")
+        func gitCheckout() async throws {
+            try await Lab.withFolder("--copy", "--write-ignores") { station in
+                try station.sh(
+                    "git config --global user.name E; git config --global user.email e@x.example; "
+                        + "git config --global safe.directory '*'; git init -qb main .")
+            } _: { ada, grace in
+                try ada.sh(
+                    "git commit -qm None --allow-empty; git add story.md; git commit -qm One")
+                try grace.sh(#"rm story.md; git pull -q "$1""#, ada.folder)
+                try ada.sh(
+                    "for n in 2 3; do echo $n >> story.md; git commit -qam $n; done; "
+                        + "git branch old HEAD~1"
+                )
+                _ = try Terminal.vim(ada, "story.md")
+                try await eventually("they are planted") { grace.markers.count == 3 }
+                for command in [
+                    #"git pull -q "$1" old"#, "git checkout -q HEAD~2", "git checkout -q main",
+                ] {
+                    try grace.sh(command, ada.folder)
+                    try await steadily("nobody is alarmed", for: .seconds(4)) {
+                        try (ada.alerts("fileChanged") + grace.alerts("fileChanged")).isEmpty
+                    }
+                }
+                try grace.sh("echo Mine >> story.md")
+                try await ada.isTold("fileChanged", "on host-2 was overwritten while you hold it")
             }
         }
 

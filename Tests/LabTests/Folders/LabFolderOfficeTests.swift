@@ -94,6 +94,54 @@ extension LabSuite {
             }
         }
 
+        @Test(
+            "a save after a move is reported, and a take-over without a change blocks nothing",
+            arguments: ["--copy", "--share"])
+        func moved(mode: String) async throws {
+            try await Lab.withFolder(mode) { ada, grace in
+                let office = try Office(ada)
+                defer { office.kill() }
+                try await create(with: office, on: ada)
+                if mode == "--copy" { try ada.sync("story.odt", to: grace) }
+                try await office("open", ada.path("story.odt"))
+                try await grace.sees("Ada", holding: "story.odt", as: "possiblyUnsaved")
+                #expect(
+                    try grace.sh("byline ask story.odt").contains("they may have unsaved changes"))
+                if mode == "--copy" {
+                    try grace.sh("byline take story.odt --yes --now")
+                    try await eventually("it is replaced") {
+                        try ada.text(of: ".~lock.story.odt#").hasPrefix("Grace")
+                    }
+                    try grace.sh("byline release story.odt")
+                    try await grace.sees("Ada", holding: "story.odt")
+                    try await eventually("it is restored") {
+                        try !ada.text(of: ".~lock.story.odt#").hasPrefix("Grace")
+                    }
+                } else {
+                    try grace.sh("byline unwait story.odt")
+                }
+
+                try ada.sh("mkdir published; mv story.odt published/")
+                try await grace.sees("Ada", holding: "published/story.odt")
+                let before = try ada.alerts("fileChanged") + grace.alerts("fileChanged")
+                try await office("type", " Late.")
+                #expect(try await office("save") == "saved")
+                try await ada.isTold(
+                    "fileChanged", "so Articles/published/story.odt lacks that change")
+                try await grace.seesSave(of: "story.odt", on: ada)
+                try await steadily("nobody is blamed", for: .seconds(4)) {
+                    try (ada.alerts("fileChanged") + grace.alerts("fileChanged")).count == before
+                        .count + 1
+                }
+
+                try await office("close")
+                ada.signalWatcher(SIGTERM)
+                try await ada.host.stop()
+                #expect(
+                    try grace.host.locks().isEmpty, "a shutdown right after closing leaves no lock")
+            }
+        }
+
         @Test("LibreOffice refuses to save after a take-over that its machine missed")
         func missedTakeOver() async throws {
             try await Lab.withFolder("--copy") { ada, grace in

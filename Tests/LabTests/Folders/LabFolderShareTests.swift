@@ -122,6 +122,29 @@ extension LabSuite {
             }
         }
 
+        @Test(
+            "a reader claims only when she types, and gets a note that an agent has passed on"
+        )
+        func reader() async throws {
+            try await Lab.withFolder("--share") { ada, grace in
+                try ada.sh("byline claim story.md")
+                try await grace.sees("Ada", holding: "story.md")
+                let vim = try Terminal(grace, "vim -u NONE -N -i NONE -R story.md")
+                try await grace.isTold("fileHeld", "Ada on host-1 has held")
+                try ada.sh("byline release story.md --note 'check the quotes'")
+                try await grace.seesFree("story.md")
+                try await steadily("she only reads", for: .seconds(3)) {
+                    try ada.host.locks().isEmpty
+                }
+                try ada.sh("byline guard story.md --for 1s")
+                try await ada.seesFree("story.md")
+                try await grace.seesFree("story.md")
+                try vim.type("A More.", "Escape")
+                try await ada.sees("Grace", holding: "story.md", as: "unsaved")
+                try await grace.isTold("fileNote", "check the quotes")
+            }
+        }
+
         @Test("markers of other machines claim nothing, and are listed as open outside Byline")
         func outside() async throws {
             try await Lab.withFolder("--share") { ada, _ in
@@ -145,6 +168,17 @@ extension LabSuite {
                 }
                 try await ada.isWarned(".notes.md.swp is truncated or damaged")
                 #expect(ada.markers.count == 2)
+                let word = "'Annual report.docx'"
+                let blocked = try ada.attempt("byline guard \(word)")
+                #expect(
+                    blocked.status == 2 && blocked.errors.contains("open outside Byline"),
+                    "\(blocked)")
+                try await eventually("it is listed again") {
+                    try ada.sh("byline locks").contains(lines[0])
+                }
+                #expect(
+                    try ada.attempt("byline claim \(word)").errors.contains(
+                        "in Microsoft Office (Jo)"))
             }
         }
     }

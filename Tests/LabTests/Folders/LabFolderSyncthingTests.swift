@@ -34,7 +34,7 @@ extension LabSuite {
                     <configuration version="36">
                     <folder id="articles" path="\(station.folder)" type="sendreceive"
                       rescanIntervalS="2" fsWatcherEnabled="true" fsWatcherDelayS="1">
-                    <minDiskFree unit="%">0</minDiskFree>
+                    <minDiskFree unit="%">0</minDiskFree><maxConflicts>10</maxConflicts>
                     \(ids.map { "<device id=\"\($0)\"/>" }.joined())</folder>
                     \(devices.joined())<gui enabled="false"/>
                     <options><listenAddress>tcp://\(station.host.address):22000</listenAddress>
@@ -94,6 +94,71 @@ extension LabSuite {
                 try await steadily("her save is no overwrite", for: .seconds(4)) {
                     try (ada.alerts("fileChanged") + grace.alerts("fileChanged"))
                         .allSatisfy { !$0.contains("overwritten") }
+                }
+            }
+        }
+
+        @Test("a save at home is reported the next morning, and so is the conflict file")
+        func saveAtHome() async throws {
+            try await Lab.withFolder("--copy", "--write-ignores") { station in
+                try station.sh("mkdir .stfolder; touch -d 2026-01-01 story.md")
+            } _: { ada, grace in
+                let vim = try Terminal.vim(grace, "story.md")
+                try vim.type("A By Grace.", "Escape")
+                try await ada.sees("Grace", holding: "story.md", as: "unsaved")
+                try ada.host.lab.unplug(1)
+                try vim.type(":wq", "Enter")
+                try await grace.seesFree("story.md")
+                try await eventually("the markers go", within: .seconds(30)) { ada.markers.isEmpty }
+                let home = try Terminal.vim(ada, "story.md")
+                try await ada.isTold("fileHeld", "Grace on host-2 has held")
+                try home.type("A By Ada.", "Escape", ":wq", "Enter")
+                try await ada.isTold("fileChanged", "you saved Articles/story.md without its lock")
+                #expect(
+                    try ada.versions(of: "story.md").last == "saved \(ada.revision(of: "story.md"))"
+                )
+
+                ada.signalWatcher(SIGTERM)
+                try ada.host.lab.plug(1)
+                try await ada.startWatcher()
+                for station in [ada, grace] {
+                    try await eventually(
+                        "\(station.host) is told of the fork", within: .seconds(40)
+                    ) {
+                        try station.sh("byline notices --keep").contains("compare the two")
+                    }
+                }
+                let running = try startSyncthing(on: [ada, grace])
+                defer { for process in running { process.send(SIGKILL) } }
+                try await arrives("By Ada.", in: "story.md", on: grace)
+                try await grace.isTold(
+                    "fileChanged", "it has the text of Ada on host-1, and story.sync-conflict-")
+                try await ada.isTold("fileChanged", "beside it has the text of Grace on host-2")
+                try grace.sh("rm story.sync-conflict-*")
+                try await eventually("the conflict is over", within: .seconds(90)) {
+                    try [ada, grace].allSatisfy { try $0.listing().folders[0].warnings.isEmpty }
+                }
+            }
+        }
+
+        @Test("Syncthing makes the file events that the simulated one makes")
+        func fileEvents() async throws {
+            try await Lab.withFolder("--copy", "--write-ignores") { station in
+                try station.sh("mkdir .stfolder")
+            } _: { ada, grace in
+                let running = try startSyncthing(on: [ada, grace])
+                defer { for process in running { process.send(SIGKILL) } }
+                try grace.sh("echo Start > story.md")
+                try await arrives("Start", in: "story.md", on: ada)
+                try await ada.expectFileEvents(of: "syncthing") {
+                    try grace.sh("echo Second > story.md")
+                }
+                // Neither hears of the other's change before it has made its own.
+                running[1].send(SIGSTOP)
+                try ada.sh("echo Older > story.md; touch -d '-1 minute' story.md")
+                try grace.sh("echo Newer > story.md")
+                try await ada.expectFileEvents(of: "syncthing conflict") {
+                    running[1].send(SIGCONT)
                 }
             }
         }

@@ -169,6 +169,10 @@ async def names(ada, grace):
             ada.story.write_text(text)
         assert (await call(agent, "saved", "saved", STORY))["revision"] == ada.revision()
         await call(agent, "check", "current", STORY)
+        assert "Only your agent may save" in ada.run("why", STORY).stdout
+        await call(agent, "release", "released", STORY)
+        assert "Your agent outsider saved the last revision" in ada.run("why", STORY).stdout
+        assert "your agent" in ada.run("history", STORY).stdout.lower()
         hints = {tool.name: tool.annotations.read_only_hint for tool in (await agent.list_tools()).tools}
         assert [name for name in TOOLS if hints[name]] == ["who", "locks", "history", "why"]
 

@@ -97,6 +97,56 @@ def neovim(ada, grace):
          write_other=(f":w {ada.scratch}/other.md", "Enter"))
 
 
+def neovim_beside_watcher(ada, grace):
+    """The watcher infers no save while the server reports, and "save as" frees the old name."""
+    ada.watch_folder()
+    terminal = Terminal(ada, "lua", ".config/nvim/init.lua", "/usr/bin/nvim story.md")
+    grace.sees_viewing("Ada", [STORY])
+    terminal.type(*vim_keys("One "), ":w", "Enter")
+    ada.sees_written("One")
+    grace.sees_save(ada)
+    saved = grace.lock()["lastRevision"]
+    terminal.type(*vim_keys("Two "))
+    grace.sees("Ada", "unsaved")
+    subprocess.check_call(["sed", "-i", "s/draft/version/", ada.story])
+    alerts = eventually("she is told", lambda: ada.byline("folder", "list")["alerts"])
+    assert ["overwritten outside your editor" in alert["text"] for alert in alerts] == [True], alerts
+    assert grace.sees("Ada", "unsaved")["lastRevision"] == saved
+    terminal.type(":saveas new.md", "Enter")
+    grace.sees_free()
+    terminal.type("Enter", *vim_keys("Three "))
+    grace.sees("Ada", "unsaved", article="Articles/new.md")
+
+
+def helix_saves_and_quits(ada, grace):
+    """Helix kills its servers as soon as they have answered its shutdown."""
+    ada.watch_folder()
+    terminal = Terminal(ada, "toml", ".config/helix/languages.toml", "sh")
+    for turn in range(4):
+        terminal.type("hx story.md", "Enter")
+        grace.sees_viewing("Ada", [STORY])
+        terminal.type(f"ggiTurn{turn} ", "Escape")
+        grace.sees("Ada", "unsaved")
+        terminal.type(":wq", "Enter")
+        grace.sees_free(seconds=8)
+        grace.sees_viewing("Ada", [])
+        assert ada.revision() in grace.run("why", STORY).stdout
+        terminal.type("echo ended$?", "Enter")
+        terminal.shows("ended0")
+        terminal.type("clear", "Enter")
+    steadily("nobody is alarmed", lambda: not ada.byline("folder", "list")["alerts"], 3)
+
+
+def emacs_save_as(ada, grace):
+    ada.watch_folder()
+    terminal = Terminal(ada, "elisp", ".emacs", "emacs -nw --no-splash story.md")
+    grace.sees_viewing("Ada", [STORY])
+    terminal.type("One ")
+    eventually("eglot reports the change", lambda: grace.sees("Ada", "unsaved")["context"].get("reports"))
+    terminal.type("C-x", "C-w", "new.md", "Enter")
+    grace.sees_free()
+
+
 def emacs(ada, grace):
     def take_over():
         terminal.type("M-x", "eglot-code-actions", "Enter")
@@ -148,4 +198,5 @@ def vim_beside_watcher(ada, grace):
     assert not ada.byline("folder", "list")["alerts"] and not ada.byline("notices")
 
 
-main({scenario.__name__: scenario for scenario in (neovim, emacs, helix, vim_beside_watcher)})
+main({scenario.__name__: scenario for scenario in (
+    neovim, emacs, helix, vim_beside_watcher, neovim_beside_watcher, emacs_save_as, helix_saves_and_quits)})

@@ -161,7 +161,8 @@ class Peer:
                 assert line.startswith(b"Content-Length: ") and stream.readline() == b"\r\n", line
                 line = stream.read(int(line[16:]))
             message = json.loads(line)
-            assert all(one["jsonrpc"] == "2.0" for one in (message if isinstance(message, list) else [message]))
+            batch = message if isinstance(message, list) else [message]
+            assert all(one["jsonrpc"] == "2.0" for one in batch)
             if "method" in message:
                 self.notifications.append(message)
             else:

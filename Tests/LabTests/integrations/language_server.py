@@ -204,9 +204,8 @@ def false_saves(ada, grace):
 
     # The last change arrives after the report of its save.
     editor.save("Late. Mine. First draft.\n")
-    grace.sees_save(ada)
-    grace.sees("Ada", "unsaved")
     editor.type("Late. ")
+    grace.sees_save(ada)
     grace.sees("Ada", "saved")
 
 
@@ -218,6 +217,7 @@ def cut_off(ada, grace):
     editor = Editor(ada).open()
     editor.type("New ")
     eventually("she gets the note", lambda: editor.messages("check the quotes"))
+    editor.shows("note", "check the quotes")
     grace.sees("Ada", "unsaved")
     grace.byline("take", STORY, "--yes")
     editor.shows("lost")

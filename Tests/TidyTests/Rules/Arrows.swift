@@ -1,8 +1,8 @@
 /// The modules that each target may import. It keeps the direction of the dependencies even if
 /// somebody adds one to Package.swift.
 enum Arrows {
-    /// The pure core: these import each other and nothing else.
-    static let pure: Set<String> = ["Redux", "Replication", "Vocabulary", "Newsroom"]
+    /// The pure modules: these import what is listed below, and no library.
+    static let pure: Set<String> = ["Redux", "Replication", "Vocabulary", "Newsroom", "Documents"]
 
     static let allowed: [String: Set<String>] = [
         "CAvahi": [],
@@ -22,13 +22,18 @@ enum Arrows {
         "LocalAPI": ["BylineClient", "PrivateFiles"],
         "Hooks": ["BylineClient", "PrivateFiles"],
         "Notifications": ["BylineClient", "CDBus"],
-        "Folders": ["BylineClient", "PrivateFiles"],
+        "Documents": ["BylineClient", "PrivateFiles"],
+        "DocumentIO": ["BylineClient", "Documents", "PrivateFiles"],
+        "Folders": ["BylineClient", "DocumentIO", "Documents", "PrivateFiles"],
         "JSONRPC": ["BylineClient"],
-        "LanguageServer": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
-        "Agents": ["BylineClient", "Folders", "JSONRPC", "PrivateFiles"],
+        "LanguageServer": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
+        "Agents": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
         "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
-        "simulate": ["Newsroom", "Simulator", "StandardStreams"],
+        "DocumentSimulator": [
+            "BylineClient", "Documents", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
+        ],
+        "simulate": ["DocumentSimulator", "Newsroom", "Simulator", "StandardStreams"],
         "Node": [
             "BylineClient", "Discovery", "Newsroom", "Redux", "Replication", "Storage", "Transport",
             "Wire",
@@ -38,7 +43,8 @@ enum Arrows {
             "Replication", "Storage", "Transport", "Wire",
         ],
         "Doctor": [
-            "BylineClient", "Discovery", "Folders", "Newsroom", "PrivateFiles", "Replication",
+            "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
+            "Replication",
             "Storage", "Transport", "Wire",
         ],
         "bylined": [
@@ -48,7 +54,8 @@ enum Arrows {
         ],
         // The daemon's core would make each command start a third slower.
         "byline": [
-            "Agents", "BylineClient", "Folders", "JSONRPC", "LanguageServer", "StandardStreams",
+            "Agents", "BylineClient", "DocumentIO", "Documents", "Folders", "JSONRPC",
+            "LanguageServer", "StandardStreams",
             "Vocabulary",
         ],
     ]

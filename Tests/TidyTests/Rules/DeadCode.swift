@@ -62,7 +62,7 @@ enum DeadCode {
 
     /// Whether the file belongs to the tests or the simulator.
     private static func isTool(_ file: SourceFile) -> Bool {
-        file.isTest || file.target == "Simulator" || file.target == "simulate"
+        file.isTest || file.target?.hasSuffix("Simulator") == true || file.target == "simulate"
     }
 
     /// Whether the declaration is reached without its name appearing in our code: from another

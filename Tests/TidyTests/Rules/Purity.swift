@@ -31,6 +31,7 @@ extension Rule {
             "async": "return an effect and let the shell wait",
             "await": "return an effect and let the shell wait",
             "actor": "use a value; one event loop owns the store",
+            "DaemonClient": "return an effect and let the shell send it",
             "DispatchQueue": "return an effect and let the shell wait",
         ])
 }

@@ -1,0 +1,105 @@
+public import BylineClient
+internal import Documents
+internal import FoundationEssentials
+internal import Glibc
+
+/// The folders of one home, as `folders.json` stores them.
+public struct FolderSettings: Codable, Hashable, Sendable {
+    /// One folder.
+    public struct Entry: Codable, Hashable, Sendable {
+        /// Its root: absolute, without symbolic links.
+        public let path: String
+        /// Share or copy.
+        public var mode: FolderMode
+        /// True to look for changes at intervals, and use no reports of the kernel.
+        public var poll: Bool?
+        /// How long after a save Emacs and Kate count as open; nil for two minutes.
+        public var quietSeconds: Double?
+        /// The name in its `.byline` when that was last read, for use while its server is away.
+        public var name: String?
+        /// Whether the editor has confirmed that an unrecognized sync tool leaves markers out.
+        public var markersExcluded: Bool?
+
+        /// Creates an entry with the defaults.
+        public init(path: String, mode: FolderMode) {
+            self.path = path
+            self.mode = mode
+        }
+
+        /// The folder under its stored name.
+        package var storedFolder: Folder? { name.map { Folder(root: path, name: $0) } }
+
+        /// The folder under its stored name, or else as its server shows it in time.
+        public var folder: Folder? {
+            storedFolder ?? unlessHung { [path] in try? Folder.at(path) } ?? nil
+        }
+
+        /// Whether its documents can be read at any time, unlike those on SMB.
+        public var isSafeToRead: Bool { Mount(covering: path).isSafeToRead }
+
+        package var quietTime: Duration { .seconds(min(max(quietSeconds ?? 120, 0), 86_400)) }
+    }
+
+    /// The folders.
+    public private(set) var folders: [Entry] = []
+    /// How many versions are kept; nil for the defaults.
+    public var versions: VersionStore.Limits?
+
+    /// Reads a home's settings; they are empty if it has none.
+    public static func load(from home: HomeLocation) throws(FolderError) -> FolderSettings {
+        let path = home.folderSettings
+        guard FileStamp(path) != nil else { return FolderSettings() }
+        let bytes = try Files.read(path, limit: FolderLimits.settingsBytes)
+        guard let settings = try? APICoding.decode(Self.self, from: Data(bytes)),
+            settings.folders.allSatisfy({ $0.path.hasPrefix("/") })
+        else {
+            throw FolderError(
+                "\(path) is damaged; delete it, and add your folders again with `byline folder add`"
+            )
+        }
+        return settings
+    }
+
+    /// Stores them. The file is removed with the last folder, so that no watcher starts.
+    public func save(in home: HomeLocation) throws(FolderError) {
+        let path = home.folderSettings
+        guard !folders.isEmpty, let json = try? APICoding.encode(self, isPretty: true) else {
+            guard unlink(path) != 0, errno != ENOENT else { return }
+            throw FolderError(cannot: "remove \(path)")
+        }
+        try Files.makeDirectory(home.state)
+        try Files.replace(path, with: Array(json) + "\n".utf8, mode: 0o600)
+    }
+
+    /// The entry of a directory as it was typed.
+    public func entry(of directory: String) -> Entry? {
+        // The first needs no server.
+        folders.first { $0.path == Path.lexical(directory) }
+            ?? folders.first { [root = Path.resolved(directory)] in $0.path == root }
+    }
+
+    /// Checks that a folder can be watched beside the others.
+    public func checkRoom(for root: String, named name: String) throws(FolderError) {
+        let others = folders.filter { $0.path != root }
+        guard others.count < FolderLimits.folders else {
+            throw FolderError(
+                "this machine has \(others.count) folders, which is the limit; remove one with "
+                    + "`byline folder remove`")
+        }
+        guard let twin = others.first(where: { $0.folder?.name == name }) else {
+            return
+        }
+        throw FolderError(
+            "\(twin.path) is already watched as \(name), and one name stands for one folder; "
+                + "remove that one, or use another name")
+    }
+
+    /// Adds a folder, or replaces its entry.
+    public mutating func set(_ entry: Entry) {
+        remove(entry)
+        folders = (folders + [entry]).sorted { $0.path < $1.path }
+    }
+
+    /// Removes a folder.
+    public mutating func remove(_ entry: Entry) { folders.removeAll { $0.path == entry.path } }
+}

@@ -1,0 +1,49 @@
+public import BylineClient
+
+/// The rules for a folder's name, and the format of `.byline`.
+public enum FolderName {
+    /// A name in normal form C.
+    ///
+    /// - Throws: unless it has 1 to 64 bytes, no slash, and only characters that an id may have.
+    public static func validated(_ typed: String) throws(Obstacle) -> String {
+        let name = typed.normalFormC
+        guard (1...FolderLimits.nameBytes).contains(name.utf8.count) else {
+            throw Obstacle(
+                "the folder's name has \(name.utf8.count) bytes; use 1 to \(FolderLimits.nameBytes)"
+            )
+        }
+        guard !name.utf8.contains(UInt8(ascii: "/")), (try? ArticleName.normalized(name)) != nil
+        else {
+            throw Obstacle(
+                "\"\(name.withoutControls)\" cannot be a folder's name; leave out slashes, and "
+                    + "control or invisible characters")
+        }
+        return name
+    }
+
+    /// The name in a `.byline`: its first line that is neither empty nor a comment. The file may be
+    /// UTF-8, or UTF-16 with a byte order mark, and have any line ending.
+    package static func parse(_ bytes: [UInt8]) throws(Obstacle) -> String {
+        guard let text = decode(bytes) else {
+            throw Obstacle("the file is not UTF-8 text; save it as UTF-8")
+        }
+        let lines = text.split(whereSeparator: \.isNewline).map { String($0).trimmed }
+        guard let name = lines.first(where: { !$0.isEmpty && !$0.hasPrefix("# ") }) else {
+            throw Obstacle("the file holds no name; write the folder's name on its first line")
+        }
+        return try validated(name)
+    }
+
+    private static func decode(_ bytes: [UInt8]) -> String? {
+        let isLittleEndian = bytes.starts(with: [0xFF, 0xFE])
+        guard isLittleEndian || bytes.starts(with: [0xFE, 0xFF]) else {
+            let hasMark = bytes.starts(with: [0xEF, 0xBB, 0xBF])
+            return String(validating: bytes.dropFirst(hasMark ? 3 : 0), as: UTF8.self)
+        }
+        let units = stride(from: 2, to: bytes.count - 1, by: 2).map { index in
+            let unit = UInt16(bytes[index]) << 8 | UInt16(bytes[index + 1])
+            return isLittleEndian ? unit.byteSwapped : unit
+        }
+        return String(validating: units, as: UTF16.self)
+    }
+}

@@ -1,0 +1,73 @@
+package import Documents
+
+/// A marker as it was last read.
+package struct SeenMarker {
+    package let name: MarkerName
+    package let stamp: FileStamp
+    package let bytes: [UInt8]
+    /// Nil if it is truncated or garbage.
+    package let marker: Marker?
+    /// The document's path in the folder; nil if there is none, or it lies outside.
+    package let document: String?
+    /// Whether the document is a symbolic link that leads out of the folder.
+    package let leavesFolder: Bool
+    package let seen = ContinuousClock.now
+
+    package var isNew: Bool { seen.duration(to: .now) < FolderLimits.newMarker }
+}
+
+/// The markers in a folder, by their paths in it.
+package struct MarkerTable {
+    package let folder: Folder
+    private let listings: Listings
+    package private(set) var markers: [String: SeenMarker] = [:]
+
+    package init(folder: Folder, listings: Listings = Listings(on: Mount())) {
+        (self.folder, self.listings) = (folder, listings)
+    }
+
+    /// Reads these markers again if they have changed.
+    package mutating func refresh(_ paths: some Sequence<String>) {
+        for path in paths {
+            let stamp = listings.stamp(of: folder.absolute(path))
+            guard stamp != markers[path]?.stamp else { continue }
+            markers[path] = stamp.flatMap { read(path, $0) }
+        }
+    }
+
+    /// Reads a marker that the watcher has just written or removed.
+    package mutating func refresh(own path: String) {
+        listings.invalidate(Path.split(folder.absolute(path)).directory)
+        refresh([path])
+    }
+
+    private func read(_ path: String, _ stamp: FileStamp) -> SeenMarker? {
+        let (directory, fileName) = Path.split(path)
+        guard !stamp.isDirectory, let name = MarkerName(fileName) else { return nil }
+        var document = name.document(among: Files.names(in: folder.absolute(directory)))
+            .flatMap { FileName.isDocument($0) ? Path.join(directory, $0) : nil }
+            .map(folder.spelling)
+        var leavesFolder = false
+        if let link = document.map(folder.absolute), listings.stamp(of: link)?.isLink == true {
+            document = Path.relative(Path.resolved(link), to: folder.root)
+            leavesFolder = document == nil
+        }
+        let (bytes, marker) = content(of: path, name.kind, stamp)
+        return SeenMarker(
+            name: name, stamp: stamp, bytes: bytes, marker: marker, document: document,
+            leavesFolder: leavesFolder)
+    }
+
+    private func content(
+        of path: String, _ kind: MarkerName.Kind, _ stamp: FileStamp
+    ) -> ([UInt8], Marker?) {
+        guard listings.mount.isSafeToRead else {
+            return ([], Marker(unread: kind, size: stamp.size))
+        }
+        guard let bytes = Marker.bytes(at: folder.absolute(path)) else {
+            // Another user's swap file is as private as her document.
+            return ([], kind == .swap ? Marker(program: .vim) : nil)
+        }
+        return (bytes, Marker(kind, bytes: bytes))
+    }
+}

@@ -1,0 +1,41 @@
+package import BylineClient
+internal import Documents
+internal import Glibc
+
+extension SeenMarker {
+    /// Its document as open outside Byline; nil unless another user or machine has made it.
+    package func openOutside(in folder: Folder, user: LocalUser) -> FolderReport.OpenOutside? {
+        guard let marker, marker.author == .editor, let document else { return nil }
+        let isOwn =
+            marker.wasRead && stamp.owner == geteuid() && marker.program == .kate
+            || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
+        guard !isOwn else { return nil }
+        return FolderReport.OpenOutside(
+            article: folder.article(of: document), program: marker.program.rawValue,
+            user: marker.user.map { String($0.prefix(64)).withoutControls })
+    }
+
+    /// Whether its program is known to have no changes. Reading is not editing.
+    package var isOnlyViewed: Bool {
+        name.kind == .swap && marker?.pid != nil && marker?.isDirty == false
+    }
+}
+
+extension FolderFile {
+    /// Looks for the marker of another user or machine that may be editing the file.
+    ///
+    /// - Parameter isTextEditor: the caller serves a text editor, whose own marker cannot be told
+    ///   from another on SMB.
+    package func findOutsideMarker(isTextEditor: Bool) -> FolderReport.OpenOutside? {
+        let directory = Path.split(relativePath).directory
+        var table = MarkerTable(folder: folder, listings: Listings(on: Mount(of: path)))
+        let names = Files.names(in: folder.absolute(directory)).filter { MarkerName($0) != nil }
+        table.refresh(names.map { Path.join(directory, $0) })
+        return table.markers.sorted { $0.key < $1.key }.lazy.map(\.value).filter { seen in
+            let mayBeOwn =
+                seen.marker?.wasRead == false && [.swap, .emacs, .kate].contains(seen.name.kind)
+            return seen.document == relativePath && !seen.isOnlyViewed
+                && !(isTextEditor && mayBeOwn)
+        }.compactMap { $0.openOutside(in: folder, user: .current) }.first
+    }
+}

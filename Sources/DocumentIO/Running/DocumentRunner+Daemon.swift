@@ -1,0 +1,93 @@
+internal import BylineClient
+internal import Documents
+
+/// Performs the effects that need the daemon.
+extension DocumentRunner {
+    private var article: String { document.article }
+    private var client: DaemonClient { services.client }
+
+    nonisolated(nonsending) func send(_ effect: Effect) async -> Observation? {
+        switch effect {
+        case .send(let request): return await answer(to: request)
+        case .alert(let alert):
+            let text = alert.text(about: article, now: .now).withoutControls
+            let session = if case .held = alert { link?.id } else { String?.none }
+            services.log(text)
+            try? await client.alert(
+                FileAlert(alert.event, article: article, text: text, session: session))
+        case .broadcast(let notice): _ = try? await client.emit(ChangeNotice.actionType, notice)
+        case .reportActivity:
+            if let link { try? await client.report(ActivityRequest(state: .active), in: link.id) }
+        case .moveClaim(let lock, let new):
+            let request = LockRequest {
+                ($0.desk, $0.title, $0.note, $0.agent) = (
+                    lock.desk, lock.title, lock.note, lock.holder.agent
+                )
+            }
+            guard let answer = try? await client.perform(.claim, new, request),
+                answer.outcome != .refused
+            else { return nil }
+            _ = try? await client.perform(.release, article)
+        default: break
+        }
+        return nil
+    }
+
+    private nonisolated(nonsending) func answer(to request: Request) async -> Observation {
+        do {
+            return try await perform(request)
+        } catch {
+            lastFailure = error
+            switch (request, error) {
+            case (.lookUp, _): return .lookedUp(nil)
+            case (.check, _): return .checked(.unverified)
+            case (.claim, .api(_, let error)) where error.error != .noSession:
+                return .answered(LockAnswer(.refused, error.message, lock: nil))
+            default: return .answered(nil)
+            }
+        }
+    }
+
+    private nonisolated(nonsending) func perform(_ request: Request) async throws(ClientError)
+        -> Observation
+    {
+        var body = LockRequest { $0.session = link?.id ?? sessionID }
+        switch request {
+        case .lookUp:
+            let revisions = try await client.revisions(of: article)
+            let lock = try await client.lock(of: article)
+            var records = Records(
+                lock: lock, revisions: revisions, arrived: services.notes.arrival(of: article))
+            if let last = revisions.last, !last.by.isSelf, records.arrived != last.revision {
+                records.checkout = checkout(since: last.at)
+            }
+            return .lookedUp(records)
+        case .check(let claim, let revision):
+            let body = LockRequest { ($0.claim, $0.revision) = (claim, revision) }
+            return .checked(try await client.check(article, body).outcome)
+        case .claim(let context, let isExplicit):
+            (body.context, body.confirmed) = (context, isExplicit)
+            let answer = try await client.perform(.claim, article, body)
+            if answer.outcome == .held { services.log("holding \(article)") }
+            return .answered(answer)
+        case .save(let save, let remaining):
+            (body.revision, body.base, body.changes) = (save.revision, save.base, remaining)
+            if let claim = save.claim { (body.claim, body.session) = (claim, nil) }
+            let answer = try await client.saved(article, body)
+            if answer.outcome == .saved {
+                services.log(
+                    "saved \(article)" + (save.revision.map { " as revision \($0)" } ?? ""))
+            }
+            return .answered(answer)
+        case .changes(let changes, let cannotSave):
+            (body.changes, body.cannotSave) = (changes, cannotSave)
+            return .answered(try await client.reportChanges(article, body))
+        case .endSession(let releases):
+            guard let link = takeLink() else { return .answered(nil) }
+            // If the daemon is away, it ends the session by itself.
+            if try await !client.endSession(link.id).isEmpty { services.log("closed \(article)") }
+            if releases { _ = try await client.perform(.release, article) }
+            return .answered(nil)
+        }
+    }
+}

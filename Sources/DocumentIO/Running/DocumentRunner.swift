@@ -1,0 +1,177 @@
+package import BylineClient
+package import Documents
+internal import Synchronization
+
+/// Runs the model of one document, and performs the effects that are the same in every shell.
+///
+/// ``observe(_:)`` performs those on this machine at once, and queues those for the daemon until
+/// ``flush()``. A slow daemon therefore never delays an editor.
+package final class DocumentRunner {
+    /// What the documents of one process share.
+    package struct Services {
+        package let client: DaemonClient
+        package let notes: DocumentNotes
+        /// Nil to keep no versions.
+        package var versions: VersionStore?
+        /// Asks for a flush, because a session has news.
+        package var wake: @Sendable () -> Void = {}
+        package var log: (String) -> Void = { _ in }
+
+        package init(home: HomeLocation, client: DaemonClient, versions: VersionStore?) {
+            (self.client, notes, self.versions) = (client, DocumentNotes(in: home.state), versions)
+        }
+    }
+
+    private final class Mailbox: Sendable {
+        let state = Mutex((events: [SessionEvent](), last: SessionEvent?.none))
+    }
+
+    private static let start = ContinuousClock.now
+
+    package let file: FolderFile
+    package var services: Services
+    package private(set) var document: Document
+    /// The session's id. It is random for each session unless the shell sets it.
+    package var sessionID: String?
+    /// Performs an effect in the shell's own way, and returns its answer, if it has one.
+    package var shell: (Effect) -> Observation? = { _ in nil }
+    /// Reads the file in the shell's own way.
+    package var reader: (() -> FileContent?)?
+    /// Why the file cannot be read or copied.
+    package private(set) var problem: String?
+    /// Why the last request has no answer.
+    package var lastFailure: ClientError?
+    package private(set) var link: SessionLink?
+    private var mailbox = Mailbox()
+    private var queue: [Effect] = []
+    private var wasIdle = false
+    private var gitAnswer: (stamp: FileStamp, isCheckedOut: Bool)?
+
+    package init(_ file: FolderFile, _ document: Document, services: Services) {
+        (self.file, self.document, self.services) = (file, document, services)
+    }
+
+    package func observe(_ observation: Observation) {
+        var observations = [observation]
+        while !observations.isEmpty {
+            let time = ClockReading(monotonic: Self.start.duration(to: .now), wall: .wallClock)
+            observations += document.reduce(observations.removeFirst(), at: time).compactMap(
+                perform)
+        }
+    }
+
+    /// Passes on what has happened to the session.
+    package func receiveEvents() {
+        for event in mailbox.state.withLock({ exchange(&$0.events, with: []) }) {
+            observe(.session(event))
+        }
+    }
+
+    /// Sends the queued requests, and those that follow from their answers.
+    package nonisolated(nonsending) func flush() async {
+        while !queue.isEmpty {
+            if let answer = await send(queue.removeFirst()) { observe(answer) }
+        }
+    }
+
+    // MARK: This machine
+
+    private func perform(_ effect: Effect) -> Observation? {
+        let article = document.article
+        switch effect {
+        case .read(let isIdle): return .read(reader.map { $0() } ?? read(isIdle: isIdle))
+        case .keep(.content(let content), let reason): keep(content, because: reason)
+        case .storeSave(let save): store(save, isAbandoned: false)
+        case .leaveSave(let save): store(save, isAbandoned: true)
+        case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
+        case .askGit: return .askedGit(isCommitted: SyncTool.isCheckedOut(file.path))
+        case .openSession: openSession()
+        case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,
+            .moveClaim:
+            queue.append(effect)
+        case .keep(.buffer, _), .alert, .findName, .transfer, .blockSave, .unblockSave,
+            .permit:
+            return shell(effect)
+        }
+        return nil
+    }
+
+    /// Only the watcher copies what it reads, because it may need a text that the file has lost.
+    private func read(isIdle: Bool) -> FileContent? {
+        wasIdle = isIdle
+        guard document.setup.role == .watcher else {
+            return VersionStore.content(of: file.path, isIdle: isIdle)
+        }
+        do {
+            problem = nil
+            var content = try capture()
+            content?.stamp = FileStamp(file.path)
+            return content
+        } catch {
+            if FileStamp(file.path) != nil { problem = error.description }
+            return nil
+        }
+    }
+
+    private func capture() throws(FolderError) -> FileContent? {
+        try services.versions?.capture(
+            file.path, size: FileStamp(file.path)?.size ?? 0, isIdle: wasIdle)
+    }
+
+    private func keep(_ content: FileContent, because reason: VersionReason) {
+        do throws(FolderError) {
+            guard let copy = document.setup.role == .watcher ? content : try capture() else {
+                return
+            }
+            try services.versions?.keep(copy, of: document.article, because: reason)
+            _ = shell(.keep(.content(copy), reason))
+        } catch {
+            problem = "no version of \(document.article) is kept: \(error)"
+        }
+    }
+
+    /// The file's stamp, if git has checked it out since a time. Git is asked once for each stamp.
+    func checkout(since time: Timestamp) -> FileStamp? {
+        guard document.setup.access == .always, document.hasFolder,
+            let stamp = FileStamp(file.path),
+            stamp.changed > time.since1970
+        else { return nil }
+        if gitAnswer?.stamp != stamp { gitAnswer = (stamp, SyncTool.isCheckedOut(file.path)) }
+        return gitAnswer?.isCheckedOut == true ? stamp : nil
+    }
+
+    private func store(_ save: Save?, isAbandoned: Bool) {
+        do {
+            try services.notes.store(save, of: document.article, isAbandoned: isAbandoned)
+        } catch {
+            services.log("warning: \(error)")
+        }
+    }
+
+    private func openSession() {
+        let (mailbox, wake) = (Mailbox(), services.wake)
+        self.mailbox = mailbox
+        link = SessionLink(id: sessionID ?? SessionLink.randomID, client: services.client) {
+            update in
+            let event =
+                if case .item(let event) = update { SessionEvent(event) } else {
+                    SessionEvent.disconnected
+                }
+            guard let event else { return }
+            let isNews = mailbox.state.withLock { state in
+                guard exchange(&state.last, with: event) != event || event != .disconnected else {
+                    return false
+                }
+                state.events.append(event)
+                return true
+            }
+            if isNews { wake() }
+        }
+    }
+
+    /// The session's connection ends once the caller drops it.
+    package func takeLink() -> SessionLink? {
+        mailbox = Mailbox()
+        return link.take()
+    }
+}

@@ -1,0 +1,74 @@
+package import BylineClient
+package import Documents
+internal import Synchronization
+
+/// The locks and members as the daemon's events show them.
+package final class NewsroomMirror: Sendable {
+    /// The newsroom at one moment.
+    package struct View: Sendable {
+        package fileprivate(set) var snapshot = Snapshot()
+        /// The folders that each member watches, or watched when it went.
+        fileprivate var folders: [String: [String]] = [:]
+
+        fileprivate var connectivity: Connectivity?
+        fileprivate var awaySince: ContinuousClock.Instant? = .now
+
+        package init() {}
+
+        /// For how long the daemon has not answered; nil while it does.
+        package var absence: Duration? { awaySince?.duration(to: .now) }
+
+        package func lock(of article: String) -> Lock? { snapshot.lock(of: article) }
+
+        package func view(of article: String, in folder: Folder) -> ArticleView {
+            var view = ArticleView()
+            (view.lock, view.absence, view.isConnected) = (
+                lock(of: article), absence, connectivity == .connected
+            )
+            guard let holder = view.lock?.holder.member else { return view }
+            view.isHolderHere = snapshot.member(holder)?.state == .here
+            view.isHolderWatching = folders[holder]?.contains(folder.name) == true
+            return view
+        }
+    }
+
+    private let state = Mutex((view: View(), events: [Event]()))
+
+    package init() {}
+
+    /// The newsroom now.
+    package var view: View { state.withLock { $0.view } }
+
+    /// The newsroom now, and the kept events since the last call.
+    package func take() -> (view: View, events: [Event]) {
+        state.withLock { ($0.view, exchange(&$0.events, with: [])) }
+    }
+
+    /// Follows the daemon through its restarts, until the task is cancelled.
+    package func follow(_ client: DaemonClient, keeping isKept: (Event) -> Bool, wake: () -> Void)
+        async
+    {
+        try? await Reconnection.follow {
+            try await client.events()
+        } each: { update -> Void? in
+            guard case .item(let event) = update else {
+                state.withLock { $0.view.awaySince = $0.view.awaySince ?? .now }
+                return nil
+            }
+            let isKept = isKept(event)
+            state.withLock {
+                if isKept { $0.events.append(event) }
+                if event.action == nil { Self.apply(event, to: &$0.view) }
+            }
+            if isKept || event.action == nil { wake() }
+            return nil
+        }
+    }
+
+    private static func apply(_ event: Event, to view: inout View) {
+        view.connectivity = event.daemon?.connectivity ?? view.connectivity
+        for member in event.presence ?? [] { view.folders[member.member] = member.folders }
+        view.snapshot.follow(event)
+        if event.name == .snapshot { view.awaySince = nil }
+    }
+}

@@ -1,0 +1,53 @@
+package import BylineClient
+package import Documents
+
+/// The file of an agent, or of the command of `byline edit`, while its shell holds the lock.
+package final class WrittenFile {
+    private let runner: DocumentRunner
+    /// A marker of another machine means nothing in a copy.
+    private let isCopy: Bool
+    private var isBusy = false
+    private var permission: Permission?
+
+    /// - Parameter session: the session in which a command's save is recorded.
+    package init(
+        _ file: FolderFile, home: HomeLocation, client: DaemonClient, session: String? = nil
+    ) {
+        let settings = try? FolderSettings.load(from: home)
+        let entry = settings?.folders.first { $0.path == file.folder.root }
+        // Only the watcher of an added folder prunes the versions.
+        let versions = entry.map { _ in VersionStore(in: home.state, limits: settings?.versions) }
+        isCopy = entry?.mode == .copy
+        runner = DocumentRunner(
+            file, Document(file.article, .init(.writer, access: Mount(of: file.path).access)),
+            services: .init(home: home, client: client, versions: versions))
+        runner.sessionID = session
+        runner.shell = { [weak self] effect in
+            if case .permit(let permission) = effect { self?.permission = permission }
+            return nil
+        }
+    }
+
+    package var document: Document { runner.document }
+    /// Why no version was kept.
+    package var problem: String? { runner.problem }
+
+    /// Tells the model what the writer does, and returns its answer, if the event has one.
+    @discardableResult
+    package nonisolated(nonsending) func observe(_ event: WriterEvent) async throws(ClientError)
+        -> Permission?
+    {
+        // An agent's calls may overlap.
+        while exchange(&isBusy, with: true) { try? await Task.sleep(for: .milliseconds(2)) }
+        defer { isBusy = false }
+        var signs = runner.file.folder.isAvailable ? FileSigns(runner.file.stamp) : nil
+        if signs != nil, !isCopy {
+            signs?.outside = runner.file.findOutsideMarker(isTextEditor: false)
+        }
+        runner.lastFailure = nil
+        runner.observe(.writer(event, signs))
+        await runner.flush()
+        if let failure = runner.lastFailure { throw failure }
+        return permission.take()
+    }
+}

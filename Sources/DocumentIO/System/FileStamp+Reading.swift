@@ -1,0 +1,31 @@
+public import BylineClient
+package import Documents
+internal import FoundationEssentials
+internal import Glibc
+
+extension FileStamp {
+    /// Nil if there is no such file. A symbolic link is followed only on request.
+    package init?(_ path: String, followingLinks: Bool = false) {
+        var status = stat()
+        guard (followingLinks ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
+        self.init(
+            identity: Identity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino)),
+            size: Int64(status.st_size), modified: Duration(status.st_mtim),
+            changed: Duration(status.st_ctim))
+        (owner, mode) = (status.st_uid, status.st_mode)
+    }
+
+    package var isFile: Bool { mode & S_IFMT == S_IFREG }
+    package var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
+    package var isLink: Bool { mode & S_IFMT == S_IFLNK }
+}
+
+extension Duration {
+    /// The time since 1970.
+    package static var wallClock: Duration { Timestamp.now.since1970 }
+}
+
+extension Timestamp {
+    /// The current time.
+    public static var now: Timestamp { Timestamp(Date()) }
+}

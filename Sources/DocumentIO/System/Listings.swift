@@ -1,0 +1,53 @@
+package import Documents
+
+/// Looks files up in the recent listings of their directories, if they are on a network.
+///
+/// There, `lstat` alone can answer from the cache for a file that has gone, and finds a name in
+/// any letter case. On SMB it also opens the file, unless a listing has just filled the cache.
+package final class Listings {
+    private struct Listing {
+        let names: Set<String>
+        let made = ContinuousClock.now
+        var expiry: ContinuousClock.Instant
+        var stamps: [String: FileStamp] = [:]
+    }
+
+    package let mount: Mount
+    private var directories: [String: Listing] = [:]
+
+    package init(on mount: Mount) { self.mount = mount }
+
+    /// Nil unless the directory lists the file in exactly this spelling.
+    package func stamp(of path: String) -> FileStamp? {
+        guard mount.isOnNetwork else { return FileStamp(path) }
+        let (directory, name) = Path.split(path)
+        if directories[directory].map({ !isUsable($0, for: name) }) ?? true { list(directory) }
+        guard directories[directory]?.names.contains(name) == true else { return nil }
+        let stamp = directories[directory]?.stamps[name] ?? FileStamp(path)
+        directories[directory]?.stamps[name] = stamp
+        return stamp
+    }
+
+    /// Has the next look-up list a directory again.
+    package func invalidate(_ directory: String) { directories[directory]?.expiry = .now }
+
+    private func isUsable(_ listing: Listing, for name: String) -> Bool {
+        let isKnown = listing.stamps[name] != nil || !listing.names.contains(name)
+        return .now < listing.expiry && (isKnown || .now < listing.made + DocumentLimits.settle)
+    }
+
+    private func list(_ directory: String) {
+        directories = directories.filter { .now < $0.value.made + FolderLimits.unusedListing }
+        let start = ContinuousClock.now
+        let entries = try? Files.list(directory).entries
+        let pause = start.duration(to: .now) * FolderLimits.pollFactor * max(directories.count, 1)
+        let expiry =
+            ContinuousClock.now + min(max(pause, DocumentLimits.settle), FolderLimits.listing)
+        guard entries != nil || Files.isMissing(directory) else {
+            // A server's failure says nothing about the files.
+            directories[directory]?.expiry = expiry
+            return
+        }
+        directories[directory] = Listing(names: Set(entries?.map(\.name) ?? []), expiry: expiry)
+    }
+}

@@ -1,0 +1,190 @@
+package import Documents
+internal import Glibc
+
+/// A running process of this user on this machine, as proc(5) shows it.
+public struct LocalProcess: Hashable, Sendable {
+    package let pid: Int32
+    /// When it started, in clock ticks since boot. It tells a reused pid from this process.
+    private let startTicks: Int64
+
+    /// Nil if there is no such process, or it is another user's, or it has another host name.
+    public init?(pid: Int32) {
+        guard pid > 0, FileStamp("/proc/\(pid)")?.owner == geteuid(),
+            Files.target(of: "/proc/\(pid)/ns/uts") == Files.target(of: "/proc/self/ns/uts"),
+            let status = Files.text(of: "/proc/\(pid)/stat"),
+            let nameEnd = status.lastIndex(of: ")")
+        else { return nil }
+        let fields = status[nameEnd...].dropFirst().split(separator: " ")
+        guard fields.count > 19, fields[0] != "Z", let ticks = Int64(fields[19]) else { return nil }
+        (self.pid, startTicks) = (pid, ticks)
+    }
+
+    /// All of them but this one.
+    package static var all: [LocalProcess] {
+        Files.names(in: "/proc").compactMap(Int32.init).filter { $0 != getpid() }
+            .compactMap(LocalProcess.init)
+    }
+
+    /// The program that has started this process, not counting shells that only run a command line.
+    ///
+    /// - Parameter skippingScripts: shells that run a script do not count either.
+    public static func caller(skippingScripts: Bool) -> LocalProcess? {
+        var process = LocalProcess(pid: getppid())
+        while let shell = process, shell.isWrapper(orScript: skippingScripts),
+            let parent = shell.parent
+        {
+            process = parent
+        }
+        return process
+    }
+
+    /// A text that no other process on this machine has, until the machine restarts.
+    public var key: String { "\(pid)-\(startTicks)" }
+
+    /// Whether the process with this ``key`` has not ended.
+    package static func isRunning(key: String) -> Bool {
+        Int32(key.prefix { $0 != "-" }).flatMap(LocalProcess.init)?.key == key
+    }
+
+    /// Its name, as ps(1) shows it.
+    public var name: String? { Files.text(of: "/proc/\(pid)/comm")?.trimmed }
+
+    private var parent: LocalProcess? {
+        Files.text(of: "/proc/\(pid)/status")?.split(separator: "\n").lazy
+            .compactMap { String($0).between("PPid:\t", "").flatMap(Int32.init) }.first
+            .flatMap(LocalProcess.init)
+    }
+
+    private func isWrapper(orScript: Bool) -> Bool {
+        let arguments = (Files.text(of: "/proc/\(pid)/cmdline") ?? "").split(separator: "\0")
+        let options = arguments.dropFirst().prefix { $0.hasPrefix("-") }
+        let isShell = ["sh", "dash", "bash", "zsh", "fish"].contains(executable)
+        let runsScript = arguments.count > options.count + 1
+        return executable == "timeout" || isShell && orScript && runsScript
+            || isShell && options.contains { !$0.hasPrefix("--") && $0.contains("c") }
+    }
+
+    /// Whether it has not ended.
+    public var isRunning: Bool { LocalProcess(pid: pid) == self }
+
+    /// The file name of its executable, such as `soffice.bin` or `vim.basic`.
+    package var executable: String { Path.split(Files.target(of: "/proc/\(pid)/exe") ?? "").name }
+
+    /// When it started, since 1970.
+    package var started: Duration {
+        var uptime = timespec()
+        clock_gettime(CLOCK_BOOTTIME, &uptime)
+        let sinceBoot = Duration.seconds(startTicks) / sysconf(Int32(_SC_CLK_TCK))
+        return .wallClock - Duration(uptime) + sinceBoot
+    }
+
+    /// How many bytes it has written to anything; nil if the kernel does not count them.
+    package var bytesWritten: Int64? {
+        Files.text(of: "/proc/\(pid)/io")?.split(separator: "\n").lazy
+            .compactMap { String($0).between("wchar: ", "").flatMap(Int64.init) }.first
+    }
+
+    /// A file that a process has open. Nothing here touches the file, whose server may be away.
+    private struct Descriptor {
+        let path: String
+        let infoPath: String
+
+        var isWritable: Bool {
+            field("flags", radix: 8).map { $0 & UInt64(O_ACCMODE) != 0 } ?? false
+        }
+
+        var identity: FileStamp.Identity? {
+            guard let mount = field("mnt_id"), let inode = field("ino") else { return nil }
+            return FileStamp.Identity(device: mount, inode: inode)
+        }
+
+        private func field(_ name: String, radix: Int = 10) -> UInt64? {
+            Files.text(of: infoPath)?.split(separator: "\n").lazy
+                .compactMap { String($0).between(name + ":\t", "") }.first
+                .flatMap { UInt64($0, radix: radix) }
+        }
+    }
+
+    private var descriptors: [Descriptor] {
+        Files.names(in: "/proc/\(pid)/fd").compactMap { number in
+            guard let path = Files.target(of: "/proc/\(pid)/fd/\(number)"), path.hasPrefix("/")
+            else { return nil }
+            return Descriptor(
+                path: path.between("", " (deleted)") ?? path,
+                infoPath: "/proc/\(pid)/fdinfo/\(number)")
+        }
+    }
+
+    /// Whether it has a folder's file open, even one that was deleted, replaced or moved since.
+    ///
+    /// - Parameter known: the identity of the file that it had open before; it is updated.
+    package func hasOpen(
+        _ path: String, in folder: Folder, forWriting: Bool = false,
+        known: inout FileStamp.Identity?
+    ) -> Bool {
+        let (all, key) = (descriptors, folder.key(folder.absolute(path)))
+        let counts = { (descriptor: Descriptor) in !forWriting || descriptor.isWritable }
+        if let found = all.first(where: { folder.key($0.path) == key && counts($0) }) {
+            known = found.identity
+            return true
+        }
+        return known != nil && all.contains { [known] in $0.identity == known && counts($0) }
+    }
+
+    package func hasOpen(_ path: String, in folder: Folder, forWriting: Bool = false) -> Bool {
+        var identity: FileStamp.Identity?
+        return hasOpen(path, in: folder, forWriting: forWriting, known: &identity)
+    }
+
+    /// Whether it has reached a directory of a folder in another letter case.
+    package func misspells(_ directory: String, in folder: Folder) -> Bool {
+        let own = folder.absolute(directory)
+        return folder.ignoresCase
+            && descriptors.map { Path.split($0.path).directory }
+                .contains { $0 != own && folder.key($0) == folder.key(own) }
+    }
+
+    /// The open file that a sync tool has moved aside from a path, as an old version or a conflict.
+    package func openFile(movedFrom path: String) -> FileStamp.Identity? {
+        let name = Path.split(path).name
+        let stem = String(name.dropLast(name.fileExtension.count + 1))
+        let marks = ["~", ".sync-conflict-", " (conflicted copy"].map { stem + $0 }
+        return descriptors.first { marks.contains(where: Path.split($0.path).name.hasPrefix) }?
+            .identity
+    }
+
+    /// Whether its command line names a folder's file.
+    package func wasStarted(with path: String, in folder: Folder) -> Bool {
+        let (directory, name) = Path.split(folder.key(folder.absolute(path)))
+        let start = Files.target(of: "/proc/\(pid)/cwd") ?? "/"
+        return (Files.text(of: "/proc/\(pid)/cmdline") ?? "").utf8.split(separator: 0).dropFirst()
+            .map { String(decoding: $0, as: UTF8.self) }
+            .map { Path.split($0.hasPrefix("/") ? $0 : Path.join(start, $0)) }
+            .contains {
+                folder.key($0.name) == name && folder.key(Path.resolved($0.directory)) == directory
+            }
+    }
+}
+
+/// This user and this machine, as editor programs write them into markers.
+package struct LocalUser: Hashable, Sendable {
+    package let login: String?
+    package let host: String
+
+    package static var current: LocalUser {
+        var name = [CChar](repeating: 0, count: 256)
+        gethostname(&name, name.count - 1)
+        let host = name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:))
+        return LocalUser(
+            login: getpwuid(geteuid()).map { String(cString: $0.pointee.pw_name) },
+            host: String(decoding: host, as: UTF8.self))
+    }
+
+    /// Whether a marker's host is this machine. Programs add the domain, or cut a long name.
+    package func isOn(host other: String) -> Bool {
+        let (own, other) = (
+            host.lowercased().prefix { $0 != "." }, other.lowercased().prefix { $0 != "." }
+        )
+        return own == other || other.utf8.count >= 31 && own.hasPrefix(other)
+    }
+}

@@ -1,0 +1,230 @@
+package import Documents
+internal import FoundationEssentials
+internal import Glibc
+
+/// A tool that carries a directory to other machines. It must not carry planted markers, or they
+/// would lock the holder out of her own document.
+public struct SyncTool: Hashable, Sendable {
+    /// The tools that are recognised.
+    public enum Kind: String, CaseIterable, Sendable {
+        case syncthing = "Syncthing"
+        case nextcloud = "Nextcloud"
+        case git
+        /// It has no ignore rules that could be verified.
+        case dropbox = "Dropbox"
+    }
+
+    /// Which tool it is.
+    public let kind: Kind
+    /// The top of what it carries.
+    let root: String
+    /// The directory that is asked about.
+    private let directory: String
+
+    /// The rules that ignore all markers.
+    public static let patterns = [".~lock.*", ".*.sw?", ".#*", ".*.kate-swp"]
+    package static let plantedKinds: Set<MarkerName.Kind> = [.libreOffice, .swap, .emacs]
+    private static let heading = "Markers of open documents, for Byline"
+
+    /// The tools that carry an absolute, resolved directory.
+    public static func carrying(_ directory: String) -> [SyncTool] {
+        let ancestors = Path.ancestors(from: directory)
+        let names = ancestors.map(Files.names)
+        return Kind.allCases.compactMap { kind in
+            zip(ancestors, names).first { $1.contains(where: kind.marksRoot) }
+                .map { SyncTool(kind: kind, root: $0.0, directory: directory) }
+        }
+    }
+
+    /// The file that takes its ignore rules; nil if it has none.
+    public var rulesFile: String? {
+        switch kind {
+        case .syncthing: Path.join(root, ".stignore")
+        // A new list would be synced, and replace those of a colleague who syncs from higher up.
+        case .nextcloud: nextcloudLists.first { !$0.hasPrefix("/etc/") }
+        case .dropbox: nil
+        // Unlike .gitignore, it is no part of the work tree, where it could stop a pull.
+        case .git: git("rev-parse", "--path-format=absolute", "--git-path", "info/exclude").first
+        }
+    }
+
+    /// Whether markers can be planted in this directory.
+    public var ignoresMarkers: Bool { !safeMarkers.isEmpty }
+
+    /// The markers that it is known to leave alone in this directory.
+    package var safeMarkers: Set<MarkerName.Kind> {
+        let samples = Self.plantedKinds.flatMap(Self.samples)
+        switch kind {
+        case .syncthing: return Self.match(samples, syncthingPatterns) ? Self.plantedKinds : []
+        case .git:
+            let ignored = git(["check-ignore", "--no-index", "--"] + samples)
+            return ignored.count == samples.count ? Self.plantedKinds : []
+        case .dropbox: return []
+        case .nextcloud:
+            // LibreOffice's marker, even if ignored, makes it lock the document on the server.
+            let patterns = nextcloudLists.flatMap { Self.lines(of: $0) ?? [] }
+                .map { $0.between("]", "") ?? $0 }
+            return Set([.swap, .emacs].filter { Self.match(Self.samples(of: $0), patterns) })
+        }
+    }
+
+    /// Adds the rules for all markers to ``rulesFile``, and keeps what is there.
+    public func writeRules() throws(FolderError) {
+        try editRules { lines in
+            guard kind == .syncthing else {
+                return lines += Self.bytes(["# " + Self.heading] + Self.patterns)
+            }
+            // The first matching rule decides, but #escape must come before all rules.
+            let escape = lines.lastIndex { Self.text(of: $0).hasPrefix("#escape") }
+            lines.insert(
+                contentsOf: Self.bytes(["// " + Self.heading] + Self.patterns),
+                at: escape.map { $0 + 1 } ?? 0)
+        }
+    }
+
+    /// Keeps Byline's own files from harming the tool's work.
+    ///
+    /// - Returns: what was changed, without capital and period; nil if nothing was.
+    public func repair() throws(FolderError) -> String? {
+        guard [.syncthing, .git].contains(kind), let file = rulesFile else { return nil }
+        let lines = Self.lines(of: file) ?? []
+        if kind == .git {
+            // Untracked, it would stop a pull that brings it, and `git stash -u` would remove it.
+            guard !lines.contains(Folder.nameFile) else { return nil }
+            try editRules { $0 += Self.bytes(["# The name of a Byline folder", Folder.nameFile]) }
+            return "added \(Folder.nameFile) to \(file), so that git leaves it alone"
+        }
+        // The rules of 0.4.0 and 0.5.0. With (?d), Syncthing deletes a swap file that is in use.
+        let old = Self.patterns.map { "(?d)" + $0 }
+        guard lines.contains("// " + Self.heading), lines.contains(where: old.contains) else {
+            return nil
+        }
+        try editRules { lines in
+            lines = lines.map { line in
+                old.contains(Self.text(of: line)) ? line.drop { $0 != UInt8(ascii: ".") } : line
+            }
+            let isOwn = { (["// " + Self.heading] + Self.patterns).contains(Self.text(of: $0)) }
+            let escape = lines.lastIndex { Self.text(of: $0).hasPrefix("#escape") } ?? 0
+            let misplaced = lines[..<escape].filter(isOwn)
+            guard !misplaced.isEmpty else { return }
+            lines.replaceSubrange(
+                ...escape, with: lines[...escape].filter { !isOwn($0) } + misplaced)
+        }
+        return "repaired the rules in \(file), which let Syncthing delete recovery files"
+    }
+
+    /// Rewrites ``rulesFile`` in one step. Lines that stay keep their bytes.
+    private func editRules(_ edit: (inout [ArraySlice<UInt8>]) -> Void) throws(FolderError) {
+        guard let file = rulesFile.map(Path.resolved) else { return }
+        let (stamp, lineBreak) = (FileStamp(file), UInt8(ascii: "\n"))
+        var lines = (stamp == nil ? [] : try Files.read(file, limit: .max))
+            .split(separator: lineBreak, omittingEmptySubsequences: false)
+        if lines.last?.isEmpty == true { lines.removeLast() }
+        edit(&lines)
+        try Files.makeDirectory(Path.split(file).directory)
+        try Files.replace(
+            file, with: lines.flatMap { $0 + [lineBreak] },
+            mode: stamp.map { $0.mode & 0o777 } ?? 0o666)
+    }
+
+    private static func bytes(_ lines: [String]) -> [ArraySlice<UInt8>] {
+        lines.map { ArraySlice($0.utf8) }
+    }
+
+    private static func text(of line: ArraySlice<UInt8>) -> String {
+        String(decoding: line, as: UTF8.self).trimmed
+    }
+
+    /// Names that the rules must match. There are two, so that a rule for one file is not enough.
+    private static func samples(of kind: MarkerName.Kind) -> [String] {
+        ["a.md", "Z 9"].map { MarkerName(kind, of: $0).fileName }
+    }
+
+    /// Whether only git carries a file, and has it exactly like this or is merging it.
+    static func isCheckedOut(_ path: String) -> Bool {
+        let (directory, name) = Path.split(path)
+        let existing = Path.ancestors(from: directory).first { FileStamp($0) != nil } ?? directory
+        let tools = carrying(existing)
+        guard tools.map(\.kind) == [.git], let tool = tools.first else { return false }
+        // The first line names the branch, and so shows that git has answered.
+        let lines = tool.git(
+            "--no-optional-locks", "--literal-pathspecs", "status", "--porcelain", "--branch",
+            "--no-ahead-behind", "--untracked-files", "--ignored", "--", Path.join(directory, name))
+        return !lines.isEmpty && lines.dropFirst().allSatisfy { $0.prefix(2).contains("U") }
+    }
+
+    private static func match(_ names: [String], _ patterns: [String]) -> Bool {
+        names.allSatisfy { name in patterns.contains { fnmatch($0, name, 0) == 0 } }
+    }
+
+    private static func lines(of file: String) -> [String]? {
+        Files.text(of: file, limit: FolderLimits.settingsBytes)?
+            .split(whereSeparator: \.isNewline).map { String($0).trimmed }
+    }
+
+    /// The rules for every directory that come before the first exception.
+    private var syncthingPatterns: [String] {
+        func rules(in file: String, depth: Int) -> [String] {
+            (Self.lines(of: file) ?? []).flatMap { line -> [String] in
+                guard let included = line.between("#include ", "") else { return [line] }
+                let path = Path.join(Path.split(file).directory, included.trimmed)
+                return depth < 4 ? rules(in: path, depth: depth + 1) : []
+            }
+        }
+        return rules(in: rulesFile ?? "", depth: 0).map { rule in
+            ["(?d)", "(?i)", "(?d)", "**/"].reduce(rule) { $0.between($1, "") ?? $0 }
+        }.prefix { !$0.hasPrefix("!") }
+    }
+
+    /// The lists that Nextcloud's client applies here. The nearest one in a subdirectory replaces
+    /// all others. The one at the top adds to the user's, or else to the system's.
+    private var nextcloudLists: [String] {
+        let exists = { FileStamp($0, followingLinks: true) != nil }
+        let nested = Path.ancestors(from: directory).prefix { $0 != root }
+            .map { Path.join($0, ".sync-exclude.lst") }
+        if let nearest = nested.first(where: exists) { return [nearest] }
+        let environment = ProcessInfo.processInfo.environment
+        let settings = environment["XDG_CONFIG_HOME"] ?? "\(environment["HOME"] ?? "")/.config"
+        let general = [settings, "/etc"].map { "\($0)/Nextcloud/sync-exclude.lst" }
+        return [Path.join(root, ".sync-exclude.lst")].filter(exists)
+            + general.filter(exists).prefix(1)
+    }
+
+    private func git(_ arguments: String...) -> [String] { git(arguments) }
+
+    /// The lines of a short output of git in this directory; none if it fails.
+    private func git(_ command: [String]) -> [String] {
+        var ends: [Int32] = [-1, -1]
+        guard
+            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
+        else { return [] }
+        defer { for end in ends { close(end) } }
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO)
+        posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0)
+        let words = ["git", "-C", directory] + command
+        let arguments = words.map { strdup($0) } + [nil]
+        defer { for argument in arguments { free(argument) } }
+        var pid = pid_t(0)
+        guard posix_spawnp(&pid, "git", &actions, nil, arguments, environ) == 0 else { return [] }
+        while waitpid(pid, nil, 0) < 0, errno == EINTR {}
+        var output = [UInt8](repeating: 0, count: Int(PATH_MAX))
+        let count = recv(ends[0], &output, output.count, Int32(MSG_DONTWAIT))
+        return output[..<max(count, 0)].split(separator: UInt8(ascii: "\n"))
+            .map { String(decoding: $0, as: UTF8.self) }
+    }
+}
+
+extension SyncTool.Kind {
+    /// Whether a directory with this entry is the top of what the tool carries.
+    fileprivate func marksRoot(_ name: String) -> Bool {
+        switch self {
+        case .syncthing: name == ".stfolder"
+        case .git: name == ".git"
+        case .dropbox: name == ".dropbox.cache"
+        case .nextcloud: (name.between(".sync_", ".db") ?? name.between("._sync_", ".db")) != nil
+        }
+    }
+}

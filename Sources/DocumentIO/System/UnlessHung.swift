@@ -1,0 +1,22 @@
+internal import Dispatch
+internal import Synchronization
+
+private final class Slot<Value: Sendable>: Sendable {
+    let value = Mutex<Value?>(nil)
+}
+
+/// Runs calls that block for as long as a file server is away.
+///
+/// - Returns: nil if they take too long. They then continue on their own thread.
+package func unlessHung<Value: Sendable>(
+    after limit: Duration = FolderLimits.serverAnswer, _ work: @escaping @Sendable () -> Value
+) -> Value? {
+    let (slot, finished) = (Slot<Value>(), DispatchSemaphore(value: 0))
+    DispatchQueue(label: "byline.server").async {
+        let value = work()
+        slot.value.withLock { $0 = value }
+        finished.signal()
+    }
+    _ = finished.wait(timeout: .now() + limit / .seconds(1))
+    return slot.value.withLock { $0 }
+}

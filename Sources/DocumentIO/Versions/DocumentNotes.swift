@@ -1,0 +1,74 @@
+internal import BylineClient
+package import Documents
+internal import FoundationEssentials
+internal import Glibc
+
+/// What the processes of one editor remember about her files, beside the versions. Each note is a
+/// file that is named after its article, and a lost note costs only a message.
+package struct DocumentNotes: Sendable {
+    private struct StoredSave: Codable {
+        let article: String
+        let save: Save
+        /// The process that will report it; nil if the watcher must.
+        let process: String?
+    }
+
+    private let arrivals: String
+    private let saves: String
+
+    package init(in home: String) {
+        arrivals = Path.join(home, "versions/arrived")
+        saves = Path.join(home, "versions/unreported")
+    }
+
+    /// The last revision of a colleague that has been on this machine.
+    package func arrival(of article: String) -> String? {
+        Files.text(of: Path.join(arrivals, article.shortHash))
+    }
+
+    package func storeArrival(of revision: String, for article: String) {
+        try? Files.makeDirectory(arrivals)
+        let path = Path.join(arrivals, article.shortHash)
+        unlink(path)
+        try? Files.create(path, Array(revision.utf8), mode: 0o600)
+    }
+
+    /// Stores a save that the daemon has not recorded; nil removes it.
+    package func store(_ save: Save?, of article: String, isAbandoned: Bool) throws(FolderError) {
+        let path = Path.join(saves, article.shortHash)
+        let process = isAbandoned ? nil : LocalProcess(pid: getpid())?.key
+        let stored = save.map { StoredSave(article: article, save: $0, process: process) }
+        guard let stored, let json = try? APICoding.encode(stored) else {
+            unlink(path)
+            return
+        }
+        try Files.makeDirectory(saves)
+        try Files.replace(path, with: Array(json), mode: 0o600)
+    }
+
+    /// The stored saves that no running process will report.
+    package var abandonedSaves: [(article: String, save: Save)] {
+        Files.names(in: saves).compactMap { name in
+            guard
+                let bytes = try? Files.read(
+                    Path.join(saves, name), limit: FolderLimits.markerBytes),
+                let stored = try? APICoding.decode(StoredSave.self, from: Data(bytes)),
+                name == stored.article.shortHash,
+                stored.process.map(LocalProcess.isRunning(key:)) != true
+            else { return nil }
+            return (stored.article, stored.save)
+        }
+    }
+
+    /// Deletes the notes that are too old to matter.
+    package func prune() {
+        for directory in [arrivals, saves] {
+            for path in Files.names(in: directory).map({ Path.join(directory, $0) })
+            where FileStamp(path).map({ .wallClock - $0.modified > DocumentLimits.staleness })
+                == true
+            {
+                unlink(path)
+            }
+        }
+    }
+}

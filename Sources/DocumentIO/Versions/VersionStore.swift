@@ -1,0 +1,254 @@
+public import BylineClient
+internal import Crypto
+public import Documents
+internal import Glibc
+
+/// This editor's private copies of files.
+///
+/// `objects/HASH` holds each distinct content once. A version is a hard link to its object, named
+/// `articles/ARTICLE-KEY/TIME-REASON-HASH`, so there is no index that could be damaged.
+public struct VersionStore: Sendable {
+    /// How much is kept.
+    public struct Limits: Codable, Hashable, Sendable {
+        /// Days until a version is deleted.
+        public var days = 14
+        /// The size of all versions together, in MiB. The oldest go first.
+        public var totalMiB = 1_024
+        /// The size of the largest file that is copied, in MiB.
+        public var fileMiB = 50
+
+        /// The defaults.
+        public init() {}
+    }
+
+    /// One kept version.
+    public struct Version: Encodable, Hashable, Sendable {
+        /// Its revision, by which `byline restore` names it.
+        public let revision: String
+        /// When it was kept.
+        public let at: Timestamp
+        /// Why it was kept.
+        public let reason: VersionReason
+        /// Its size.
+        public let bytes: Int64
+        package let digest: String
+        package let path: String
+
+        private enum CodingKeys: CodingKey { case revision, at, reason, bytes }
+    }
+
+    private let objects: String
+    private let articles: String
+    package var limits: Limits
+
+    /// The store of a home.
+    public init(in home: String, limits: Limits? = nil) {
+        objects = Path.join(home, "versions/objects")
+        articles = Path.join(home, "versions/articles")
+        self.limits = limits ?? Limits()
+    }
+
+    /// An article's versions, the oldest first.
+    public func versions(of article: String) -> [Version] { versions(in: directory(of: article)) }
+
+    /// Writes a version beside a document, under a name that no file has.
+    ///
+    /// - Returns: the new file's path.
+    public func restore(_ version: Version, beside document: String) throws(FolderError) -> String {
+        let (parent, name) = Path.split(document)
+        // The document's directory may have been deleted with it.
+        let directory = Path.ancestors(from: parent).first { FileStamp($0) != nil } ?? parent
+        let suffix =
+            name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
+        var stem = name.dropLast(suffix.count)
+        while stem.utf8.count + suffix.utf8.count > 220, !stem.isEmpty { stem = stem.dropLast() }
+        let paths = (1...).lazy.map { number in
+            let label = "restored-\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
+            return Path.join(directory, "\(stem).\(label)\(suffix)")
+        }
+        let path = paths.first { FileStamp($0) == nil } ?? document
+        let mode =
+            Listings(on: Mount(of: document)).stamp(of: document).map { $0.mode & 0o666 | 0o600 }
+            ?? 0o666
+        try Files.create(path, mode: mode) { file throws(FolderError) in
+            let (digest, isCopied) = try Self.hash(version.path, isIdle: nil, copyingTo: file)
+            guard digest == version.digest || !isCopied else {
+                throw FolderError("the copy \(version.path) is damaged; restore another version")
+            }
+            return isCopied
+        }
+        return path
+    }
+
+    /// Reads a document without copying it; nil if that fails.
+    ///
+    /// - Parameter isIdle: see ``Files/stream(document:isIdle:limit:_:)``.
+    package static func content(of path: String, isIdle: Bool) -> FileContent? {
+        (try? hash(path, isIdle: isIdle, copyingTo: nil)).map { FileContent(digest: $0.digest) }
+    }
+
+    /// Reads a document that may be opened at any time. Its bytes are nil if there are too many.
+    package static func bytes(of path: String, limit: Int) -> (digest: String, bytes: [UInt8]?)? {
+        var (hasher, bytes) = (SHA256(), Optional([UInt8]()))
+        let isRead: Void? = try? Files.stream(document: path) { part in
+            hasher.update(bufferPointer: part)
+            if bytes?.count ?? 0 > limit { bytes = nil } else { bytes?.append(contentsOf: part) }
+        }
+        return isRead.map { (hasher.finalize().hexadecimal, bytes) }
+    }
+
+    /// Keeps text that a program has supplied.
+    public func keep(
+        text bytes: [UInt8], of article: String, because reason: VersionReason
+    ) throws(FolderError) {
+        let digest = SHA256.hash(data: bytes).hexadecimal
+        let last = versions(of: article).last
+        guard last?.digest != digest || reason == .saved && last?.reason != .saved else { return }
+        let directory = directory(of: article)
+        try Files.makeDirectory(directory)
+        let order = max(Timestamp.now.milliseconds, (last?.at.milliseconds ?? 0) + 1)
+        // It has no object, which a watcher in another process could prune before it is linked.
+        try Files.create(Path.join(directory, "\(order)-\(reason)-\(digest)"), mode: 0o400) {
+            file in bytes.withUnsafeBytes { Files.write($0, to: file) } && fsync(file) == 0
+        }
+    }
+
+    /// Deletes what is too old or too much, unless a running watcher does that.
+    public func pruneUnlessWatched(at home: HomeLocation) {
+        guard let lock = try? WatcherLock(home: home) else { return }
+        withExtendedLifetime(lock) {
+            prune(sparing: [])
+            DocumentNotes(in: home.state).prune()
+        }
+    }
+
+    /// Reads a file, and copies it unless it is too large. The copy lasts if ``keep`` is called.
+    package func capture(_ path: String, size: Int64, isIdle: Bool = false) throws(FolderError)
+        -> FileContent
+    {
+        var digest: String?
+        do throws(FolderError) {
+            guard Double(size) <= Double(limits.fileMiB) * 1_048_576 else {
+                throw FolderError(
+                    "it is larger than \(limits.fileMiB) MiB; raise the limit with `byline folder "
+                        + "add --keep-file-mib`")
+            }
+            try Files.makeDirectory(objects)
+            let temporary = Path.join(objects, "new-\(getpid())")
+            unlink(temporary)
+            defer { unlink(temporary) }
+            try Files.create(temporary, mode: 0o400) { file throws(FolderError) in
+                let result = try Self.hash(path, isIdle: isIdle, copyingTo: file)
+                digest = result.digest
+                return result.isCopied
+            }
+            let object = Path.join(objects, digest ?? "")
+            guard link(temporary, object) == 0 || errno == EEXIST else {
+                throw FolderError(cannot: "create \(object)")
+            }
+            return FileContent(digest: digest ?? "")
+        } catch {
+            if digest == nil { digest = try Self.hash(path, isIdle: isIdle, copyingTo: nil).digest }
+            var content = FileContent(digest: digest ?? "")
+            content.problem = error.description
+            return content
+        }
+    }
+
+    /// Makes captured content a version of an article. Opening a kept version adds nothing.
+    package func keep(
+        _ content: FileContent, of article: String, because reason: VersionReason,
+        at time: Timestamp = .now
+    ) throws(FolderError) {
+        if let problem = content.problem { throw FolderError(problem) }
+        let last = versions(of: article).last
+        if last?.digest == content.digest, reason == .opened || reason == last?.reason { return }
+        let (object, directory) = (Path.join(objects, content.digest), directory(of: article))
+        try Files.makeDirectory(directory)
+        let order = max(time.milliseconds, (last?.at.milliseconds ?? 0) + 1)
+        let path = Path.join(directory, "\(order)-\(reason)-\(content.digest)")
+        guard link(object, path) == 0 else { throw FolderError(cannot: "create \(path)") }
+        let file = open(path, O_RDONLY | O_CLOEXEC)
+        fsync(file)
+        close(file)
+    }
+
+    /// Gives a renamed article the versions of its old name too.
+    package func copyVersions(from old: String, to new: String) {
+        guard (try? Files.makeDirectory(directory(of: new))) != nil else { return }
+        for version in versions(of: old) {
+            link(version.path, Path.join(directory(of: new), Path.split(version.path).name))
+        }
+    }
+
+    /// Deletes what is too old or too much.
+    ///
+    /// - Parameter inUse: the digests of captured content that may still be kept.
+    package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
+        let directories = Files.names(in: articles).map { Path.join(articles, $0) }
+        var (room, kept) = (Double(limits.totalMiB) * 1_048_576, Set<String>())
+        for version in directories.flatMap(versions(in:)).sorted(by: { $0.at > $1.at }) {
+            if !kept.contains(version.digest) { room -= Double(version.bytes) }
+            let days = Double(now.milliseconds - version.at.milliseconds) / 86_400_000
+            if room >= 0 && days <= Double(limits.days) {
+                kept.insert(version.digest)
+            } else {
+                unlink(version.path)
+            }
+        }
+        for name in Files.names(in: objects) where !kept.contains(name) && !inUse.contains(name) {
+            unlink(Path.join(objects, name))
+        }
+        for directory in directories { rmdir(directory) }
+    }
+
+    private func directory(of article: String) -> String {
+        Path.join(articles, article.shortHash)
+    }
+
+    private func versions(in directory: String) -> [Version] {
+        Files.names(in: directory).compactMap { name -> Version? in
+            let (parts, path) = (name.split(separator: "-"), Path.join(directory, name))
+            guard parts.count == 3, let time = Int64(parts[0]),
+                let reason = VersionReason(rawValue: String(parts[1])), let stamp = FileStamp(path)
+            else { return nil }
+            return Version(
+                revision: String(parts[2].prefix(DocumentLimits.revisionDigits)),
+                at: Timestamp(milliseconds: time), reason: reason, bytes: stamp.size,
+                digest: String(parts[2]), path: path)
+        }.sorted { $0.at < $1.at }
+    }
+
+    /// A file's SHA-256. If the copy fails, `errno` says why.
+    ///
+    /// - Parameter isIdle: nil for a file of the store.
+    private static func hash(
+        _ path: String, isIdle: Bool?, copyingTo file: Int32?
+    ) throws(FolderError) -> (digest: String, isCopied: Bool) {
+        var (hasher, failure) = (SHA256(), Int32(0))
+        let take = { (bytes: UnsafeRawBufferPointer) in
+            hasher.update(bufferPointer: bytes)
+            if let file, failure == 0, !Files.write(bytes, to: file) { failure = errno }
+        }
+        if let isIdle {
+            try Files.stream(document: path, isIdle: isIdle, take)
+        } else {
+            try Files.stream(path, take)
+        }
+        let digest = hasher.finalize().hexadecimal
+        errno = failure
+        return (digest, failure == 0)
+    }
+}
+
+extension String {
+    /// 32 hexadecimal digits that every process derives alike, for a file's name or a session's id.
+    package var shortHash: String { SHA256.hash(data: Array(utf8)).prefix(16).hexadecimal }
+}
+
+extension [UInt8] {
+    /// The revision of a file with these bytes.
+    package var revision: String {
+        FileContent(digest: SHA256.hash(data: self).hexadecimal).revision
+    }
+}

@@ -1,0 +1,96 @@
+internal import BylineClient
+internal import Documents
+
+/// D4: every alarm has a cause, and names no innocent person.
+extension Office {
+    func check(_ alert: Alert, about name: String, on machine: Machine) {
+        let hasCause =
+            switch alert {
+            case .changed(let notice, let holder, let source, _):
+                hasCause(notice, holder, source, on: machine)
+            case .stale(let save): lacks(save.revision, name, on: machine)
+            case .arrived(let save):
+                !lacks(save.revision, name, on: machine) || isSuperseded(save.revision)
+            case .savedWithoutLock:
+                record.writes.contains {
+                    $0.machine == machine.index && $0.author != .agent && !isInnocent($0)
+                }
+            case .savedUnderOldName: record.hasMoved
+            case .openOutside: isOpenInWord
+            case .conflict(let conflict):
+                isAuthor(
+                    conflict.displaced, of: Texts.text(of: conflict.file.revision), for: machine)
+                    && isAuthor(
+                        conflict.current, of: machine.directory.text(of: name), for: machine)
+            // These repeat what the daemon says, or follow from a blocked save.
+            case .held, .unprotected, .note, .yielding, .lost, .released, .saveBlocked: true
+            }
+        guard !hasCause else { return }
+        let text = alert.text(about: name, now: Timestamp(since1970: clock.wall))
+        fail(
+            .noFalseAlarm,
+            "\(machine.index) is told: \(text)"
+        )
+    }
+
+    /// Whether a write was made under the rules, at a time when everybody could learn of that.
+    private func isInnocent(_ write: Record.Write) -> Bool {
+        guard write.author != .git else { return true }
+        let wasDisturbed =
+            record.lastDisturbance.map { $0 > write.at - .seconds(15) } == true || !isUndisturbed
+        // Two editors may begin at the same moment, and one of them then loses.
+        let wasContested =
+            machines[write.machine].lock(of: write.name)?.holder.isSelf == false
+            && now - write.at < .seconds(2)
+        return write.author != .script && write.isLegitimate && !wasDisturbed && !wasContested
+    }
+
+    private func hasCause(
+        _ notice: ChangeNotice, _ holder: Holder, _ source: Alert.Source, on machine: Machine
+    ) -> Bool {
+        guard notice.kind == .written else {
+            return record.hasMoved && !(isUndisturbed && holder.isSelf)
+        }
+        let text = Texts.text(of: notice.revision)
+        let writes = record.writes.filter {
+            text ?? $0.text == $0.text && $0.name == notice.article
+        }
+        // The holder's own pull does replace the text in her program.
+        let causes = writes.filter {
+            !isInnocent($0) || $0.author == .git && $0.machine == machine.index && holder.isSelf
+        }
+        guard case .colleague(let author) = source else { return !causes.isEmpty }
+        return causes.contains { $0.machine == self.machine(of: author)?.index }
+    }
+
+    private func lacks(_ revision: String, _ name: String, on machine: Machine) -> Bool {
+        guard let saved = Texts.text(of: revision), let text = machine.directory.text(of: name)
+        else { return true }
+        return texts.edition(of: saved) == texts.edition && !texts.leads(saved, to: text)
+    }
+
+    /// Whether the saved text has lost against a concurrent one, which has arrived in its place.
+    private func isSuperseded(_ revision: String) -> Bool {
+        record.writes.contains { $0.text > Texts.text(of: revision) ?? 0 }
+    }
+
+    private func isAuthor(_ author: Conflict.Author, of text: Int?, for reader: Machine) -> Bool {
+        let named: Machine?
+        switch author {
+        case .unknown: return true
+        case .thisEditor: named = reader
+        case .other(let holder): named = machine(of: holder)
+        }
+        return record.writes.contains { $0.text == text && $0.machine == named?.index }
+    }
+
+    func checkFork(_ own: String, _ other: String) {
+        record.forks += 1
+        guard let own = Texts.text(of: own), let other = Texts.text(of: other) else { return }
+        guard
+            texts.leads(own, to: other) || texts.leads(other, to: own)
+                || texts.edition(of: own) != texts.edition(of: other)
+        else { return }
+        fail(.noFalseAlarm, "the texts \(own) and \(other) are called a fork")
+    }
+}

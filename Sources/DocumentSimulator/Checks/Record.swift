@@ -1,0 +1,66 @@
+internal import BylineClient
+internal import Documents
+
+/// What has really happened, against which the checks hold what Byline says.
+struct Record {
+    enum Author { case program, agent, script, git }
+
+    struct Write {
+        let text: Int
+        let name: String
+        let machine: Int
+        let author: Author
+        let at: Duration
+        /// Whether the lock was hers, or free, on every daemon.
+        let isLegitimate: Bool
+        /// The text that it replaced.
+        let replaced: Int?
+        /// Whether every watcher and daemon was running.
+        let isObserved: Bool
+    }
+
+    var writes: [Write] = []
+    var notices: [ChangeNotice] = []
+    var permissions: [Permission] = []
+    var forks = 0
+    var hasMoved = false
+    /// When a machine last slept, travelled or restarted something.
+    var lastDisturbance: Duration?
+    /// Since when each machine's program has gone ahead without the lock, or hidden its changes.
+    var unwarnedSince: [Int: Duration] = [:]
+    var hiddenSince: [Int: Duration] = [:]
+
+    /// The texts that a machine's editor has saved.
+    func saves(on machine: Machine) -> [Int] {
+        writes.filter { $0.machine == machine.index && $0.author == .program }.map(\.text)
+    }
+}
+
+extension Office {
+    /// Whether all daemons and watchers have been in touch for a while.
+    var isUndisturbed: Bool {
+        machines.allSatisfy { $0.isReachable && $0.watcher != nil }
+            && record.lastDisturbance.map { now - $0 > .seconds(15) } ?? true
+    }
+
+    /// Whether, in addition, everybody has the same file and knows the same lock.
+    var isSettled: Bool {
+        let files = Set(machines.map { $0.directory.text(of: Directory.article) })
+        let claims = Set(machines.map { $0.lock(of: Directory.article)?.claim })
+        return isUndisturbed && files.count == 1 && claims.count == 1
+            && record.writes.last.map { now - $0.at > .seconds(2) } ?? true
+    }
+
+    func noteWrite(of text: Int, to name: String, on machine: Machine, by author: Record.Author) {
+        let isLegitimate = machines.allSatisfy { other in
+            other.lock(of: name).map {
+                $0.holder.member == machine.member && ($0.holder.agent != nil) == (author == .agent)
+            } ?? true
+        }
+        record.writes.append(
+            Record.Write(
+                text: text, name: name, machine: machine.index, author: author, at: now,
+                isLegitimate: isLegitimate,
+                replaced: machine.directory.text(of: name), isObserved: machine.watcher != nil))
+    }
+}

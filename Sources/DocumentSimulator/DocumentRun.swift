@@ -1,0 +1,102 @@
+package import Documents
+internal import Simulator
+
+/// The properties that the simulator of documents checks. See Architecture.md, Documents.
+package enum DocumentInvariant: String, CaseIterable, Sendable {
+    case harmless = "D1"
+    case savedIsTrue = "D2"
+    case noTextIsLost = "D3"
+    case noFalseAlarm = "D4"
+    case noGhostLock = "D5"
+    case oneWriter = "D6"
+
+    /// A seed that has found this invariant's planted bug. The search begins there.
+    package var plantedSeed: UInt64 {
+        switch self {
+        case .harmless: 3
+        case .savedIsTrue: 217
+        case .noTextIsLost: 169
+        case .noFalseAlarm: 23
+        case .noGhostLock: 2
+        case .oneWriter: 102
+        }
+    }
+
+    /// The bug that is planted in the shells to show that this invariant is checked.
+    package var plantedBug: String {
+        switch self {
+        case .harmless: "files on SMB count as safe to read"
+        case .savedIsTrue: "the language server believes every report of a save"
+        case .noTextIsLost: "conflict files and saves without the lock go unnoticed"
+        case .noFalseAlarm: "git is never asked who has changed a file"
+        case .noGhostLock: "a session is not ended with its document"
+        case .oneWriter: "an agent's copy is not compared with the file"
+        }
+    }
+}
+
+/// One played scenario.
+package struct DocumentRun: Sendable {
+    /// What the editors see at the end of the steps.
+    package struct Result: Sendable {
+        /// The alerts of each machine.
+        package var alerts: [[Alert]] = []
+        /// The machine that holds the article, as the first running daemon knows it.
+        package var holder: Int?
+        package var isUnsaved = false
+        package var forks = 0
+        /// The answers to the agents.
+        package var permissions: [Permission] = []
+        /// Whether each machine's program would refuse to save.
+        package var isBlocked: [Bool] = []
+        /// The operations in the first machine's directory, as inotify would report them.
+        package var fileEvents: [String] = []
+    }
+
+    package let result: Result
+    package let violation: (invariant: DocumentInvariant, text: String)?
+
+    /// Plays the steps, lets the office come to rest, and checks the invariants.
+    package init(
+        _ scenario: Scenario, bug: DocumentInvariant? = nil, trace: ((String) -> Void)? = nil
+    ) {
+        let office = Office(scenario, bug: bug, trace: trace)
+        defer { office.end() }
+        for step in scenario.steps where office.violation == nil {
+            office.run(.milliseconds(step.milliseconds))
+            office.machines[step.machine].perform(step.act)
+        }
+        office.run(.seconds(25))
+        result = office.result
+        office.comeToRest()
+        violation = office.violation
+    }
+
+    /// Removes steps for as long as the scenario violates the same invariant.
+    package static func shrink(_ scenario: Scenario, bug: DocumentInvariant? = nil) -> Scenario {
+        guard let invariant = DocumentRun(scenario, bug: bug).violation?.invariant else {
+            return scenario
+        }
+        var (shortest, before) = (scenario, Scenario?.none)
+        while exchange(&before, with: shortest) != shortest {
+            Shrinker.removeRuns(within: shortest.steps.indices) { run in
+                // The later steps first keep their times.
+                let pause = shortest.steps[run].reduce(0) { $0 + $1.milliseconds }
+                for kept in [0, pause] {
+                    var candidate = shortest
+                    candidate.steps.removeSubrange(run)
+                    if run.lowerBound < candidate.steps.count {
+                        candidate.steps[run.lowerBound].milliseconds += kept
+                    }
+                    guard DocumentRun(candidate, bug: bug).violation?.invariant == invariant else {
+                        continue
+                    }
+                    shortest = candidate
+                    break
+                }
+                return shortest.steps.count
+            }
+        }
+        return shortest
+    }
+}

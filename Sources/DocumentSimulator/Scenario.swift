@@ -1,0 +1,92 @@
+internal import Newsroom
+
+/// A small office, and what its editors do with one article. See Simulation.md, Documents.
+package struct Scenario: Hashable, Sendable {
+    /// How the editors share their files.
+    package enum Storage: String, CaseIterable, Sendable {
+        case syncthing, git, nfs, smb
+
+        var isCopy: Bool { self == .syncthing || self == .git }
+    }
+
+    package enum Program: String, CaseIterable, Sendable {
+        case vim, nano, emacs, libreOffice, neovim
+    }
+
+    /// What an editor does. An act that is impossible at its time does nothing.
+    package enum Act: String, CaseIterable, Sendable {
+        case open, type, save, reload, close, kill
+        /// Saves although the program warns that the file has changed.
+        case saveAnyway
+        /// Neovim's `:w OTHER`.
+        case writeOther
+        case sed, move, template
+        case take, release, undo
+        case agentClaims, agentWrites, agentReleases
+        case pull, checkOut
+        /// Somebody opens or closes the file in Word, on a machine without Byline.
+        case word
+        /// Each of these changes its state, and the next one changes it back.
+        case lid, home, power
+        case restartDaemon, restartWatcher
+    }
+
+    package struct Step: Hashable, Sendable {
+        /// The time since the step before.
+        package var milliseconds: Int
+        package let machine: Int
+        package let act: Act
+
+        package init(_ machine: Int, _ act: Act, after milliseconds: Int = 3_000) {
+            (self.milliseconds, self.machine, self.act) = (milliseconds, machine, act)
+        }
+    }
+
+    package let storage: Storage
+    /// The program of each machine's editor.
+    package let programs: [Program]
+    package var steps: [Step]
+    package var isQuorum = false
+    /// Selects the delays of packets, file operations and the sync tool.
+    package var timing: UInt64 = 1
+
+    package init(_ storage: Storage, _ programs: [Program], _ steps: [Step]) {
+        (self.storage, self.programs, self.steps) = (storage, programs, steps)
+    }
+
+    /// The scenario of a seed. Each seed leaves out some acts, so that the others meet more often.
+    package init(seed: UInt64) {
+        var random = SplitMix64(seed: seed)
+        func pick<Item>(_ items: [Item]) -> Item {
+            items[Int.random(in: items.indices, using: &random)]
+        }
+        let work: [Act] = [
+            .open, .open, .open, .type, .type, .type, .save, .save, .save, .close, .close,
+        ]
+        let acts = work + work + Act.allCases.filter { _ in pick([true, false]) }
+        let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
+        var machine = 0
+        let steps = (0..<pick([20, 40, 80])).map { _ in
+            if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
+            return Step(
+                machine, pick(acts), after: pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000]))
+        }
+        self.init(pick(Storage.allCases), programs, steps)
+        (isQuorum, timing) = (pick([true, false, false, false]), seed)
+    }
+}
+
+extension Scenario: CustomStringConvertible {
+    /// The scenario as a test writes it.
+    package var description: String {
+        let lines = steps.map { "    Step(\($0.machine), .\($0.act), after: \($0.milliseconds))," }
+        let head =
+            "var scenario = Scenario(.\(storage), ["
+            + programs.map { ".\($0)" }.joined(separator: ", ") + "], ["
+        return
+            ([head] + lines + [
+                "])", "(scenario.isQuorum, scenario.timing) = (\(isQuorum), \(timing))",
+            ])
+            .joined(separator: "\n")
+    }
+}

@@ -1,0 +1,100 @@
+internal import BylineClient
+internal import Documents
+internal import Newsroom
+internal import NewsroomAPI
+internal import Replication
+
+/// Turns the model's requests into the commands that the local API would make of them.
+extension SimulatedClient {
+    func send(_ effect: Documents.Effect, then reply: @escaping (Documents.Observation?) -> Void) {
+        guard let article = try? ArticleID(name) else { return }
+        switch effect {
+        case .send(let request): return answer(request, about: article, then: reply)
+        case .broadcast(let notice):
+            office.record.notices.append(notice)
+            let payload = Array("\(office.record.notices.count - 1)".utf8)
+            if let type = Self.text(ChangeNotice.actionType) { machine.send(.emit(type, payload)) }
+        case .moveClaim(_, let new):
+            if let new = try? ArticleID(new) {
+                machine.send(.claim(new, ClaimDetails(), offline: false))
+            }
+            machine.send(.release(article))
+        default: machine.send(.report(session, ActivityReport(isActive: true, viewing: [])))
+        }
+        reply(nil)
+    }
+
+    private func answer(
+        _ request: Request, about article: ArticleID,
+        then reply: @escaping (Documents.Observation?) -> Void
+    ) {
+        func send(_ command: Command) {
+            machine.send(command) { [self] in
+                office.note(
+                    machine.index,
+                    "\(document.setup.role) \(name) \(request.summary): \($1?.text ?? "-")")
+                reply(.answered($1))
+            }
+        }
+        switch request {
+        case .lookUp:
+            var records = machine.state.map(ProgramView.init).map {
+                Records(
+                    lock: $0.lock(of: article), revisions: $0.revisions(of: article),
+                    arrived: machine.arrivals[name])
+            }
+            if isCheckedOut, records?.arrived != records?.revisions.last?.revision {
+                records?.checkout = machine.directory.files[name]?.stamp
+            }
+            reply(.lookedUp(records))
+        case .check(let claim, _):
+            guard case .current = machine.state?.check(article, ProgramView.claimID(claim)) else {
+                return reply(.checked(.unverified))
+            }
+            reply(.checked(.current))
+        case .claim(let context, let isExplicit):
+            var details = ClaimDetails(session: session)
+            details.isExplicit = isExplicit
+            details.context = context.flatMap { try? Array(APICoding.encode($0)) }
+            send(.claim(article, details, offline: false))
+        case .save(let save, let remaining):
+            office.checkReport(of: save, by: self)
+            let changes = report(remaining ?? .saved, in: save.claim == nil ? session : nil)
+            let claim = save.claim.flatMap { ProgramView.claimID($0) }
+            send(
+                .saved(
+                    article,
+                    SaveReport(
+                        revision: Self.text(save.revision), base: Self.text(save.base),
+                        claim: claim, changes: changes)))
+        case .changes(let changes, let cannotSave):
+            var report = report(changes, in: session)
+            report.cannotSave = cannotSave
+            send(.reportChanges(article, report))
+        case .endSession where office.bug == .noGhostLock:
+            machine.send(.openSession(session))
+            reply(.answered(nil))
+        case .endSession(let releases):
+            machine.send(.endSession(session)) { _, _ in reply(.answered(nil)) }
+            closeConnection()
+            if releases { machine.send(.release(article)) }
+        }
+    }
+
+    private func report(_ state: ChangeState, in session: SessionID?) -> ChangeReport {
+        ChangeReport(Changes.State(rawValue: state.rawValue) ?? .unsaved, session: session)
+    }
+
+    static func text(_ string: String?) -> Text? { string.flatMap { try? Text($0, limit: 64) } }
+}
+
+extension Request {
+    fileprivate var summary: String {
+        switch self {
+        case .save(let save, _):
+            "saves \(Texts.text(of: save.revision) ?? -1) from \(Texts.text(of: save.base) ?? -1)"
+        case .changes(let changes, _): "is \(changes.rawValue)"
+        default: "claims"
+        }
+    }
+}

@@ -1,0 +1,196 @@
+internal import BylineClient
+internal import Documents
+
+/// The folder watcher's shell.
+final class SimulatedWatcher {
+    private unowned let machine: Machine
+    private var files: [String: SimulatedClient] = [:]
+    /// The programs that have been found, each with the name that its document has now.
+    private var programs: [(program: SimulatedProgram, name: String)] = []
+    private var activity: [String: FileActivity] = [:]
+    /// The held articles that had no file.
+    private var unresolved: Set<String> = []
+    var reports: [(notice: ChangeNotice, by: Holder)] = []
+    private var hadFolder = true
+    private var nextPass: Duration?
+    private var isRunning = true
+
+    init(on machine: Machine) {
+        self.machine = machine
+        wake()
+    }
+
+    func end() {
+        isRunning = false
+        for name in files.keys.sorted() { files[name]?.end() }
+    }
+
+    private var directory: Directory { machine.directory }
+
+    var hasPlanted: Bool {
+        machine.storage.isCopy && files[Directory.article]?.document.shownLock != nil
+    }
+
+    /// Takes a report of the kernel.
+    func note(_ operation: FileOperation) {
+        var change = FileActivity.written
+        switch operation {
+        case .create(let name), .write(let name), .delete(let name):
+            activity[name, default: change].add(change)
+        case .rename(let old, let new):
+            activity[old, default: change].add(change)
+            change.wasDownloaded = FileName.isDownload(old)
+            activity[new, default: change].add(change)
+        }
+        wake()
+    }
+
+    func wake() { schedule(in: .milliseconds(5) + machine.office.latency()) }
+
+    private func schedule(in delay: Duration) {
+        let time = machine.office.now + delay
+        guard nextPass.map({ time < $0 }) ?? true else { return }
+        nextPass = time
+        machine.later(delay) { [self] in
+            guard isRunning, nextPass == time else { return }
+            nextPass = nil
+            // A pass waits for its requests.
+            if files.values.contains(where: \.isBusy) { wake() } else { pass() }
+        }
+    }
+
+    private func pass() {
+        for (name, file) in files.sorted(by: { $0.key < $1.key }) {
+            programs.removeAll {
+                $0.name == name && !file.document.programs.map(\.id).contains($0.program.id)
+            }
+            if file.document.isFinished { files.removeValue(forKey: name)?.end() }
+        }
+        if machine.hasFolder { findFiles() }
+        var pause = machine.storage.isCopy ? DocumentLimits.idlePause : DocumentLimits.pollPause
+        for (name, file) in files.sorted(by: { $0.key < $1.key }) {
+            for report in reports where report.notice.article == name {
+                file.observe(.reported(report.notice, by: report.by))
+            }
+            file.observe(.look(look(at: file)))
+            pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
+        }
+        (activity, reports, hadFolder) = ([:], [], machine.hasFolder)
+        schedule(in: pause)
+    }
+
+    private func findFiles() {
+        if let program = machine.program, !programs.contains(where: { $0.program === program }),
+            let marker = directory.files[program.markerName]?.marker, marker.program == program.id,
+            marker.state != .other
+        {
+            programs.append((program, program.name))
+            watch(program.name)
+        }
+        for name in [Directory.article, Directory.moved] {
+            let wasMissing = unresolved.remove(name) != nil
+            if !conflictFiles(of: name).isEmpty { watch(name) }
+            guard files[name] == nil, machine.lock(of: name) != nil else { continue }
+            if directory.files[name] == nil {
+                unresolved.insert(name)
+            } else {
+                watch(name, isNew: wasMissing)
+            }
+        }
+        for (name, stored) in machine.storedSaves.sorted(by: { $0.key < $1.key })
+        where stored.owner?.isRunning != true && directory.files[name] != nil {
+            watch(name).observe(.recalled(stored.save))
+        }
+    }
+
+    @discardableResult
+    private func watch(_ name: String, isNew: Bool = false) -> SimulatedClient {
+        if let file = files[name] { return file }
+        var setup = Document.Setup(.watcher, access: machine.access)
+        (setup.isCopy, setup.quietTime) = (machine.storage.isCopy, .seconds(20))
+        setup.recognizesArrivals = setup.isCopy
+        let file = SimulatedClient(
+            Document(name, setup, isNew: isNew), on: machine,
+            session: name == Directory.article ? 1 : 2)
+        file.wake = { [self] in wake() }
+        file.shell = { [self] in perform($0, for: name) }
+        files[name] = file
+        return file
+    }
+
+    private func conflictFiles(of name: String) -> [ConflictFile] {
+        directory.documents.filter { FileName.original(ofConflict: $0) == name }
+            .map { ConflictFile(name: $0, revision: directory.text(of: $0).map(Texts.revision)) }
+    }
+
+    private func look(at file: SimulatedClient) -> Look {
+        var look = Look(file.view(), file.signs())
+        look.file?.activity = activity[file.name] ?? FileActivity()
+        look.file?.activity.hasGap = !hadFolder
+        look.file?.tellsLocalChanges = !machine.storage.isCopy
+        look.file?.conflictFiles = conflictFiles(of: file.name)
+        look.file?.ownRevisions = Set(
+            machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
+                Texts.revision))
+        look.programs = programs.filter { $0.name == file.name }.map {
+            signs(of: $0.program, at: $0.name)
+        }
+        look.holdsFormerArticle =
+            file.document.formerArticle.flatMap(machine.lock)?.holder.isSelf == true
+        return look
+    }
+
+    private func signs(of program: SimulatedProgram, at name: String) -> ProgramSigns {
+        let kinds: [Scenario.Program: EditorProgram] = [.vim: .vim, .nano: .nano, .emacs: .emacs]
+        var signs = ProgramSigns(id: program.id, kinds[program.kind] ?? .libreOffice)
+        (signs.isRunning, signs.hasFileOpen) = (program.isRunning, program.isRunning)
+        (signs.bytesWritten, signs.readsMarker) = (
+            program.isRunning ? program.output : nil, machine.access == .always
+        )
+        if let file = directory.files[program.markerName] {
+            signs.markerStamp = file.stamp
+            signs.marker = file.marker?.program == program.id ? file.marker?.state : .other
+            if !signs.readsMarker {
+                signs.marker = .own(isDirty: program.kind == .emacs, documentTime: nil)
+            }
+        }
+        if name != program.name {
+            signs.oldName = NewName(path: program.name, article: program.name)
+            signs.oldNameStamp = directory.files[program.name]?.stamp
+        }
+        return signs
+    }
+
+    private func perform(_ effect: Effect, for name: String) -> Observation? {
+        switch effect {
+        case .findName(let stamp):
+            let found = directory.documents.first {
+                directory.files[$0]?.stamp.isRename(of: stamp) == true
+            }
+            return .foundName(found.map { NewName(path: $0, article: $0) })
+
+        case .transfer(let transfer):
+            for index in programs.indices
+            where transfer.programs.contains(where: { $0.id == programs[index].program.id }) {
+                programs[index].name = transfer.name.path
+            }
+            watch(transfer.name.path, isNew: transfer.leftBehind != nil).observe(
+                .received(transfer))
+            wake()
+        case .blockSave(let id, let revision, _, _):
+            machine.office.checkBlock(of: name, on: machine)
+            setMarker(of: id, to: .replaced(revision: revision))
+        case .unblockSave(let id): setMarker(of: id, to: .own(isDirty: false, documentTime: nil))
+        default: break
+        }
+        return nil
+    }
+
+    private func setMarker(of id: Int, to state: ProgramSigns.Marker) {
+        guard let name = programs.first(where: { $0.program.id == id })?.program.markerName else {
+            return
+        }
+        machine.apply(.write(name))
+        directory.files[name]?.marker = (id, state)
+    }
+}

@@ -1,0 +1,167 @@
+internal import BylineClient
+internal import Documents
+internal import Newsroom
+internal import Simulator
+
+/// What an editor does at her machine.
+extension Machine {
+    func perform(_ act: Scenario.Act) {
+        guard isAwake || act == .lid && isOn || act == .power && !isOn else { return }
+        guard directory.busy == 0 else {
+            return later(.milliseconds(20)) { [unowned self] in perform(act) }
+        }
+        office.note(index, "ACT \(act)")
+        switch act {
+        case .lid, .home, .power, .restartDaemon, .restartWatcher: disturb(act)
+        case .take, .undo, .release: command(act)
+        case .word: office.isOpenInWord = !storage.isCopy && !office.isOpenInWord
+        case .close, .kill:
+            program?.close(isKilled: act == .kill)
+            program = nil
+        case .agentReleases: agent.take()?.release()
+        case _ where !hasFolder || isOnOtherBranch: break
+        case .open: program = program ?? SimulatedProgram(office.scenario.programs[index], on: self)
+        case .type: program?.type()
+        case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)
+        case .reload: program?.reload()
+        case .writeOther: program?.writeOther()
+        case .agentClaims: agent = agent ?? SimulatedAgent(on: self)
+        case .agentWrites: agent?.write()
+        case .sed: runSed()
+        case .move: move()
+        case .template: beginAgain()
+        case .pull: pull()
+        case .checkOut: checkOut()
+        }
+    }
+
+    private func command(_ act: Scenario.Act) {
+        guard let article = try? ArticleID(Directory.article) else { return }
+        guard act != .release else {
+            guard lock(of: Directory.article)?.isEditorsOwn == true else { return }
+            program?.isUnprotectedByChoice = true
+            return send(.release(article))
+        }
+        var details = ClaimDetails()
+        details.takesBack = act == .undo
+        hasTaken = true
+        program?.isViewer = false
+        send(.take(article, details, offline: false, .confirmed))
+    }
+
+    private func disturb(_ act: Scenario.Act) {
+        office.record.lastDisturbance = office.now
+        switch act {
+        case .lid:
+            isAsleep.toggle()
+            office.newsroom.setLid(of: index, isClosed: isAsleep)
+        case .home:
+            isAtHome.toggle()
+            office.newsroom.setAtHome(office.machines.filter(\.isAtHome).map(\.index))
+        case .power where isOn: shutDown()
+        case .power:
+            guard state == nil else { return }
+            isOn = true
+            office.newsroom.start(index)
+            watcher = SimulatedWatcher(on: self)
+        case .restartDaemon:
+            endDaemon(isOrderly: false)
+            later(.seconds(1)) { [unowned self] in if isOn { office.newsroom.start(index) } }
+        default:
+            watcher.take()?.end()
+            later(.seconds(1)) { [unowned self] in
+                if isOn { watcher = watcher ?? SimulatedWatcher(on: self) }
+            }
+        }
+    }
+
+    /// Everything ends at once. The watcher has no time for a last pass.
+    private func shutDown() {
+        isOn = false
+        program.take()?.close(isKilled: true)
+        agent = nil
+        watcher.take()?.end()
+        for client in clients { client.end() }
+        endDaemon(isOrderly: true)
+    }
+
+    func returnToOffice() {
+        if isAsleep { perform(.lid) }
+        if !isOn { perform(.power) }
+        if isAtHome { perform(.home) }
+    }
+
+    // MARK: Files
+
+    private func runSed() {
+        guard let old = directory.text(of: Directory.article) else { return }
+        let text = office.texts.make(from: old)
+        office.noteWrite(of: text, to: Directory.article, on: self, by: .script)
+        for operation in [
+            FileOperation.create("sedN"), .write("sedN"), .rename("sedN", Directory.article),
+        ] {
+            apply(operation, text: text)
+        }
+    }
+
+    /// The holder moves the file that she has open.
+    private func move() {
+        guard program != nil, storage != .git, !office.record.hasMoved, office.isSettled,
+            lock(of: Directory.article)?.isEditorsOwn == true,
+            office.machines.allSatisfy({ $0 === self || $0.program == nil && $0.agent == nil })
+        else { return }
+        office.record.hasMoved = true
+        apply(.rename(Directory.article, Directory.moved))
+    }
+
+    /// Archives the article, and copies the template to its name.
+    private func beginAgain() {
+        guard storage != .git, office.isSettled,
+            office.machines.allSatisfy({
+                $0.program == nil && $0.agent == nil && $0.lock(of: Directory.article) == nil
+            })
+        else { return }
+        office.texts.edition += 1
+        office.noteWrite(of: Texts.template, to: Directory.article, on: self, by: .script)
+        replace(Directory.article, with: Texts.template)
+    }
+
+    /// Replaces a file as git does.
+    func replace(_ name: String, with text: Int) {
+        for operation in [FileOperation.delete(name), .create(name), .write(name)] {
+            apply(operation, text: text)
+        }
+    }
+
+    /// Commits, pulls and pushes.
+    private func pull() {
+        guard storage == .git, !isAtHome, let own = directory.text(of: Directory.article) else {
+            return
+        }
+        let other = office.pushed
+        head =
+            office.texts.leads(other, to: own)
+            ? own : office.texts.leads(own, to: other) ? other : office.texts.make(from: own, other)
+        office.pushed = head
+        guard head != own else { return }
+        office.noteWrite(of: head, to: Directory.article, on: self, by: .git)
+        replace(Directory.article, with: head)
+    }
+
+    /// Looks at another branch for a few seconds.
+    private func checkOut() {
+        guard storage == .git, program == nil, agent == nil,
+            directory.text(of: Directory.article) == head
+        else {
+            return
+        }
+        let own = head
+        func switchTo(_ text: Int) {
+            (head, isOnOtherBranch) = (text, text != own)
+            office.noteWrite(of: text, to: Directory.article, on: self, by: .git)
+            replace(Directory.article, with: text)
+        }
+        switchTo(office.texts.make())
+        later(.seconds(5)) { switchTo(own) }
+    }
+}

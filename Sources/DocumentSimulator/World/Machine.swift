@@ -1,0 +1,148 @@
+internal import BylineClient
+internal import Documents
+internal import Newsroom
+internal import NewsroomAPI
+internal import Replication
+internal import Simulator
+
+/// An editor's machine, with her daemon's clients and what they store.
+final class Machine {
+    let index: Int
+    unowned let office: Office
+    let directory: Directory
+    let member: String
+    var isAsleep = false
+    var isAtHome = false
+    var isOn = true
+    /// Whether she has taken the article by hand, so that its lock may outlast her program.
+    var hasTaken = false
+    var program: SimulatedProgram?
+    var watcher: SimulatedWatcher?
+    var agent: SimulatedAgent?
+    /// The documents of all its processes.
+    var clients: [SimulatedClient] = []
+
+    var versions: Set<Int> = []
+    var arrivals: [String: String] = [:]
+    var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]
+    /// What Syncthing has last scanned, by name.
+    var syncIndex: [String: SyncedFile] = [:]
+    /// The text that git has checked out.
+    var head = Texts.template
+    var isOnOtherBranch = false
+
+    var alerts: [(alert: Alert, at: Duration)] = []
+    /// When the daemon last told her of a lost lock, and of a fork.
+    var lastLoss: Duration?
+    var lastFork: Duration?
+    private(set) var fileEvents: [String] = []
+
+    init(_ index: Int, in office: Office, directory: Directory) {
+        (self.index, self.office, self.directory) = (index, office, directory)
+        member = office.newsroom.state(of: index).map { "\($0.member)" } ?? ""
+        for operation in [FileOperation.create(Directory.article), .write(Directory.article)] {
+            directory.apply(
+                operation, text: Texts.template, at: office.clock.wall - .seconds(3_600))
+        }
+        watcher = SimulatedWatcher(on: self)
+    }
+
+    func end() {
+        for client in clients { client.end() }
+        (program, watcher, agent, storedSaves) = (nil, nil, nil, [:])
+    }
+
+    var storage: Scenario.Storage { office.scenario.storage }
+    var isAwake: Bool { isOn && !isAsleep }
+    var isReachable: Bool { isAwake && !isAtHome && state != nil }
+    /// At home, the file server cannot be reached.
+    var hasFolder: Bool { storage.isCopy || !isAtHome }
+    var state: NewsroomState? { office.newsroom.state(of: index) }
+    var access: Document.Access { storage == .smb && office.bug != .harmless ? .whenIdle : .always }
+
+    /// Runs work after a delay, and not while the machine sleeps.
+    func later(_ delay: Duration, _ work: @escaping () -> Void) {
+        office.newsroom.later(delay) { [unowned self] in
+            if isAsleep { later(.milliseconds(200), work) } else { work() }
+        }
+    }
+
+    func apply(_ operation: FileOperation, text: Int? = nil) {
+        directory.apply(operation, text: text, at: office.clock.wall)
+        office.note(index, "\(operation) \(text.map(String.init) ?? "")")
+        if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
+        watcher?.note(operation)
+    }
+
+    // MARK: The daemon
+
+    func lock(of name: String) -> Lock? {
+        guard let state, let article = try? ArticleID(name) else { return nil }
+        return ProgramView(state).lock(of: article)
+    }
+
+    func view(of name: String) -> ArticleView {
+        var view = ArticleView()
+        guard let state, let article = try? ArticleID(name) else { return view }
+        (view.lock, view.absence) = (ProgramView(state).lock(of: article), nil)
+        view.isConnected = state.connectivity == .connected
+        guard let holder = state.lock(of: article)?.claim.member else { return view }
+        view.isHolderHere = state.presence(of: holder, editing: [])?.status == .here
+        view.isHolderWatching = office.machines.contains {
+            $0.member == "\(holder)" && $0.watcher != nil
+        }
+
+        return view
+    }
+
+    /// Sends a command, and passes on its answer after a moment. That is nil if the daemon is away.
+    func send(_ command: Command, then reply: @escaping (Reply?, LockAnswer?) -> Void = { _, _ in })
+    {
+        var isAnswered = false
+        let answer = { [unowned self] (result: Reply?, answer: LockAnswer?) in
+            guard !exchange(&isAnswered, with: true) else { return }
+            later(office.latency()) { reply(result, answer) }
+        }
+        guard state != nil else { return answer(nil, nil) }
+        pendingAnswers.append { answer(nil, nil) }
+        office.newsroom.send(command, to: index) {
+            answer($0, ProgramView($1).answer(to: command, $0))
+        }
+    }
+
+    private var pendingAnswers: [() -> Void] = []
+
+    func endDaemon(isOrderly: Bool) {
+        if isOrderly { office.newsroom.stop(index) } else { office.newsroom.crash(index) }
+        office.newsroom.later(.milliseconds(isOrderly ? 51 : 0)) { [unowned self] in
+            for fail in exchange(&pendingAnswers, with: []) { fail() }
+            for client in clients { client.loseConnection() }
+        }
+    }
+
+    func hear(_ announcement: Announcement, _ view: ProgramView) {
+        switch announcement {
+        case .lost, .yield, .moved:
+            guard let event = view.event(announcement) else { return }
+            if event.name == .lost { lastLoss = office.now }
+            for client in clients { client.hear(event) }
+        case .revisionForked(let fork):
+            lastFork = office.now
+            office.checkFork(
+                fork.own.revision.name.description, fork.other.revision.name.description)
+        case .action(let action) where "\(action.id.member)" != member:
+            let notice = office.record.notices[
+                Int(String(decoding: action.payload, as: UTF8.self)) ?? 0]
+            watcher?.reports.append((notice, view.holder(action.id.member)))
+        default: break
+        }
+        watcher?.wake()
+        program?.wakeServer(hasNews: true)
+    }
+
+    func show(_ alert: Alert, about name: String) {
+        office.note(index, alert.text(about: name, now: Timestamp(since1970: office.clock.wall)))
+        alerts.append((alert, office.now))
+        office.check(alert, about: name, on: self)
+    }
+}

@@ -1,0 +1,218 @@
+internal import BylineClient
+internal import Documents
+
+/// An editor program with one open document. Its file operations are those that the real program
+/// makes: see Tests/DocumentsTests/file-events.txt.
+final class SimulatedProgram {
+    let kind: Scenario.Program
+    let id: Int
+    let name = Directory.article
+    let markerName: String
+    let opened: Duration
+    private unowned let machine: Machine
+    private(set) var isRunning = true
+    private(set) var output: Int64 = 0
+    /// The buffer, and the text that it last read or wrote.
+    private(set) var text: Int
+    private var loaded: Int
+    private var loadedTime: Duration
+    private var hasEverChanged = false
+    private var hasBackup = false
+    private(set) var lastTyped = Duration.zero
+    /// Whether it was opened under a colleague's lock, and has only been read since.
+    var isViewer: Bool
+    /// Whether the editor has released the article herself since her last change.
+    var isUnprotectedByChoice = false
+    /// The language server of Neovim.
+    private(set) var server: SimulatedClient?
+    private var hasNews = true
+
+    /// Nil if there is no file, or the program refuses because of another's marker.
+    init?(_ kind: Scenario.Program, on machine: Machine) {
+        guard let file = machine.directory.files[name], let text = file.text else { return nil }
+        let usual = MarkerName(
+            kind == .libreOffice ? .libreOffice : kind == .emacs ? .emacs : .swap, of: name
+        ).fileName
+        let isMarked = Self.isTaken(usual, on: machine)
+        guard !isMarked || [.vim, .emacs, .neovim].contains(kind) else { return nil }
+        markerName =
+            isMarked && kind == .vim ? ".\(name).sw\(["o", "n", "m"][machine.index])" : usual
+        (self.kind, self.machine, id, opened) = (
+            kind, machine, machine.office.nextNumber(), machine.office.now
+        )
+        (self.text, loaded, loadedTime) = (text, text, file.stamp.modified)
+        isViewer =
+            machine.office.isSettled && machine.lock(of: name).map { !$0.holder.isSelf } == true
+        let marker = [FileOperation.create(markerName), .write(markerName)]
+        let probe = ".\(name).swx"
+        switch kind {
+        case .vim:
+            run(
+                [.create(markerName), .create(probe), .delete(probe), .delete(markerName)] + marker)
+        case .nano, .libreOffice: run(marker)
+        case .emacs: break
+        case .neovim: startServer()
+        }
+    }
+
+    /// Whether a running program or the watcher has put a marker there.
+    private static func isTaken(_ marker: String, on machine: Machine) -> Bool {
+        let owner = machine.directory.files[marker]?.marker?.program
+        return machine.watcher?.hasPlanted == true
+            || owner != nil && machine.office.machines.contains { $0.program?.id == owner }
+    }
+
+    var isDirty: Bool { text != loaded }
+
+    var isBlocked: Bool {
+        if case .replaced = machine.directory.files[markerName]?.marker?.state {
+            true
+        } else {
+            false
+        }
+    }
+
+    func type() {
+        guard kind != .emacs || isDirty || !Self.isTaken(markerName, on: machine) else { return }
+        // Emacs asks before the first change of a buffer whose file has changed.
+        if kind == .emacs, !isDirty { reload() }
+        let (wasDirty, wasChanged) = (isDirty, exchange(&hasEverChanged, with: true))
+        text = machine.office.texts.make(from: text)
+        (isViewer, lastTyped) = (false, machine.office.now)
+        isUnprotectedByChoice =
+            isUnprotectedByChoice
+            && (wasDirty || kind == .libreOffice || kind == .nano || machine.storage == .smb)
+        switch kind {
+        case .vim: run([.write(markerName)])
+        case .nano where !wasChanged:
+            run([.delete(markerName), .create(markerName), .write(markerName)])
+        case .emacs where !wasDirty: run([.create(markerName)])
+        case .neovim: report(.changed)
+        default: break
+        }
+    }
+
+    func save(isForced: Bool) {
+        let onDisk = machine.directory.text(of: name)
+        guard isDirty, !isBlocked, isForced || onDisk ?? loaded == loaded else { return }
+        machine.office.noteWrite(of: text, to: name, on: machine, by: .program)
+        let backup = name + "~"
+        let anew = [FileOperation.create(name), .write(name)]
+        let aside = onDisk == nil ? [] : [FileOperation.rename(name, backup)]
+        let probe = [FileOperation.create("4913"), .delete("4913")]
+        let operations: [FileOperation] =
+            switch kind {
+            case .vim:
+                probe + aside + [.write(markerName)] + anew + [.write(markerName), .delete(backup)]
+            case .neovim: probe + aside + anew + [.delete(backup)]
+            case .nano: onDisk == nil ? anew : [.write(name)]
+            case .emacs:
+                (hasBackup && onDisk != nil ? [.write(name)] : aside + anew) + [.delete(markerName)]
+            case .libreOffice:
+                [
+                    .delete(markerName), .create("luN.tmp"), .create(markerName),
+                    .write(markerName), .write("luN.tmp"),
+                ]
+                    + (onDisk == nil ? anew + [.delete("luN.tmp")] : [.rename("luN.tmp", name)])
+            }
+        hasBackup = true
+        run(operations) { [self] in report(.saved) }
+    }
+
+    func reload() {
+        guard kind != .nano, !isBlocked, let file = machine.directory.files[name],
+            let new = file.text
+        else { return }
+        let wasDirty = isDirty
+        (text, loaded, loadedTime) = (new, new, file.stamp.modified)
+        switch kind {
+        case .vim: run([.write(markerName)])
+        case .libreOffice: run([.delete(markerName), .create(markerName), .write(markerName)])
+        case .emacs where wasDirty: run([.delete(markerName)])
+        default: report(.changed)
+        }
+    }
+
+    func writeOther() { report(.saved) }
+
+    func close(isKilled: Bool) {
+        report(.ended(hasDied: isKilled))
+        let hasMarker = machine.directory.files[markerName]?.marker?.program == id
+        if !isKilled, hasMarker, machine.hasFolder { machine.apply(.delete(markerName)) }
+        isRunning = false
+    }
+
+    private func run(_ operations: [FileOperation], then done: @escaping () -> Void = {}) {
+        guard let operation = operations.first else { return done() }
+        machine.directory.busy += 1
+        machine.later(machine.office.latency()) { [self] in
+            machine.directory.busy -= 1
+            let isMarker = ["create", "write"].contains { "\(operation)" == "\($0) \(markerName)" }
+            machine.apply(operation, text: isMarker ? nil : text)
+            if machine.directory.text(of: name) == text { loaded = text }
+            if case .write = operation { output += isMarker ? 1_024 : Texts.size(of: text) }
+            if let file = machine.directory.files[name], file.text == loaded {
+                loadedTime = file.stamp.modified
+            }
+            if isMarker { mark(after: operation) }
+            run(Array(operations.dropFirst()), then: done)
+        }
+    }
+
+    private func mark(after operation: FileOperation) {
+        var state = ProgramSigns.Marker.own(
+            isDirty: kind == .nano ? hasEverChanged : kind != .libreOffice && isDirty,
+            documentTime: kind == .vim ? UInt32(loadedTime.components.seconds) : nil)
+        // Only the link of Emacs has its content from the start.
+        if case .create = operation, kind != .emacs { state = .other }
+        machine.directory.files[markerName]?.marker = (id, state)
+    }
+
+    // MARK: The language server
+
+    private func startServer() {
+        let server = SimulatedClient(
+            Document(name, .init(.buffer, access: machine.access)), on: machine)
+        self.server = server
+        server.bufferText = { [self] in text }
+        server.wake = { [self] in wakeServer(hasNews: false) }
+        report(.opened)
+        poll()
+    }
+
+    private func poll() {
+        guard let server else { return }
+        guard server.isRunning, server.document.buffer != nil || server.isBusy else {
+            server.end()
+            return self.server = nil
+        }
+        look()
+        machine.later(.milliseconds(isRunning ? 400 : 10)) { [self] in poll() }
+    }
+
+    func wakeServer(hasNews: Bool) {
+        guard server != nil else { return }
+        self.hasNews = self.hasNews || hasNews
+        machine.later(machine.office.latency()) { [self] in look() }
+    }
+
+    private func look() {
+        guard let server, !server.isBusy else { return }
+        var look = Look(server.view(), server.signs())
+        look.hasNews = exchange(&hasNews, with: false)
+        server.observe(.look(look))
+    }
+
+    private func report(_ event: Buffer.Event) {
+        guard let server else { return }
+        let signs = server.signs()
+        var reported = BufferText(TextID(UInt64(text) + 1))
+        if case .saved = event, machine.office.bug == .savedIsTrue {
+            reported.id = machine.directory.text(of: name).map { TextID(UInt64($0) + 1) }
+        }
+        if machine.access != .always, signs?.stamp?.size == Texts.size(of: text) {
+            reported.revision = Texts.revision(of: text)
+        }
+        server.observe(.buffer(event, reported, signs))
+    }
+}

@@ -1,0 +1,132 @@
+internal import BylineClient
+
+/// A save by this editor that the daemon has not recorded. One without the lock is stored, and may
+/// wait for days.
+package struct Save: Codable, Hashable, Sendable {
+    /// Nil where the file cannot be read.
+    package let revision: String?
+    /// The revision that the text was made from.
+    package var base: String?
+    /// The claim under which it was made, until the daemon has refused that.
+    package var claim: String?
+    /// The file's size, which stands in for a missing revision.
+    var bytes: Int64?
+    /// When it was made, in milliseconds since 1970.
+    let time: Int64
+    /// Whether a program of the editor made it, and not just something on her machine.
+    var isByProgram = true
+    var isKept = false
+    /// Whether the editor knows that she has saved without the lock.
+    var isAnnounced = false
+    var isStored = false
+}
+
+/// Every save counts: under the lock, just after its end, or without it.
+extension Document {
+    /// - Parameter claimID: the claim under which it was made; nil if there was none.
+    mutating func noteSave(
+        of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
+        isByProgram: Bool = true
+    ) {
+        var save = Save(
+            revision: revision, base: claim.save?.base ?? reportedBase(base), claim: claimID,
+            bytes: revision == nil ? file.stamp?.size : nil,
+            time: Timestamp(since1970: now.wall).milliseconds, isByProgram: isByProgram,
+            isKept: isKept)
+        save.isAnnounced = claim.save?.isAnnounced == true
+        let wasStored = claim.save?.isStored == true
+        (claim.save, history.restart) = (save, nil)
+        if wasStored { storeSave() }
+        if isByProgram, newsroom.obstacle == nil { claim.request() }
+    }
+
+    mutating func recall(_ save: Save) {
+        guard claim.save == nil else { return }
+        claim.save = save
+        claim.save?.isStored = false
+        storeSave()
+    }
+
+    /// Deals with a save that the document's session cannot record now.
+    mutating func placeSave() -> Bool {
+        guard let save = claim.save, !claim.isHeld || claim.isPending || !newsroom.isLive else {
+            return true
+        }
+        let age = now.wall - .milliseconds(save.time)
+        guard age < DocumentLimits.staleness else { return forgetSave() }
+        if !newsroom.isLive || age > DocumentLimits.flicker { storeSave() }
+        guard newsroom.isLive, !claim.isHeld else { return true }
+        if save.claim != nil {
+            return claim.nextReport > now.monotonic || send(.save(save, remaining: nil))
+        }
+        if let lock = newsroom.obstacle { return announce(save, under: lock, age: age) }
+        guard save.isStored else { return true }
+        // Another process may have recorded it. If not, a claim does, and the daemons tell both
+        // editors if a colleague has saved from the same base.
+        guard lookUp() else { return false }
+        let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
+        return !isRecorded || forgetSave()
+    }
+
+    private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Bool {
+        if lock.holder.isSelf {
+            // The watcher may yet join a claim that is not exclusive.
+            guard claim.isExcluded || buffer != nil else { return true }
+            // It must not be recorded later, over the agent's saves.
+            alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
+            return forgetSave()
+        }
+        let isHeard = newsroom.isHolderWatching || age < DocumentLimits.failingClaim
+        let isTold = newsroom.isHolderHere && isHeard
+        if isTold || !save.isAnnounced {
+            alert(.savedWithoutLock(holder: lock.holder, isHolderTold: isTold, isKept: save.isKept))
+        }
+        guard isTold else {
+            if !save.isAnnounced {
+                claim.save?.isAnnounced = true
+                claim.save?.isStored = false
+            }
+            storeSave()
+            return true
+        }
+        var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
+        (notice.bytes, notice.byEditor) = (save.bytes, true)
+        watch.reportedChanges.insert(notice.outcome)
+        emit(.broadcast(notice))
+        claim.isRequested = false
+        return forgetSave()
+    }
+
+    mutating func noteRecording(of save: Save, remaining: ChangeState?, _ answer: LockAnswer?) {
+        guard let answer, answer.outcome != .pending else {
+            claim.nextReport = now.monotonic + DocumentLimits.retry
+            return storeSave()
+        }
+        history.isCurrent = false
+        let isLatest = claim.save?.time == save.time && claim.save?.revision == save.revision
+        guard answer.outcome == .saved else {
+            if save.claim == nil { return dropRefusedClaim() }
+            claim.save?.claim = nil
+            if !save.isByProgram { _ = forgetSave() }
+            return
+        }
+        if save.claim == nil { claim.reported = remaining ?? .unchanged }
+        if isLatest { _ = forgetSave() } else { claim.save?.base = save.revision }
+    }
+
+    private mutating func storeSave() {
+        // A save without a revision cannot be compared with anything later.
+        guard claim.save?.isStored == false, claim.save?.revision != nil else { return }
+        claim.save?.isStored = true
+        emit(.storeSave(claim.save))
+    }
+
+    mutating func leaveSave() {
+        if let save = claim.save.take(), save.revision != nil { emit(.leaveSave(save)) }
+    }
+
+    private mutating func forgetSave() -> Bool {
+        if claim.save.take()?.isStored == true { emit(.storeSave(nil)) }
+        return true
+    }
+}

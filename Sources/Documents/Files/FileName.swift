@@ -1,0 +1,53 @@
+/// What a name in a folder shows about its file.
+package enum FileName {
+    /// Whether it is a document, and not a hidden, temporary or backup file.
+    package static func isDocument(_ name: String) -> Bool {
+        guard let first = name.utf8.first, let last = name.utf8.last else { return false }
+        if first == UInt8(ascii: ".") || last == UInt8(ascii: "~") { return false }
+        if first == UInt8(ascii: "#") && last == first { return false }
+        return name.between("", ".tmp") == nil && name != "4913"
+            && (first != UInt8(ascii: "~") || MarkerName(name) == nil)
+    }
+
+    /// Whether Syncthing or Nextcloud receives a colleague's file in it.
+    package static func isDownload(_ name: String) -> Bool {
+        if name.hasPrefix(".syncthing.") || name.hasPrefix("~syncthing~") { return true }
+        let suffix = name.split(separator: ".").last ?? ""
+        return name.hasPrefix(".") && suffix.count > 1 && suffix.first == "~"
+            && suffix.dropFirst().allSatisfy(\.isHexDigit)
+    }
+
+    /// The document that a conflict file of Syncthing, Nextcloud or Dropbox belongs to.
+    package static func original(ofConflict name: String) -> String? {
+        // Most names fail this test, which is much faster than a search.
+        guard name.utf8.count > 24 else { return nil }
+        if let mark = name.firstRange(of: ".sync-conflict-"),
+            name[mark.upperBound...].first?.isNumber == true
+        {
+            return String(name[..<mark.lowerBound] + name[mark.upperBound...].drop { $0 != "." })
+        }
+        guard let mark = name.firstRange(of: "conflicted copy "),
+            let start = name[..<mark.lowerBound].ranges(of: " (").last,
+            let end = name[mark.upperBound...].firstIndex(of: ")")
+        else { return nil }
+        return String(name[..<start.lowerBound] + name[end...].dropFirst())
+    }
+}
+
+extension String {
+    /// The text between a prefix and a suffix, compared as bytes; nil if there is none.
+    package func between(_ prefix: String, _ suffix: String) -> String? {
+        guard utf8.count > prefix.utf8.count + suffix.utf8.count, utf8.starts(with: prefix.utf8),
+            utf8.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
+        else { return nil }
+        let middle = utf8.dropFirst(prefix.utf8.count).dropLast(suffix.utf8.count)
+        return String(decoding: middle, as: UTF8.self)
+    }
+
+    /// The lower-case text after the last dot of a file name; empty if there is none.
+    package var fileExtension: String {
+        let parts = utf8.split(separator: UInt8(ascii: "."))
+        return parts.count < 2
+            ? "" : String(decoding: parts[parts.count - 1], as: UTF8.self).lowercased()
+    }
+}

@@ -1,0 +1,96 @@
+package import BylineClient
+
+/// What the file system says about a file. It changes whenever the file does.
+package struct FileStamp: Hashable, Sendable {
+    /// What stays the same when a file is renamed.
+    package struct Identity: Hashable, Sendable {
+        package let device: UInt64
+        package let inode: UInt64
+
+        package init(device: UInt64, inode: UInt64) { (self.device, self.inode) = (device, inode) }
+    }
+
+    package let identity: Identity
+    package var size: Int64
+    /// When its bytes were written, since 1970. Sync tools carry this time over.
+    package var modified: Duration
+    /// When it last changed in any way on this file system, since 1970.
+    package var changed: Duration
+    package var owner: UInt32 = 0
+    package var mode: UInt32 = 0
+
+    package init(identity: Identity, size: Int64, modified: Duration, changed: Duration) {
+        (self.identity, self.size, self.modified, self.changed) = (
+            identity, size, modified, changed
+        )
+    }
+
+    /// Whether this is that file under another name. A new file may reuse an inode.
+    package func isRename(of other: FileStamp) -> Bool {
+        (identity, size, modified) == (other.identity, other.size, other.modified)
+    }
+
+    func hasSizeAndTime(of other: FileStamp?) -> Bool {
+        (size, modified) == (other?.size, other?.modified)
+    }
+}
+
+/// What can be learned about a file without opening it.
+package struct FileSigns: Sendable {
+    /// Nil if there is no such file.
+    package var stamp: FileStamp?
+    /// What the kernel has reported since the last look.
+    package var activity = FileActivity()
+    /// Whether the kernel reports exactly this machine's changes, as on a network share.
+    package var tellsLocalChanges = false
+    /// A marker of a program that does not use Byline.
+    package var outside: FolderReport.OpenOutside?
+    package var conflictFiles: [ConflictFile] = []
+    /// If there are conflict files, the revisions that this editor has saved.
+    package var ownRevisions: Set<String> = []
+
+    package init(_ stamp: FileStamp?) { self.stamp = stamp }
+}
+
+/// What the kernel has reported about a file.
+package struct FileActivity: Sendable {
+    package var wasChanged = false
+    /// Whether the last write was a sync tool's moving its download there; nil without a write.
+    package var wasDownloaded: Bool?
+    /// Reports may be missing, because the folder was away or the kernel dropped some.
+    package var hasGap = false
+
+    package init() {}
+
+    /// A write that is no download.
+    package static var written: FileActivity {
+        var activity = FileActivity()
+        (activity.wasChanged, activity.wasDownloaded) = (true, false)
+        return activity
+    }
+
+    package mutating func add(_ later: FileActivity) {
+        wasChanged = wasChanged || later.wasChanged
+        wasDownloaded = later.wasDownloaded ?? wasDownloaded
+        hasGap = hasGap || later.hasGap
+    }
+}
+
+/// A file as it was read at one moment.
+package struct FileContent: Hashable, Sendable {
+    /// Its SHA-256.
+    package let digest: String
+    /// Its stamp after the read.
+    package var stamp: FileStamp?
+    /// Why no copy was made.
+    package var problem: String?
+    /// Its text, if a buffer is compared with it.
+    package var text: TextID?
+    /// Whether a buffer must have this text after a save. Editors disagree about other encodings
+    /// than UTF-8, and about a lone carriage return.
+    package var isComparable = false
+
+    package init(digest: String) { self.digest = digest }
+
+    package var revision: String { String(digest.prefix(DocumentLimits.revisionDigits)) }
+}

@@ -1,0 +1,42 @@
+/// The file as the model last accepted it.
+struct KnownFile: Sendable {
+    /// The last observation; nil while the folder is unavailable.
+    var signs: FileSigns?
+    /// Nil if the file did not exist.
+    var stamp: FileStamp?
+    /// Nil also where the file must not be opened.
+    var content: FileContent?
+    /// When a new stamp was last accepted.
+    var written: Duration?
+}
+
+/// A program's copy of a file that must not be opened. Size and time stand in for the hash.
+struct ListedCopy: Sendable {
+    private var stamp: FileStamp?
+    private let taken: Duration
+
+    init(_ stamp: FileStamp?, at moment: Duration) { (self.stamp, taken) = (stamp, moment) }
+
+    /// Accepts the time that the server sets a while after a save.
+    mutating func follow(_ new: FileStamp?, at moment: Duration) {
+        if new?.size == stamp?.size, moment < taken + DocumentLimits.lateTime { stamp = new }
+    }
+
+    func isReplaced(by new: FileStamp?) -> Bool { new?.hasSizeAndTime(of: stamp) == false }
+}
+
+extension Document {
+    /// The revision of the file as it was last read.
+    package var revision: String? { file.content?.revision }
+
+    package var hasFolder: Bool { file.signs != nil }
+
+    mutating func see(_ signs: FileSigns?) { file.signs = signs }
+
+    /// Reads the file at once if it has changed.
+    mutating func readIfChanged() -> Bool {
+        guard let signs = file.signs, signs.stamp != file.stamp else { return true }
+        (file.stamp, file.content, file.written) = (signs.stamp, nil, now.monotonic)
+        return signs.stamp == nil || !isSafeToRead || ask(.content, .read(isIdle: false))
+    }
+}

@@ -1,0 +1,73 @@
+/// The name of a file with which an editor program marks a document as open.
+package struct MarkerName: Hashable, Sendable {
+    /// The marker's format.
+    package enum Kind: Hashable, Sendable {
+        case libreOffice
+        /// The swap file of Vim, which nano imitates.
+        case swap
+        case emacs
+        case kate
+        case microsoftOffice
+        case inCopy
+    }
+
+    package let kind: Kind
+    /// The document's name. Microsoft Office and InCopy keep only a part of it.
+    package let document: String
+
+    package init(_ kind: Kind, of document: String) {
+        (self.kind, self.document) = (kind, document)
+    }
+
+    /// Nil for the name of any other file.
+    package init?(_ name: String) {
+        guard name.utf8.first == UInt8(ascii: ".") || name.utf8.first == UInt8(ascii: "~") else {
+            return nil
+        }
+        for kind in [Kind.libreOffice, .kate, .emacs, .microsoftOffice, .inCopy] {
+            guard let document = name.between(kind.affixes.prefix, kind.affixes.suffix) else {
+                continue
+            }
+            self.init(kind, of: document)
+            return
+        }
+        // When a swap file exists, Vim continues with .swo, .swn and so on.
+        guard let last = name.utf8.last, (UInt8(ascii: "a")...UInt8(ascii: "p")).contains(last),
+            let document = name.between(".", ".sw\(Unicode.Scalar(last))")
+        else { return nil }
+        self.init(.swap, of: document)
+    }
+
+    package var fileName: String { kind.affixes.prefix + document + kind.affixes.suffix }
+
+    /// Which of the files beside the marker it stands for.
+    package func document(among names: @autoclosure () -> [String]) -> String? {
+        switch kind {
+        case .microsoftOffice:
+            // Word overwrites up to two leading characters of a long name.
+            let candidates = names().filter(FileName.isDocument)
+            return (0...2).lazy.compactMap { lost in
+                candidates.first { $0.dropFirst(lost) == document }
+            }.first
+        case .inCopy:
+            let stem = document[..<(document.lastIndex(of: "~") ?? document.endIndex)].lowercased()
+            let adobe = ["icml", "icma", "incx", "indd", "indt", "indb"]
+            return names().filter { $0.lowercased().hasPrefix(stem) }.sorted()
+                .first { adobe.contains($0.fileExtension) }
+        case .libreOffice, .swap, .emacs, .kate: return document
+        }
+    }
+}
+
+extension MarkerName.Kind {
+    fileprivate var affixes: (prefix: String, suffix: String) {
+        switch self {
+        case .libreOffice: (".~lock.", "#")
+        case .swap: (".", ".swp")
+        case .emacs: (".#", "")
+        case .kate: (".", ".kate-swp")
+        case .microsoftOffice: ("~$", "")
+        case .inCopy: ("~", ".idlk")
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package import BylineClient
+
+/// What the model knows of the article's recorded saves.
+struct SaveHistory: Sendable {
+    /// The last answer; nil if the daemon was away.
+    var records: Records?
+    var isCurrent = false
+    /// The last revision of a colleague that has been on this machine.
+    var arrived: String?
+    /// An earlier text that was put back on purpose, such as a template, and the last revision at
+    /// that time. A save from that text continues that revision, and is no fork.
+    var restart: (base: String, last: String)?
+}
+
+extension Document {
+    var revisions: RevisionList? { history.records?.revisions }
+
+    /// The last recorded save.
+    package var lastSave: Revision? { revisions?.last }
+
+    /// The colleague's save that the file lacks. On a share, everybody has the same file.
+    package var missingSave: Revision? { setup.isCopy ? saveThatMayArrive : nil }
+
+    private var isCheckout: Bool { history.records?.checkout == file.stamp }
+
+    private var saveThatMayArrive: Revision? {
+        guard let revision, let stamp = file.stamp, history.arrived != lastSave?.revision else {
+            return nil
+        }
+        return revisions?.missingSave(from: revision, stamp, isCheckout: isCheckout, now: now.wall)
+    }
+
+    /// Asks the daemon, unless that has been done since the last news.
+    mutating func lookUp() -> Bool {
+        guard !history.isCurrent else { return true }
+        // News that arrives before the answer clears this again.
+        history.isCurrent = true
+        return send(.lookUp)
+    }
+
+    mutating func noteRecords(_ records: Records?) {
+        history.records = records
+        history.arrived = records?.arrived ?? history.arrived
+        compareWithHistory()
+    }
+
+    mutating func compareWithHistory() {
+        guard let revisions, let last = revisions.last else { return }
+        let conflicts = file.signs?.conflictFiles.map(\.revision) ?? []
+        if !last.by.isSelf, history.arrived != last.revision,
+            revision == last.revision || conflicts.contains(last.revision)
+        {
+            history.arrived = last.revision
+            emit(.storeArrival(revision: last.revision))
+        }
+        // A file that the last save has just replaced is no earlier text that was put back.
+        if let revision, revision != last.revision, revisions.known.contains(revision),
+            file.signs?.stamp == file.stamp, conflicts.isEmpty, !isCheckout,
+            saveThatMayArrive == nil
+        {
+            history.restart = (revision, last.revision)
+        }
+    }
+
+    /// The base to report for a text that was made from a revision.
+    func reportedBase(_ base: String?) -> String? {
+        history.restart.flatMap { $0.base == base ? $0.last : nil } ?? base
+    }
+}
+
+extension RevisionList {
+    /// The colleague's save that a copy lacks; nil if the copy is current, or was changed outside
+    /// Byline after that save.
+    func missingSave(
+        from revision: String, _ stamp: FileStamp, isCheckout: Bool = false, now: Duration
+    ) -> Revision? {
+        guard let last, last.revision != revision, !last.by.isSelf, last.isOfFile,
+            now - last.at.since1970 < DocumentLimits.staleness
+        else { return nil }
+        // The save is recorded a moment after the file was written.
+        let saved = last.at.since1970 - DocumentLimits.settle
+        guard stamp.changed >= saved else { return last }
+        guard known.contains(revision) else { return nil }
+        // Sync tools keep the time of an earlier text that arrives late. Git and cp do not.
+        let hasOldTime = stamp.modified < saved
+        guard isCheckout || saves?.contains(where: { $0.revision == revision }) != false else {
+            // Nobody has saved this text, so it may be a template.
+            return hasOldTime && stamp.changed - saved < DocumentLimits.lateSync ? last : nil
+        }
+        return hasOldTime || now - stamp.changed < DocumentLimits.lateSync ? last : nil
+    }
+}
+
+extension Revision {
+    /// Whether it is named like a file's hash. A name from a CMS cannot be compared with a file.
+    var isOfFile: Bool {
+        revision.utf8.count == DocumentLimits.revisionDigits && revision.allSatisfy(\.isHexDigit)
+    }
+}

@@ -1,0 +1,104 @@
+package import BylineClient
+internal import PrivateFiles
+
+/// A message for the editor. It states only known facts as facts.
+package enum Alert: Hashable, Sendable {
+    /// What is known of the author of a change.
+    package enum Source: Hashable, Sendable {
+        case thisMachine, anotherMachine, unknown
+        /// Not the program in which the editor has the file open.
+        case outside(String)
+        /// A colleague's own machine knows that she made it.
+        case colleague(Holder)
+        /// A colleague's file has changed, by whatever program.
+        case copy(Holder)
+    }
+
+    case held(Lock)
+    case openOutside(FolderReport.OpenOutside)
+    case unprotected(cause: String)
+    case note(HandoverReport)
+    case stale(Revision)
+    case arrived(Revision)
+    case changed(ChangeNotice, holder: Holder, Source, isKept: Bool)
+    case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)
+    /// The file was moved to another article, and then saved under its old name.
+    case savedUnderOldName(movedTo: String)
+    case saveBlocked
+    case conflict(Conflict)
+    // A buffer's unsaved text is kept right before these.
+    case yielding(to: Holder?)
+    case lost(cause: String)
+    case released
+
+    /// The event under which the watcher shows it.
+    package var event: EventName {
+        switch self {
+        case .held, .openOutside, .unprotected, .yielding, .lost, .released: .fileHeld
+        case .note: .fileNote
+        case .stale, .saveBlocked: .fileStale
+        case .arrived: .fileArrived
+        case .changed, .savedWithoutLock, .savedUnderOldName, .conflict: .fileChanged
+        }
+    }
+
+    /// The message, without initial capital or final period.
+    package func text(about article: String, now: Timestamp) -> String {
+        let versions = "`byline versions \(article.quotedForShell)`"
+        switch self {
+        case .held(let lock):
+            let away = lock.away.map { " (away: \"\($0.note)\")" } ?? ""
+            return
+                "\(lock.holder)\(away) has held \(article) since \(lock.since.minute(now: now)); "
+                + "do not save it, but ask for it or wait in line"
+        case .openOutside(let outside): return outside.warning
+        case .unprotected(let cause): return "\(article) is open, but you do not hold it: \(cause)"
+        case .note(let handover): return "\(article): \(handover.text)"
+        case .stale(let save):
+            return "\(save.by) saved a newer version of \(article) at \(save.at.minute(now: now)), "
+                + "and it has not reached this machine; wait until it arrives before you edit"
+        case .arrived(let save):
+            return "the version of \(article) that \(save.by) saved has arrived; reload the file "
+                + "before you edit it"
+        case .changed(let notice, let holder, let source, let isKept):
+            let hasRemedy = isKept && notice.kind != .renamed
+            return source.describing(notice)
+                + (holder.isSelf && holder.agent == nil
+                    ? " while you hold it" : " while \(holder) holds it")
+                + (hasRemedy ? "; \(versions) lists the text as it was" : "")
+        case .savedWithoutLock(let holder, let isHolderTold, let isKept):
+            let fact =
+                isHolderTold || holder.isSelf
+                ? "although it is held by \(holder); merge your texts"
+                : "without its lock, and \(holder) may still be editing it; Byline compares your "
+                    + "saves when you are both connected"
+            return "you saved \(article) \(fact)" + (isKept ? "; \(versions) lists yours" : "")
+        case .savedUnderOldName(let new):
+            return "\(article) was saved under its old name, so \(new) lacks that change; move the "
+                + "file again, or save it under the new name"
+        case .saveBlocked:
+            return
+                "\(article) has changed since you lost it, so LibreOffice will not save over it; "
+                + "use Save As for your text, then open the file again"
+        case .conflict(let conflict): return conflict.text(about: article)
+        case .yielding(let heir):
+            return "\(article) is being handed over" + (heir.map { " to \($0)" } ?? "")
+        case .lost(let cause): return cause
+        case .released: return "you no longer hold \(article)"
+        }
+    }
+}
+
+extension Alert.Source {
+    fileprivate func describing(_ notice: ChangeNotice) -> String {
+        let change = "\(notice.article) \(notice.passive)"
+        return switch self {
+        case .thisMachine: change + " on this machine"
+        case .anotherMachine: change + " from another machine"
+        case .unknown: change
+        case .outside(let program): change + " outside \(program)"
+        case .colleague(let author): change + " by \(author)"
+        case .copy(let owner): "the copy of \(notice.article) on \(owner.device) \(notice.passive)"
+        }
+    }
+}

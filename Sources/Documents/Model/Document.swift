@@ -1,0 +1,182 @@
+package import BylineClient
+
+/// One file in a folder, as one process on this machine knows it. See Architecture.md, Documents.
+///
+/// ``reduce(_:at:)`` is the only way to change it. A shell performs the effects in order, and then
+/// passes on their answers. After every observation the model compares what is with what should be,
+/// so a missed observation costs only time.
+package struct Document: Sendable {
+    /// How the process learns what the editor's program does.
+    package enum Role: Sendable {
+        /// It infers that from markers and timing.
+        case watcher
+        /// The program reports its text.
+        case buffer
+        /// An agent or a command says when it writes. Its shell holds the lock.
+        case writer
+    }
+
+    /// When the file may be opened.
+    package enum Access: Sendable {
+        case always
+        /// Only while this machine holds the lock, and its program is known not to be saving.
+        case whenIdle
+        case never
+    }
+
+    /// What does not change while the file is open.
+    package struct Setup: Sendable {
+        package var role: Role
+        package var access: Access
+        /// Whether every editor has a file of her own. Only the watcher knows.
+        package var isCopy = true
+        /// Whether every write by a sync tool is recognized as a download or a checkout.
+        package var recognizesArrivals = false
+        /// How long after a save Emacs and Kate count as open.
+        package var quietTime = Duration.seconds(120)
+
+        package init(_ role: Role, access: Access) { (self.role, self.access) = (role, access) }
+    }
+
+    /// The effect whose answer is outstanding.
+    enum Question: Hashable, Sendable {
+        case content, change, lastSave, newName, git
+    }
+
+    package let article: String
+    package var setup: Setup
+    package internal(set) var newsroom = ArticleView()
+    package internal(set) var claim = SessionClaim()
+    package internal(set) var buffer: Buffer?
+    /// How soon the next look is needed.
+    package internal(set) var pause = DocumentLimits.idlePause
+    var now = ClockReading(monotonic: .zero, wall: .zero)
+    var file = KnownFile()
+    var history = SaveHistory()
+    var watch = Watch()
+    var writer = Writer()
+    var question: Question?
+    /// The request whose answer is outstanding.
+    var request: Request?
+    private var effects: [Effect] = []
+
+    /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
+    package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
+        (self.article, self.setup, watch.hasLooked) = (article, setup, isNew)
+    }
+
+    package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
+        now = time
+        apply(observation)
+        if question == nil {
+            switch setup.role {
+            case .watcher: if request == nil { advanceWatcher() }
+            case .buffer: advanceBuffer()
+            case .writer: if request == nil { advanceWriter() }
+            }
+        }
+        return exchange(&effects, with: [])
+    }
+
+    private mutating func apply(_ observation: Observation) {
+        switch observation {
+        case .look(let look):
+            (newsroom, pause) = (look.newsroom, DocumentLimits.idlePause)
+            if look.hasNews { history.isCurrent = false }
+            see(look.file)
+            noteLock()
+            if setup.role == .watcher { noteLook(look) }
+        case .buffer(let event, let text, let signs):
+            see(signs)
+            noteBuffer(event, text)
+        case .writer(let event, let signs):
+            see(signs)
+            noteWriter(event)
+        case .session(let event): noteSession(event)
+        case .chose(let choice): noteChoice(choice)
+        case .readerFound: watch.isWarningDue = true
+        case .reported(let notice, let by): noteReport(notice, by: by)
+        case .received(let transfer): receive(transfer)
+        case .recalled(let save): recall(save)
+        case .unwatched: watch.isAbandoned = true
+        case .read(let content): noteRead(content)
+        case .foundName(let name):
+            question = nil
+            watch.change?.newName = .some(name)
+        case .askedGit(let isCommitted):
+            question = nil
+            watch.change?.isCheckout = isCommitted
+        case .lookedUp(let records):
+            request = nil
+            noteRecords(records)
+        case .checked(let outcome): (request, writer.check) = (nil, outcome)
+        case .answered(let answer): if let sent = request.take() { noteAnswer(answer, to: sent) }
+        }
+    }
+
+    private mutating func noteRead(_ content: FileContent?) {
+        switch question.take() {
+        case .change?: noteChangedContent(content)
+        case .lastSave?: noteLastSave(content)
+        default:
+            file.content = content
+            compareWithHistory()
+        }
+    }
+
+    // MARK: For the parts of the model
+
+    var lock: Lock? { newsroom.lock }
+    var isMine: Bool { lock?.holder.isSelf == true }
+    var isHeldByAgent: Bool { isMine && lock?.holder.agent != nil }
+    var isSafeToRead: Bool { setup.access == .always }
+
+    func age(of moment: Duration) -> Duration { now.monotonic - moment }
+
+    mutating func emit(_ effect: Effect) { effects.append(effect) }
+
+    mutating func alert(_ alert: Alert) { emit(.alert(alert)) }
+
+    mutating func lookAgain(within limit: Duration) { pause = min(pause, limit) }
+
+    /// Emits an effect that must be answered. Every step of the model returns false to say so.
+    mutating func ask(_ question: Question, _ effect: Effect) -> Bool {
+        self.question = question
+        emit(effect)
+        return false
+    }
+
+    mutating func send(_ request: Request) -> Bool {
+        self.request = request
+        emit(.send(request))
+        return false
+    }
+
+    /// Keeps a version, and returns whether there is a copy of it.
+    @discardableResult
+    mutating func keep(_ content: FileContent?, because reason: VersionReason) -> Bool {
+        guard let content else { return false }
+        emit(.keep(.content(content), reason))
+        return content.problem == nil
+    }
+}
+
+/// The time of an observation.
+package struct ClockReading: Hashable, Sendable {
+    /// The time since some moment, which never jumps. The model's own moments are of this clock.
+    package let monotonic: Duration
+    /// The time since 1970, as in files and locks.
+    package let wall: Duration
+
+    package init(monotonic: Duration, wall: Duration) {
+        (self.monotonic, self.wall) = (monotonic, wall)
+    }
+}
+
+extension Timestamp {
+    package init(since1970 time: Duration) {
+        self.init(milliseconds: Int64(exactly: (time / .milliseconds(1)).rounded(.down)) ?? 0)
+    }
+
+    package var since1970: Duration { .milliseconds(milliseconds) }
+}

@@ -1,0 +1,43 @@
+package import BylineClient
+
+/// What documents say about themselves in the context of their claims, and read from locks.
+extension Lock {
+    /// The context of a claim by a program that reports its text.
+    static let reporterContext = JSONValue.object([
+        "program": .string("byline lsp"), "reports": .bool(true),
+    ])
+
+    /// The context of a watcher's claim.
+    static func context(_ program: EditorProgram, revision: String?, hashes: Bool) -> JSONValue {
+        .object([
+            "program": .string(program.rawValue),
+            "openedRevision": revision.map { .string($0) } ?? .null,
+            "hashes": .bool(hashes),
+        ])
+    }
+
+    /// Whether an ordinary claim by somebody else would be refused.
+    package var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
+
+    /// Whether the editor of this machine holds it, and not a colleague or one of her agents.
+    package var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
+
+    var isInferred: Bool { field("hashes") != nil }
+    var isReportedOn: Bool { field("reports") == .bool(true) }
+
+    /// Whether the holder's saves have no revision, because her machine cannot read the file.
+    var savesWithoutRevision: Bool {
+        field("hashes") == .bool(false) || changes?.state == .saved && changes?.revision == nil
+    }
+
+    /// The revision that the holder's program has opened.
+    var openedRevision: String? { contextField("openedRevision") }
+
+    package func contextField(_ name: String) -> String? {
+        if case .string(let text) = field(name) { text } else { nil }
+    }
+
+    private func field(_ name: String) -> JSONValue? {
+        if case .object(let fields) = context { fields[name] } else { nil }
+    }
+}

@@ -1,0 +1,131 @@
+package import BylineClient
+
+/// What a shell tells the model.
+package enum Observation: Sendable {
+    case look(Look)
+    /// A program reports on its text. The file is nil while its folder is unavailable.
+    case buffer(Buffer.Event, BufferText, FileSigns?)
+    case writer(WriterEvent, FileSigns?)
+    case session(SessionEvent)
+    /// The editor has chosen an action, which the shell has performed.
+    case chose(Choice)
+    /// A program without a marker has opened the file.
+    case readerFound
+    /// A colleague's machine has seen a change in spite of the lock.
+    case reported(ChangeNotice, by: Holder)
+    /// Another file has been renamed to this one.
+    case received(Transfer)
+    /// Another process has stored a save that it could not report.
+    case recalled(Save)
+    /// The folder is no longer watched.
+    case unwatched
+
+    // The answers to effects.
+
+    /// Nil if the file cannot be read.
+    case read(FileContent?)
+    case foundName(NewName?)
+    case askedGit(isCommitted: Bool)
+    /// Nil if the daemon is away.
+    case lookedUp(Records?)
+    case checked(CheckOutcome)
+    /// Nil if the daemon is away, and after the end of a session.
+    case answered(LockAnswer?)
+}
+
+/// The newsroom, the file and its programs at one moment.
+package struct Look: Sendable {
+    package var newsroom: ArticleView
+    /// Nil while the folder is unavailable.
+    package var file: FileSigns?
+    /// Whether the recorded saves may have changed since the last look.
+    package var hasNews = true
+    package var programs: [ProgramSigns] = []
+    /// Whether this machine holds ``Document/formerArticle``.
+    package var holdsFormerArticle = false
+
+    package init(_ newsroom: ArticleView, _ file: FileSigns?) {
+        (self.newsroom, self.file) = (newsroom, file)
+    }
+}
+
+/// An article as the daemon's events show it.
+package struct ArticleView: Sendable {
+    package var lock: Lock?
+    /// For how long the daemon has not answered; nil while it does.
+    package var absence: Duration? = .zero
+    package var isConnected = false
+    package var isHolderHere = false
+    /// Whether the holder runs a watcher on this folder, which records her saves.
+    package var isHolderWatching = false
+
+    package init() {}
+
+    package var isLive: Bool { absence == nil }
+
+    /// The lock that keeps this editor out: a colleague's, or that of an agent on her machine.
+    package var obstacle: Lock? {
+        lock.flatMap { !$0.isEditorsOwn && $0.keepsOthersOut ? $0 : nil }
+    }
+
+    /// A colleague's lock that keeps this editor out; nil for one that is only last known.
+    var colleaguesLock: Lock? {
+        guard isLive, isConnected || isHolderHere, obstacle?.holder.isSelf == false else {
+            return nil
+        }
+        return lock
+    }
+
+    /// Whether a program that reports its own saves has joined this editor's lock.
+    var hasReporter: Bool {
+        lock?.isEditorsOwn == true && lock?.isReportedOn == true
+    }
+}
+
+/// What the daemon knows now. It is ahead of the events.
+package struct Records: Sendable {
+    package let lock: Lock?
+    package let revisions: RevisionList
+    /// The last revision of a colleague that any process has seen on this machine.
+    package let arrived: String?
+    /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
+    package var checkout: FileStamp?
+
+    package init(lock: Lock?, revisions: RevisionList, arrived: String?) {
+        (self.lock, self.revisions, self.arrived) = (lock, revisions, arrived)
+    }
+}
+
+/// What happens to the document's session.
+package enum SessionEvent: Hashable, Sendable {
+    /// - Parameter hasArticle: the session holds the article, or waits for it.
+    case connected(hasArticle: Bool)
+    case disconnected
+    case yield(to: Holder?)
+    case lost(token: UInt64, cause: String)
+    /// The editor has released the article, or given it away, in another program.
+    case released
+
+    /// Nil for an event that does not concern the session's claim.
+    package init?(_ event: Event) {
+        switch event.name {
+        case .session: self = .connected(hasArticle: event.articles?.isEmpty == false)
+        case .yield: self = .yield(to: event.to)
+        case .lost:
+            let token = event.notice.flatMap { UInt64($0.prefix { $0 != "-" }) }
+            self = .lost(token: token ?? .max, cause: event.text)
+        case .moved where event.goesOn == .nowhere: self = .released
+        default: return nil
+        }
+    }
+}
+
+/// An editor's explicit action on the lock.
+package enum Choice: Sendable {
+    /// She is about to take, ask or wait, which needs the session.
+    case session
+    /// The daemon's answer to that.
+    case answer(LockAnswer)
+    case leaveLine
+    case release
+}

@@ -1,0 +1,221 @@
+package import BylineClient
+
+/// A hash that is equal for a buffer and for the file that holds its text.
+package struct TextID: Hashable, Sendable {
+    package static let empty = TextID(0)
+
+    private let hash: UInt64
+
+    package init(_ hash: UInt64) { self.hash = hash }
+}
+
+/// The text that a program has reported.
+package struct BufferText: Sendable {
+    /// Nil if a message was missed.
+    package var id: TextID?
+    /// Where the file must not be opened: the text's revision, if it has the file's size.
+    package var revision: String?
+
+    package init(_ id: TextID?, revision: String? = nil) {
+        (self.id, self.revision) = (id, revision)
+    }
+}
+
+/// A program's buffer, and how it relates to the file.
+package struct Buffer: Sendable {
+    package enum Event: Sendable {
+        /// Also after a reload, and when a restarted server is sent the unsaved text.
+        case opened
+        case changed
+        /// Programs also say this after writing another file.
+        case saved
+        case closed
+        /// The program has exited, or has died with its changes neither saved nor discarded.
+        case ended(hasDied: Bool)
+    }
+
+    package internal(set) var isDirty = false
+    var text = BufferText(nil)
+    /// The event that waits for the file to be read.
+    var due: Event?
+    /// The text when it last had no unsaved changes.
+    var clean: TextID?
+    /// The revision that the text was made from.
+    var base: String?
+    /// The base before the text last came to match the file, and when that was.
+    var formerBase: (revision: String?, at: Duration)?
+    /// When the program last reported a save that the file does not confirm.
+    var unconfirmedSave: Duration?
+    var listed: ListedCopy?
+    var closed: (at: Duration, isDiscarded: Bool)?
+
+    package var isClosed: Bool { closed != nil }
+}
+
+/// A document whose program reports its text. It is claimed at the first change.
+extension Document {
+    /// Whether the file has changed since the buffer was loaded or saved.
+    package var isBehindFile: Bool {
+        buffer?.listed?.isReplaced(by: file.stamp) ?? revision.map { $0 != buffer?.base } ?? false
+    }
+
+    /// A marker of a program that does not use Byline.
+    package var openOutside: FolderReport.OpenOutside? { file.signs?.outside }
+
+    mutating func noteBuffer(_ event: Buffer.Event, _ text: BufferText) {
+        var new = buffer ?? Buffer()
+        (new.text, new.due) = (text, event)
+        buffer = new
+    }
+
+    mutating func advanceBuffer() {
+        guard buffer != nil, readIfChanged() else { return }
+        switch buffer?.due.take() {
+        case .opened?: openBuffer()
+        case .changed?: changeBuffer()
+        case .saved?: isSafeToRead ? confirmSave() : confirmUnreadSave()
+        case .closed?: closeBuffer(isDiscarded: true)
+        case .ended(let hasDied)?:
+            closeBuffer(isDiscarded: !hasDied)
+            // No reload will follow.
+            buffer?.closed?.at = now.monotonic - DocumentLimits.reload
+        case nil: followFile()
+        }
+        guard request == nil, placeSave() else { return }
+        guard let closed = buffer?.closed, age(of: closed.at) >= DocumentLimits.reload else {
+            if hold(demand), newsroom.isLive { _ = lookUp() }
+            return
+        }
+        endBuffer(closedAt: closed.at, isDiscarded: closed.isDiscarded)
+    }
+
+    private var demand: SessionClaim.Demand {
+        SessionClaim.Demand(
+            changes: buffer?.isDirty == true ? .unsaved : .unchanged, context: Lock.reporterContext,
+            joins: claim.isWaiting && lock?.isEditorsOwn == true)
+    }
+
+    private mutating func closeBuffer(isDiscarded: Bool) {
+        guard buffer?.closed == nil else { return }
+        // A program that saves and quits may not report that save.
+        if isSafeToRead { followFile() } else if buffer?.isDirty == true { confirmUnreadSave() }
+        // She may be closing it because she cannot save, or the terminal may have gone.
+        keepUnsavedText()
+        buffer?.closed = (now.monotonic, isDiscarded)
+    }
+
+    /// Ends the session. The lock stays if another program has the article open.
+    private mutating func endBuffer(closedAt time: Duration, isDiscarded: Bool) {
+        claim.isRequested = false
+        if isDiscarded { buffer?.isDirty = false }
+        // The editor may have saved and quit before the claim was made or acknowledged.
+        if claim.save != nil, newsroom.obstacle == nil,
+            age(of: time) < DocumentLimits.lastSave
+        {
+            lookAgain(within: DocumentLimits.busyPause)
+            _ = hold(demand)
+            return
+        }
+        guard report(demand.changes), claim.session == .none || endSession() else { return }
+        leaveSave()
+        buffer = nil
+    }
+
+    /// Keeps the buffer's text, and returns whether it had unsaved changes.
+    @discardableResult
+    mutating func keepUnsavedText() -> Bool {
+        guard buffer?.isDirty == true else { return false }
+        emit(.keep(.buffer, .unsaved))
+        return true
+    }
+
+    // MARK: The text
+
+    private var matchesFile: Bool {
+        buffer?.text.id != nil && buffer?.text.id == file.content?.text
+    }
+
+    private mutating func openBuffer() {
+        guard let text = buffer?.text else { return }
+        var new = Buffer(text: text, clean: text.id, base: text.revision ?? revision)
+        if !isSafeToRead { new.listed = ListedCopy(file.stamp, at: now.monotonic) }
+        let onDisk =
+            file.stamp == nil ? .empty : file.content.flatMap { $0.isComparable ? $0.text : nil }
+        if let onDisk, text.id ?? onDisk != onDisk { (new.clean, new.isDirty) = (onDisk, true) }
+        (buffer, file.written, claim.isLost, claim.isRequested) = (new, nil, false, new.isDirty)
+    }
+
+    /// Requests the lock, unless the change was a reload or an undo.
+    private mutating func changeBuffer() {
+        guard let before = buffer else { return }
+        followListing()
+        if matchesFile || isBehindFile && before.text.revision != nil {
+            adoptFile()
+            if isRecent(before.unconfirmedSave) { confirmSave() }
+        } else {
+            buffer?.isDirty = before.text.id == nil || before.text.id != before.clean
+        }
+        let isDirty = buffer?.isDirty == true
+        claim.isRequested = isDirty || claim.save != nil
+        if isDirty, !before.isDirty { claim.isExplicit = true }
+        if !isDirty, before.isDirty || before.base != buffer?.base { claim.isLost = false }
+    }
+
+    private mutating func followFile() {
+        followListing()
+        guard matchesFile, isBehindFile || buffer?.isDirty == true else { return }
+        // The file has come to hold her changed text, so she has saved it.
+        if buffer?.isDirty == true { confirmSave() } else { adoptFile() }
+    }
+
+    private mutating func followListing() { buffer?.listed?.follow(file.stamp, at: now.monotonic) }
+
+    /// The buffer has the file's text, as after a reload.
+    private mutating func adoptFile() {
+        guard var buffer else { return }
+        if isBehindFile { buffer.formerBase = (buffer.base, now.monotonic) }
+        (buffer.clean, buffer.isDirty) = (buffer.text.id, false)
+        buffer.base = buffer.text.revision ?? revision
+        if !isSafeToRead { buffer.listed = ListedCopy(file.stamp, at: now.monotonic) }
+        self.buffer = buffer
+    }
+
+    private func isRecent(_ moment: Duration?) -> Bool {
+        moment.map { age(of: $0) < DocumentLimits.lateChange } ?? false
+    }
+
+    /// Records a save if the file holds the program's text.
+    private mutating func confirmSave() {
+        guard let content = file.content, let before = buffer else { return }
+        let isComparable = content.isComparable && before.text.id != nil
+        guard matchesFile || !isComparable && isRecent(file.written) else {
+            buffer?.unconfirmedSave = now.monotonic
+            return
+        }
+        // A change that arrives after its own write looks like a reload.
+        let base = isRecent(before.formerBase?.at) ? before.formerBase?.revision : before.base
+        adoptFile()
+        buffer?.formerBase = nil
+        buffer?.unconfirmedSave = nil
+        let isNew = base != content.revision && lastSave?.revision != content.revision
+        guard isNew || claim.isHeld && isRecent(file.written) else {
+            return claim.isRequested = claim.save != nil
+        }
+        let isKept = keep(content, because: .saved)
+        noteSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)
+    }
+
+    private mutating func confirmUnreadSave() {
+        guard let before = buffer else { return }
+        let hasSize = before.text.revision != nil
+        guard isBehindFile && hasSize || isRecent(file.written) && (isBehindFile || hasSize) else {
+            return
+        }
+        adoptFile()
+        guard before.isDirty || claim.isHeld else { return }
+        emit(.keep(.buffer, .saved))
+        noteSave(
+            of: before.text.revision, from: before.base, under: claim.held?.claim,
+            isKept: before.text.id != nil)
+    }
+}

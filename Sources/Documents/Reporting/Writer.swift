@@ -1,0 +1,117 @@
+package import BylineClient
+
+/// What an agent, or the command of `byline edit`, is doing. For `isIdle`, see
+/// ``Document/Access/whenIdle``.
+package enum WriterEvent: Sendable {
+    /// An agent has got the lock, and is about to read the file.
+    case claimed
+    /// An agent is about to write under its lock.
+    case asksToWrite(claim: String, revision: String?)
+    /// An agent has written the file, and waits.
+    case saved(isIdle: Bool)
+    case commandStarts(isIdle: Bool)
+    case commandEnded(isIdle: Bool)
+}
+
+/// Whether an agent may go ahead. Doubt never permits.
+package enum Permission: Hashable, Sendable {
+    case granted
+    /// The daemon does not confirm the lock, or the revision that the agent has named.
+    case unconfirmed(CheckOutcome)
+    case lacks(Revision)
+    /// The file has changed since the agent's claim or last save.
+    case changed
+    case openOutside(FolderReport.OpenOutside)
+}
+
+struct Writer: Sendable {
+    var due: WriterEvent?
+    /// Whether the file has been read for that event.
+    var hasRead = false
+    var check: CheckOutcome?
+    /// The file as the writer knows it; nil if it has not said when it read it.
+    var copy: (revision: String?, listed: ListedCopy)?
+}
+
+extension Document {
+    /// The base to report with a writer's save.
+    package var writersBase: String? { reportedBase(writer.copy?.revision) }
+
+    mutating func noteWriter(_ event: WriterEvent) {
+        (writer.due, writer.hasRead, writer.check, history.isCurrent) = (event, false, nil, false)
+    }
+
+    mutating func advanceWriter() {
+        guard let event = writer.due, read(for: event), lookUp() else { return }
+        switch event {
+        case .claimed:
+            takeCopy()
+            emit(.permit(obstacleToWriting ?? .granted))
+        case .asksToWrite(let claim, let revision):
+            guard let check = writer.check else {
+                _ = send(.check(claim: claim, revision: revision))
+                return
+            }
+            emit(.permit(permission(after: check)))
+        case .saved:
+            keep(file.content, because: .saved)
+            takeCopy()
+            history.restart = nil
+        case .commandStarts:
+            keep(file.content, because: .opened)
+            takeCopy()
+        case .commandEnded: recordCommandsSave()
+        }
+        writer.due = nil
+    }
+
+    private mutating func read(for event: WriterEvent) -> Bool {
+        guard !exchange(&writer.hasRead, with: true) else { return true }
+        (file.stamp, file.content) = (file.signs?.stamp, nil)
+        let isIdle =
+            switch event {
+            case .claimed, .asksToWrite: false
+            case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
+            }
+        guard file.stamp != nil, isSafeToRead || isIdle && setup.access == .whenIdle else {
+            return true
+        }
+        return ask(.content, .read(isIdle: isIdle))
+    }
+
+    private mutating func takeCopy() {
+        writer.copy = (revision, ListedCopy(file.stamp, at: now.monotonic))
+    }
+
+    private var obstacleToWriting: Permission? {
+        openOutside.map(Permission.openOutside) ?? missingSave.map(Permission.lacks)
+    }
+
+    private mutating func permission(after check: CheckOutcome) -> Permission {
+        guard check == .current else { return .unconfirmed(check) }
+        guard revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
+        if let obstacleToWriting { return obstacleToWriting }
+        writer.copy?.listed.follow(file.stamp, at: now.monotonic)
+        guard let copy = writer.copy else { return .granted }
+        let hasChanged =
+            isSafeToRead ? copy.revision != revision : copy.listed.isReplaced(by: file.stamp)
+        return hasChanged ? .changed : .granted
+    }
+
+    /// The watcher may not see this save in time, because the lock ends with the command.
+    private mutating func recordCommandsSave() {
+        guard let copy = writer.copy else { return }
+        if let revision, copy.revision != nil || isSafeToRead {
+            // An earlier revision may have arrived by sync meanwhile.
+            guard revision != copy.revision, revisions?.known.contains(revision) == false else {
+                return
+            }
+        } else if !copy.listed.isReplaced(by: file.stamp) {
+            return
+        }
+        let isHeld = history.records?.lock?.holder.isSelf == true
+        keep(file.content, because: isHeld ? .saved : .conflicting)
+        let time = Timestamp(since1970: now.wall).milliseconds
+        _ = send(.save(Save(revision: revision, base: writersBase, time: time), remaining: nil))
+    }
+}

@@ -1,0 +1,32 @@
+/// One machine's message to the others that a held file has changed without a save by its holder.
+/// It travels as an application's action, which daemons of every version relay.
+package struct ChangeNotice: Codable, Hashable, Sendable {
+    package enum Kind: String, Codable, Sendable { case written, renamed, deleted }
+
+    package static let actionType = "byline-folder/changed"
+    /// The outcome of a rename or a deletion.
+    static let nothing = ""
+
+    package let article: String
+    package let kind: Kind
+    /// The new content's revision, if it was written.
+    package var revision: String?
+    /// The new content's size, if it was written on a share where it cannot be read.
+    var bytes: Int64?
+    /// The new article, if it was renamed.
+    package var to: String?
+    /// Whether the sender knows that its editor made the change, and not a sync tool.
+    var byEditor: Bool?
+
+    /// What tells one change from the next.
+    var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }
+
+    /// "was overwritten", "was deleted" or "was renamed to X".
+    var passive: String {
+        switch kind {
+        case .written: "was overwritten"
+        case .deleted: "was deleted"
+        case .renamed: "was renamed to \(to ?? "another name")"
+        }
+    }
+}

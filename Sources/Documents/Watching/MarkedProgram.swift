@@ -1,0 +1,201 @@
+internal import BylineClient
+
+/// A program whose markers are known.
+package enum EditorProgram: String, Hashable, Sendable {
+    case libreOffice = "LibreOffice"
+    case vim = "Vim"
+    case nano
+    case emacs = "Emacs"
+    case kate = "Kate"
+    case microsoftOffice = "Microsoft Office"
+    case inCopy = "InCopy or InDesign"
+}
+
+/// What the marker and the process of one of this editor's programs show.
+package struct ProgramSigns: Hashable, Sendable {
+    /// What is at the marker's path.
+    package enum Marker: Hashable, Sendable {
+        /// - Parameter documentTime: when Vim last read or wrote the document, in seconds.
+        case own(isDirty: Bool, documentTime: UInt32?)
+        /// Another program's marker, or one that is being written.
+        case other
+        case planted
+        /// The watcher has replaced it, when the program's text was made from this revision.
+        case replaced(revision: String)
+    }
+
+    /// A number by which the shell knows the program.
+    package let id: Int
+    package let program: EditorProgram
+    package var marker: Marker?
+    package var markerStamp: FileStamp?
+    /// False where the marker cannot be read, so that only the process shows anything.
+    package var readsMarker = true
+    package var isRunning = true
+    /// Whether LibreOffice has the document open, or Vim its swap file.
+    package var hasFileOpen = false
+    /// How many bytes the process has written to anything.
+    package var bytesWritten: Int64?
+    /// Whether the kernel reports none of its saves, as it spells the directory differently.
+    package var bypassesWatch = false
+    /// The name under which the program saves, if the file has been renamed since it was opened.
+    package var oldName: NewName?
+    /// The file that has that name now.
+    package var oldNameStamp: FileStamp?
+
+    package init(id: Int, _ program: EditorProgram) { (self.id, self.program) = (id, program) }
+}
+
+/// A program that has the document open, as far as its signs tell.
+package struct MarkedProgram: Hashable, Sendable {
+    package var id: Int { signs.id }
+    private(set) var signs: ProgramSigns
+    /// The revision that its text was made from; nil until the file has been read.
+    var base: String?
+    /// Whether the model has reacted to its opening.
+    var isKnown = false
+    /// Since when it seems closed. It may be open again a moment later.
+    private(set) var closed: Duration?
+    /// Whether it has ended and left its marker behind.
+    private(set) var hasCrashed = false
+    /// Whether the editor has done something, and whether she began to type. The model clears both.
+    var wasUsed = true
+    var becameDirty = false
+
+    private var isDirty = false
+    private var hasSaved = false
+    /// When it last lost its unsaved changes, since 1970.
+    private var becameClean: Duration?
+    /// When the marker last changed, unless that has been taken as the sign of a save.
+    private var markerChanged: Duration?
+    private var lastSeenOpen: Duration
+    /// The process's output at the last two looks that found the file unchanged.
+    private var olderOutput: Int64?
+    private var newerOutput: Int64?
+
+    init(_ signs: ProgramSigns, at now: Duration) {
+        (self.signs, lastSeenOpen) = (signs, now)
+        (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
+        if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
+        if case .replaced(let revision) = signs.marker { base = revision }
+    }
+
+    var program: EditorProgram { signs.program }
+    var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
+    var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
+
+    /// What colleagues are told about its text.
+    func changes(at now: Duration) -> ChangeState {
+        // The machine may shut down before the lock is released.
+        if let closed, !hasCrashed, signs.marker == nil, now - closed > DocumentLimits.busyPause {
+            return .unchanged
+        }
+        // LibreOffice shows nothing, and nano's flag stays set after a save.
+        if program == .libreOffice || program == .nano && hasSaved { return .possiblyUnsaved }
+        if !signs.readsMarker, program == .vim || program == .nano { return .possiblyUnsaved }
+        return isDirty ? .unsaved : .unchanged
+    }
+
+    /// Whether it is closed for good.
+    func hasEnded(at now: Duration) -> Bool {
+        // The kernel's report of the last write may come a look after the end of the process.
+        let isCertain = !signs.isRunning && signs.readsMarker
+        return closed.map {
+            now - $0 >= (isCertain ? DocumentLimits.busyPause : DocumentLimits.flicker)
+        }
+            ?? false
+    }
+
+    mutating func update(_ new: ProgramSigns, at time: ClockReading, quietTime: Duration) {
+        let (now, wall) = (time.monotonic, time.wall)
+        if new.markerStamp != signs.markerStamp {
+            wasUsed = true
+            switch new.marker {
+            case .planted?, .replaced?: break
+            case .own?, .other?, nil: markerChanged = now
+            }
+        }
+        signs = new
+        // Nano recreates its marker at the first change.
+        if hasOwnMarker || new.marker == nil && program != .nano {
+            let isDirtyNow = if case .own(true, _) = new.marker { true } else { false }
+            becameDirty = becameDirty || isDirtyNow && !isDirty
+            if isDirty, !isDirtyNow { becameClean = wall }
+            isDirty = isDirtyNow
+        }
+        hasCrashed = !new.isRunning && hasOwnMarker
+        closed = new.isRunning && isOpen(at: now, quietTime) ? nil : closed ?? now
+    }
+
+    /// While the folder is unavailable, only the end of the process closes the document.
+    mutating func updateWithoutFolder(isRunning: Bool, at now: Duration) {
+        lastSeenOpen = now
+        if !isRunning { (hasCrashed, closed) = (true, closed ?? now) }
+    }
+
+    private mutating func isOpen(at now: Duration, _ quietTime: Duration) -> Bool {
+        switch program {
+        case .libreOffice:
+            if signs.hasFileOpen { lastSeenOpen = now }
+            let patience =
+                hasOwnMarker
+                ? DocumentLimits.abandonedMarker
+                : signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
+            return now - lastSeenOpen < patience
+        case .vim: return hasOwnMarker && signs.readsMarker || signs.hasFileOpen
+        case .emacs, .kate:
+            // Their markers go at each save, and nothing shows that the document is closed.
+            if hasOwnMarker { lastSeenOpen = now }
+            return hasOwnMarker || now - lastSeenOpen < quietTime
+        case .nano, .microsoftOffice, .inCopy: return signs.marker != nil
+        }
+    }
+
+    // MARK: Saves
+
+    /// Takes a look that found the file unchanged.
+    mutating func noteUnchanged(_ file: FileStamp?, revision: String?, at now: Duration) {
+        (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
+        // Emacs and Kate reload without a sign, and ask before they change an outdated text.
+        if program == .emacs || program == .kate, signs.marker == nil { base = revision }
+        guard base != revision, !isDirty, program != .nano, let file, let markerChanged,
+            let marker = signs.markerStamp, marker.changed > file.changed,
+            // LibreOffice also renews its marker just before it saves.
+            program == .vim || now - markerChanged > DocumentLimits.reopening
+        else { return }
+        // The program has read the file again.
+        base = revision
+    }
+
+    /// Whether this program can have written the file that now has this stamp.
+    func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
+        // A large document takes LibreOffice a while, after it has renewed its marker.
+        let window = Duration.seconds(program == .libreOffice ? 60 : 5)
+        let isMarked = markerChanged.map { now - $0 < window } ?? false
+        switch program {
+        case .libreOffice: return isMarked
+        case .vim:
+            // Vim writes its swap file after the document, or deletes it on exit.
+            // It also writes it while the editor types, but then with the old time in it.
+            let time = UInt32(truncatingIfNeeded: file.modified.components.seconds)
+            return isMarked && signs.markerStamp?.changed ?? file.changed >= file.changed
+                && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
+        case .emacs, .kate, .nano, .microsoftOffice, .inCopy:
+            // Polling can miss a marker that lives only from one keystroke to the save.
+            guard let olderOutput, let output = signs.bytesWritten else { return true }
+            return output - olderOutput >= file.size
+        }
+    }
+
+    /// Whether a write has followed its save as closely as that of a formatter does.
+    func hasJustSaved(before file: FileStamp) -> Bool {
+        !isDirty && becameClean.map { file.changed - $0 < DocumentLimits.formatting } == true
+    }
+
+    /// The file's change has been examined, so the signs so far say nothing about the next one.
+    mutating func noteExamined(savedAs revision: String?, at now: Duration) {
+        if let revision { (base, hasSaved, wasUsed, lastSeenOpen) = (revision, true, true, now) }
+        if closed == nil { markerChanged = nil }
+        (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
+    }
+}

@@ -1,0 +1,40 @@
+internal import BylineClient
+
+/// Reports a change in spite of a lock to both editors, once.
+extension Document {
+    /// Tells this editor, and the other watchers if they cannot see the change for themselves.
+    mutating func raise(
+        _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
+        hasReporter: Bool = false
+    ) {
+        guard let lock, watch.reportedChanges.insert(notice.outcome).inserted else { return }
+        // On a share of unknown origin, every watcher sees the change and none can claim it.
+        let isHere = origin == .local || setup.isCopy && origin != .remote
+        if isHere {
+            var notice = notice
+            notice.byEditor = origin == .local
+            emit(.broadcast(notice))
+        } else {
+            watch.unattributedChange = notice.outcome
+        }
+        let program = watch.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
+        let source: Alert.Source =
+            if !lock.holder.isSelf {
+                isHere ? .thisMachine : .unknown
+            } else {
+                origin == .remote ? .anotherMachine : program.map(Alert.Source.outside) ?? .unknown
+            }
+        alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+    }
+
+    mutating func noteReport(_ notice: ChangeNotice, by sender: Holder) {
+        let isNew = watch.reportedChanges.insert(notice.outcome).inserted
+        // A fast sync may have brought the change first.
+        guard let lock, lock.holder.isSelf, watch.unattributedChange.take() != notice.outcome,
+            isNew || notice.kind != .written
+        else { return }
+        let isKept = keep(file.content, because: .replaced)
+        let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
+        alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+    }
+}

@@ -1,0 +1,115 @@
+internal import BylineClient
+
+/// Another name of a file in its folder.
+package struct NewName: Hashable, Sendable {
+    package let path: String
+    package let article: String
+    /// Whether it differs from the old one only in letter case, on a file system that ignores that.
+    package let isRespelled: Bool
+
+    package init(path: String, article: String, isRespelled: Bool = false) {
+        (self.path, self.article, self.isRespelled) = (path, article, isRespelled)
+    }
+}
+
+/// What passes from one document to another when their file is renamed.
+package struct Transfer: Hashable, Sendable {
+    package let name: NewName
+    package var programs: [MarkedProgram] = []
+    /// The article that keeps the old text, if a program has saved under the old name again.
+    package var leftBehind: String?
+    var isOwnText = false
+    var formerArticle: String?
+}
+
+/// Follows renames and deletions.
+extension Document {
+    mutating func judgeDisappearance(_ change: PendingChange) -> Bool {
+        guard let found = change.newName ?? (file.stamp == nil ? .some(nil) : nil) else {
+            return file.stamp.map { ask(.newName, .findName($0)) } ?? true
+        }
+        let (old, stamp, origin, isHeld) = (file.content, file.stamp, origin, isMine)
+        let lock = isHeld ? lock : change.newsroom.colleaguesLock
+        let isSuspect =
+            origin == .local
+            || origin == .unknown && isSafeToRead && change.newsroom.isHolderWatching
+        if !isHeld, lock != nil, isSuspect, setup.isCopy, change.isCheckout == nil {
+            return ask(.git, .askGit)
+        }
+        guard found == nil || lookUp() else { return false }
+        accept(nil)
+        let isKept = lock != nil && found == nil && keep(old, because: .replaced)
+        if let found { follow(to: found, stamp: stamp) }
+        guard lock != nil else { return true }
+        let notice = ChangeNotice(
+            article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
+        if isHeld, let found, origin == .local || setup.isCopy || found.isRespelled {
+            // Her own rename: the others only need to know that it is no accident.
+            if watch.reportedChanges.insert(notice.outcome).inserted { emit(.broadcast(notice)) }
+        } else if isHeld || isSuspect && change.isCheckout != true {
+            raise(notice, under: lock, from: origin, isKept: isKept)
+        }
+        return true
+    }
+
+    /// Moves this editor's programs and lock to the file's new name.
+    private mutating func follow(to name: NewName, stamp: FileStamp?) {
+        guard isMine || !watch.programs.isEmpty, name.article != article else { return }
+        var transfer = Transfer(name: name, programs: watch.programs.filter { $0.closed == nil })
+        transfer.isOwnText = watch.isOwnText || name.isRespelled
+        if let lock = history.records?.lock, lock.holder.isSelf {
+            if lock.lasting == true {
+                emit(.moveClaim(lock, to: name.article))
+            } else if watch.programs.isEmpty {
+                // Another program's session holds the old name, and decides when both end.
+                transfer.formerArticle = watch.formerArticle.take() ?? article
+                watch.movedTo = (name.article, stamp)
+            }
+        }
+        watch.programs.removeAll { $0.closed == nil }
+        emit(.transfer(transfer))
+    }
+
+    /// A program that does not know of a rename saves under the old name again.
+    mutating func returnToOldNames() {
+        for program in watch.programs {
+            guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {
+                continue
+            }
+            // The file may also have been renamed back.
+            let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
+            watch.programs.removeAll { $0.id == program.id }
+            emit(
+                .transfer(
+                    Transfer(
+                        name: name, programs: [program], leftBehind: isRenamedBack ? nil : article))
+            )
+        }
+    }
+
+    mutating func receive(_ transfer: Transfer) {
+        for var program in transfer.programs {
+            program.isKnown = false
+            watch.programs.append(program)
+        }
+        watch.isOwnText = watch.isOwnText || transfer.isOwnText
+        if let article = transfer.leftBehind {
+            watch.movedTo = (article, nil)
+            // The kernel's report of that save came while nothing watched this name.
+            if isSafeToRead { watch.activity.hasGap = true } else { watch.activity.add(.written) }
+        }
+        guard let former = transfer.formerArticle, former != article else { return }
+        watch.formerArticle = former
+        claim.request()
+    }
+
+    /// Tells the editor if the file that is back under this name is her own later save.
+    mutating func noteReturn(isOwnSave: Bool) {
+        guard let moved = watch.movedTo.take(), isOwnSave,
+            file.stamp?.hasSizeAndTime(of: moved.stamp) == false
+        else {
+            return
+        }
+        alert(.savedUnderOldName(movedTo: moved.article))
+    }
+}

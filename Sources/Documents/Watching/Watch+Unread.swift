@@ -1,0 +1,86 @@
+internal import BylineClient
+
+/// Follows a file that must not be opened while anybody may save it, as on SMB. Its size and time
+/// stand in for its hash, and the kernel's reports tell this machine's saves from the others'.
+extension Document {
+    /// Whether the kernel has reported a write since the last verdict.
+    var wasWrittenHere: Bool { watch.activity.wasDownloaded != nil }
+
+    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Bool {
+        guard age(of: watch.lastTouched) > DocumentLimits.settle else { return true }
+        if !wasWrittenHere, stamp.size == file.stamp?.size,
+            stamp.modified == file.stamp?.modified
+                || age(of: watch.lastTouched) < DocumentLimits.lateTime
+        {
+            accept(nil)
+            return true
+        }
+        let notice = ChangeNotice(article: article, kind: .written, bytes: stamp.size)
+        let (origin, age) = (origin, age(of: change.at))
+        // The lock may have ended right after the save.
+        let wasMine = isMine || origin == .local && change.ownClaim != nil
+        var facts = WriteFacts(
+            holder: wasMine ? .me : newsroom.obstacle == nil ? .nobody : .colleague, origin: origin,
+            isByOwnProgram: origin == .local && !watch.programs.isEmpty
+                && !isHeldByAgent && (wasMine || newsroom.obstacle == nil) ? true : nil,
+            isReported: origin != .local && watch.reportedChanges.contains(notice.outcome),
+            holderRecordsSaves: false)
+        if wasMine, origin == .local, newsroom.hasReporter || change.newsroom.hasReporter {
+            // A program that reports its saves has made this one, unless it is still as unsaved
+            // as before.
+            let before = change.newsroom.lock?.changes
+            facts.hasReporter = true
+            facts.isLastRevision =
+                before?.state != .unsaved || lock?.changes != before || !newsroom.isLive
+                || before.map { $0.since.since1970 > now.wall - age - DocumentLimits.flicker }
+                    == true
+        }
+        // The writer's own watcher may name her, or her program may report the save.
+        let patience =
+            facts.hasReporter
+            ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
+        guard facts.verdict != .overwrite || age >= patience else { return true }
+        accept(nil)
+        watch.isOwnText = facts.verdict == .ownSave
+        noteReturn(isOwnSave: watch.isOwnText || facts.isLastRevision)
+        switch facts.verdict {
+        case .expected: break
+        case .ownSave:
+            watch.lastTouched = now.monotonic
+            noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
+        case .overwrite:
+            raise(
+                notice, under: lock, from: origin == .local ? .local : .remote, isKept: false,
+                hasReporter: facts.hasReporter)
+        }
+        return true
+    }
+
+    /// Takes the file as this editor finds it when she gets the lock. No revision shows that a
+    /// change was the last holder's save.
+    mutating func acceptPredecessorsSave() {
+        guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
+        (file.stamp, watch.change, watch.lastTouched) = (signs.stamp, nil, now.monotonic)
+    }
+
+    /// Keeps and names this editor's last save, between the end of her program and the release.
+    mutating func keepLastSave() -> Bool {
+        guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil, watch.isOwnText,
+            !watch.programs.isEmpty
+        else { return true }
+        guard lookUp() else { return false }
+        watch.isOwnText = false
+        guard !watch.hasOtherWriter, !watch.programs.contains(where: \.signs.isRunning),
+            let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
+            // A claim by hand stands for a program that the watcher cannot see.
+            lock.lasting != true || watch.isFromColleague
+        else { return true }
+        return ask(.lastSave, .read(isIdle: true))
+    }
+
+    mutating func noteLastSave(_ content: FileContent?) {
+        guard let content, let claim = history.records?.lock?.claim else { return }
+        let isKept = keep(content, because: .saved)
+        noteSave(of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
+    }
+}

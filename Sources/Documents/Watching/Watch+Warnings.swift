@@ -1,0 +1,116 @@
+internal import BylineClient
+
+/// Keeps the editor from working on a file that is held, stale or lost.
+extension Document {
+    /// Tells the editor who has a file that she has just opened.
+    mutating func warnOfHolder() {
+        guard watch.isWarningDue else { return }
+        guard let lock = newsroom.obstacle, !lock.holder.isSelf else {
+            // A document whose claim is still undecided may yet lose.
+            watch.isWarningDue = !isMine && !watch.programs.isEmpty
+            // After a take-over, the marker is the last holder's.
+            if let outside = openOutside, isMine, !watch.isFromColleague {
+                alert(.openOutside(outside))
+            }
+            return
+        }
+        // The notification's buttons ask and wait in this session.
+        (watch.isWarningDue, watch.buttonsUntil) = (false, now.monotonic + DocumentLimits.buttons)
+        openSession()
+        guard watch.lastWarning.map({ age(of: $0) > DocumentLimits.heldAlertPause }) ?? true else {
+            return
+        }
+        watch.lastWarning = now.monotonic
+        alert(.held(lock))
+    }
+
+    mutating func warnOfStaleCopy() -> Bool {
+        if let awaited = watch.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
+            watch.awaitedSave = nil
+        }
+        guard watch.needsStaleCheck, watch.change == nil, newsroom.colleaguesLock == nil else {
+            return true
+        }
+        guard lookUp() else { return false }
+        watch.needsStaleCheck = revisions == nil
+        guard let save = missingSave else { return true }
+        // The lock follows the opening within a moment, and must not warn again.
+        let isKnown = watch.awaitedSave.map {
+            $0.save.revision == save.revision && age(of: $0.since) < DocumentLimits.failingClaim
+        }
+        watch.awaitedSave = (save, now.monotonic)
+        if isKnown != true { alert(.stale(save)) }
+        return true
+    }
+
+    /// Decides for how long planted markers show a colleague's lock.
+    mutating func updateShownLock() -> Bool {
+        if let lock = newsroom.colleaguesLock {
+            watch.shownLock = (lock, nil)
+            return true
+        }
+        guard let (shown, ended) = watch.shownLock else { return true }
+        if let absence = newsroom.absence {
+            if absence > DocumentLimits.daemonRestart { watch.shownLock = nil }
+            return true
+        }
+        watch.shownLock = (shown, ended ?? now.monotonic)
+        lookAgain(within: DocumentLimits.pollPause)
+        guard lookUp() else { return false }
+        // A lock that is still there is now this editor's, orphaned or only last known.
+        if lock != nil || missingSave == nil
+            || age(of: ended ?? now.monotonic) > DocumentLimits.linger
+        {
+            watch.shownLock = nil
+        }
+        return true
+    }
+
+    /// Stops the saves of LibreOffice documents that their editor has lost, and allows them again.
+    mutating func guardSaves() -> Bool {
+        guard setup.isCopy else { return true }
+        for program in watch.programs where program.program == .libreOffice && program.closed == nil
+        {
+            if program.hasOwnMarker {
+                guard isMine || newsroom.colleaguesLock != nil || lookUp() else { return false }
+                (watch.mayResume, watch.hasExplainedBlock) = (false, false)
+                guard let (holder, since) = successor(of: program) else { continue }
+                emit(
+                    .blockSave(
+                        program: program.id, revision: program.base ?? "", holder: holder,
+                        since: since))
+            } else if case .replaced(let base) = program.signs.marker {
+                guard lock == nil || isMine, newsroom.isLive, watch.change == nil else {
+                    watch.mayResume = false
+                    continue
+                }
+                guard lookUp() else { return false }
+                if revisions != nil { resume(program, from: base) }
+            }
+        }
+        return true
+    }
+
+    private mutating func resume(_ program: MarkedProgram, from base: String) {
+        watch.mayResume = revision == base && missingSave == nil
+        guard watch.mayResume else {
+            if !exchange(&watch.hasExplainedBlock, with: true) { alert(.saveBlocked) }
+            return
+        }
+        guard !isMine else { return emit(.unblockSave(program: program.id)) }
+        // Nothing has changed, and the marker names a holder who has gone.
+        claim.isRequested = true
+        lookAgain(within: DocumentLimits.busyPause)
+    }
+
+    /// The colleague who holds an open document, or who has saved it since its marker was written.
+    /// This machine may have slept through her whole tenure.
+    private func successor(of program: MarkedProgram) -> (Holder, Timestamp)? {
+        if let lock = newsroom.colleaguesLock { return (lock.holder, lock.since) }
+        guard let last = isMine ? lock?.lastRevision : lastSave, !last.by.isSelf, last.isOfFile,
+            last.revision != program.base, let marker = program.signs.markerStamp,
+            last.at.since1970 > marker.changed
+        else { return nil }
+        return (last.by, last.at)
+    }
+}

@@ -1,0 +1,208 @@
+internal import BylineClient
+
+/// A change of the file that has not been judged yet.
+struct PendingChange: Sendable {
+    let stamp: FileStamp?
+    /// When the stamp last changed.
+    let at: Duration
+    /// The newsroom when the change was first seen. A lock may end right after a save.
+    let newsroom: ArticleView
+    /// This editor's claim at that time.
+    let ownClaim: String?
+    var content: FileContent?
+    /// Whether a read since the last look has found the file changing again.
+    var isMoving = false
+    var isByOwnProgram: Bool?
+    /// The answers to ``Effect/askGit`` and ``Effect/findName(_:)``, once there are any.
+    var isCheckout: Bool?
+    var newName: NewName??
+}
+
+/// Judges what happens to the file: a save, the arrival of one, or a change in spite of the lock.
+extension Document {
+    mutating func compareWithLastLook() {
+        let stamp = file.signs?.stamp
+        // Without a hash, the kernel's report may be the only sign of a save.
+        guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
+            (watch.change, watch.activity) = (nil, FileActivity())
+            for index in watch.programs.indices {
+                watch.programs[index].noteUnchanged(stamp, revision: revision, at: now.monotonic)
+            }
+            return
+        }
+        lookAgain(within: DocumentLimits.busyPause)
+        watch.change?.isMoving = false
+        let earlier = watch.change
+        guard earlier == nil || earlier?.stamp != stamp else { return }
+        // What was still waiting for its verdict is gone from the disk now.
+        keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
+        watch.change = PendingChange(
+            stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
+            ownClaim: isMine ? lock?.claim : watch.lastOwnClaim)
+    }
+
+    /// Judges a change once it has settled.
+    mutating func judgeChange() -> Bool {
+        guard let change = watch.change, !change.isMoving else { return true }
+        guard let stamp = change.stamp else {
+            return age(of: change.at) < DocumentLimits.flicker || judgeDisappearance(change)
+        }
+        guard age(of: change.at) >= DocumentLimits.settle else { return true }
+        guard isSafeToRead else { return judgeUnreadWrite(change, stamp) }
+        guard let new = change.content else { return ask(.change, .read(isIdle: false)) }
+        return lookUp() && judgeWrite(of: new, change, stamp)
+    }
+
+    mutating func noteChangedContent(_ content: FileContent?) {
+        guard let content else { return accept(nil) }
+        if content.stamp != watch.change?.stamp {
+            watch.change?.isMoving = true
+        } else if content.digest != file.content?.digest {
+            watch.change?.content = content
+        } else {
+            // Only its times have changed, possibly in the middle of a save.
+            (file.stamp, watch.change, watch.activity) = (content.stamp, nil, FileActivity())
+        }
+    }
+
+    var origin: ChangeOrigin {
+        if watch.activity.wasDownloaded == true { return .remote }
+        guard !watch.activity.hasGap, file.signs?.tellsLocalChanges == true else { return .unknown }
+        if watch.activity.wasChanged { return .local }
+        return watch.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
+    }
+
+    mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
+        for index in watch.programs.indices {
+            watch.programs[index].noteExamined(
+                savedAs: isOwnSave ? new?.revision : nil, at: now.monotonic)
+        }
+        (file.stamp, file.content) = (watch.change?.stamp, new)
+        (watch.change, watch.activity) = (nil, FileActivity())
+        // A file that is back can go again.
+        if file.stamp != nil { watch.reportedChanges.remove(ChangeNotice.nothing) }
+    }
+
+    private mutating func judgeWrite(
+        of new: FileContent, _ change: PendingChange, _ stamp: FileStamp
+    ) -> Bool {
+        if !watch.programs.isEmpty, change.isByOwnProgram != true {
+            let time = now.monotonic
+            // On a share, a colleague's write may look like that of a formatter.
+            let isHere = setup.isCopy || origin == .local
+            let isByOwnProgram = watch.programs.contains {
+                $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
+            }
+            watch.change?.isByOwnProgram = isByOwnProgram
+        }
+        let facts = facts(about: new, stamp)
+        // The record of the save, or the sign of a save here, may be on its way.
+        let patience =
+            facts.holder == .colleague || facts.hasReporter
+            ? DocumentLimits.revisionDelay
+            : facts.verdict == .overwrite ? DocumentLimits.flicker : .zero
+        let isCertain = facts.origin == .local && !facts.hasReporter
+        guard facts.verdict == .expected || isCertain || age(of: change.at) >= patience else {
+            return true
+        }
+        if facts.verdict == .overwrite && facts.holder == .colleague || facts.bypassesLastKnownLock,
+            setup.isCopy,
+            change.isCheckout == nil
+        {
+            return ask(.git, .askGit)
+        }
+        let old = file.content
+        let isByProgram = facts.verdict == .ownSave && facts.isByOwnProgram == true
+        let base = (isByProgram ? watch.programs.first?.base : nil) ?? old?.revision
+        let hasMissedText = watch.programs.contains { $0.base != old?.revision }
+        accept(new, isOwnSave: isByProgram)
+        // After a save by the holder, the same overwrite would be news again.
+        if facts.isLastRevision { watch.reportedChanges = [] }
+        noteReturn(
+            isOwnSave: facts.verdict == .ownSave
+                || facts.isLastRevision && lastSave?.by.isSelf == true)
+        switch facts.verdict {
+        case .expected: noteExpectedWrite(over: old, facts)
+        case .ownSave:
+            if hasMissedText || newsroom.obstacle != nil { keep(old, because: .replaced) }
+            noteOwnSave(
+                from: base, change, isByProgram: isByProgram, isKept: keep(new, because: .saved))
+        case .overwrite:
+            let isKept = keep(old, because: .replaced)
+            keep(new, because: .conflicting)
+            let notice = ChangeNotice(article: article, kind: .written, revision: new.revision)
+            raise(
+                notice, under: lock, from: facts.origin, isKept: isKept,
+                hasReporter: facts.hasReporter)
+        }
+        compareWithHistory()
+        return true
+    }
+
+    mutating func noteOwnSave(
+        from base: String?, _ change: PendingChange, isByProgram: Bool, isKept: Bool
+    ) {
+        // Her program has no part in her agent's claim.
+        let ownClaim = isByProgram && isHeldByAgent ? nil : isMine ? lock?.claim : change.ownClaim
+        if ownClaim != nil { (watch.reportedChanges, watch.reservedUntil) = ([], nil) }
+        noteSave(
+            of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)
+    }
+
+    private mutating func noteExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
+        if facts.isReported || !facts.holderRecordsSaves { keep(old, because: .replaced) }
+        if facts.predatesHandover { keep(file.content, because: .opened) }
+        // Under a lock that is only last known, a program without a marker may have saved it.
+        if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,
+            revisions?.known.contains(revision ?? "") != true
+        {
+            keep(file.content, because: .conflicting)
+        }
+        compareWithHistory()
+        guard let awaited = watch.awaitedSave?.save, revisions != nil, missingSave == nil else {
+            return
+        }
+        watch.awaitedSave = nil
+        if facts.isLastRevision || facts.origin == .remote { alert(.arrived(awaited)) }
+    }
+
+    private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
+        let change = watch.change
+        // The lock may have ended right after the save, as under `byline edit`.
+        let wasMine = isMine || change?.ownClaim != nil
+        var facts = WriteFacts(
+            holder: wasMine ? .me : newsroom.colleaguesLock == nil ? .nobody : .colleague)
+        (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
+        // Her agent writes without a marker.
+        if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
+        facts.isReported = watch.reportedChanges.contains(new.revision)
+        facts.isLastRevision = lastSave?.revision == new.revision
+        let isKnown = revisions?.known.contains(new.revision) == true
+        guard !wasMine, let lock = newsroom.colleaguesLock else {
+            facts.bypassesLastKnownLock =
+                !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown
+                && watch.activity.wasDownloaded == false && !watch.activity.hasGap
+                && change?.isCheckout != true
+            // Over a saved buffer, another program of hers destroys nothing: it may be a formatter.
+            facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
+            // Without the daemon, a program's record of its save cannot be seen.
+            facts.isLateArrival =
+                isKnown && watch.awaitedSave != nil || facts.hasReporter && revisions == nil
+            if !setup.isCopy, watch.isFromColleague, let lock {
+                facts.predatesHandover =
+                    change?.ownClaim == nil || stamp.changed < lock.since.since1970
+            }
+            return facts
+        }
+        let predatesLock =
+            lock.openedRevision.map { $0 == new.revision }
+            ?? (stamp.modified < lock.since.since1970)
+        facts.isLateArrival =
+            setup.isCopy && (isKnown || predatesLock || change?.isCheckout == true)
+            // A new file has overwritten nothing, unless the holder's text is known to differ.
+            || file.content == nil && lock.openedRevision == nil
+        facts.holderRecordsSaves =
+            newsroom.isHolderWatching && (setup.isCopy || !lock.savesWithoutRevision)
+        return facts
+    }
+}

@@ -1,0 +1,61 @@
+/// Where a change of a file came from.
+enum ChangeOrigin: Hashable, Sendable {
+    /// This machine: on a network file system, inotify reports nothing else.
+    case local
+    /// Another machine: a sync tool downloaded it, or only polling found it on a network share.
+    case remote
+    case unknown
+}
+
+/// What is known about new content in a watched file. Linux does not tell an ordinary user which
+/// process wrote a file, so the verdict rests on these signs.
+struct WriteFacts: Hashable, Sendable {
+    enum Holder: Sendable { case me, colleague, nobody }
+
+    enum Verdict: Sendable {
+        /// This editor saved it.
+        case ownSave
+        /// It is what the holder has, or nothing can be said against it.
+        case expected
+        /// It was written in spite of the lock.
+        case overwrite
+    }
+
+    var holder: Holder
+    var origin = ChangeOrigin.unknown
+    /// Whether a program with a marker can have written it; nil if none has the file open.
+    var isByOwnProgram: Bool?
+    /// Whether the holder's program on this machine records its own saves, so none is inferred.
+    var hasReporter = false
+    /// It is the article's last recorded revision.
+    var isLastRevision = false
+    /// It is an earlier revision, or what the holder started from, and may arrive late by sync.
+    var isLateArrival = false
+    /// It was written on a share before a colleague passed the lock to this editor.
+    var predatesHandover = false
+    /// A colleague's watcher has reported this content as an overwrite.
+    var isReported = false
+    /// Whether the holder's machine records her saves. If not, they look like overwrites.
+    var holderRecordsSaves = true
+    /// No sync tool wrote it, and a colleague held the article when she was last heard.
+    var bypassesLastKnownLock = false
+
+    var verdict: Verdict {
+        if isLastRevision { return .expected }
+        let isFromElsewhere = origin == .remote || isReported
+        if isByOwnProgram == true, !isFromElsewhere { return .ownSave }
+        switch holder {
+        case .nobody: return bypassesLastKnownLock && !isFromElsewhere ? .ownSave : .expected
+        case .me:
+            if isLateArrival { return .expected }
+            // With the document open, her program has older text, which she must learn.
+            if predatesHandover, origin != .local, isByOwnProgram == nil, !hasReporter {
+                return .expected
+            }
+            return isFromElsewhere || isByOwnProgram == false || hasReporter ? .overwrite : .ownSave
+        case .colleague:
+            if origin == .local { return .overwrite }
+            return isFromElsewhere || isLateArrival || !holderRecordsSaves ? .expected : .overwrite
+        }
+    }
+}

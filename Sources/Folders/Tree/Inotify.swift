@@ -1,0 +1,99 @@
+internal import Dispatch
+internal import DocumentIO
+internal import Documents
+internal import Glibc
+internal import Synchronization
+
+/// The kernel's reports about changes in directories; see inotify(7).
+final class Inotify: Sendable {
+    struct Event: Sendable {
+        let watch: Int32
+        let mask: UInt32
+        /// Links the two halves of a rename.
+        let cookie: UInt32
+        let name: String
+
+        func has(_ flags: Int32) -> Bool { mask & UInt32(flags) != 0 }
+    }
+
+    private final class Queue: Sendable {
+        let events = Mutex<[Event]>([])
+    }
+
+    private static let changes =
+        IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO | IN_MODIFY | IN_ATTRIB
+
+    private let descriptor: Int32
+    private let source: Mutex<any DispatchSourceRead>
+    private let queue = Queue()
+
+    /// Nil with `errno` set if the kernel refuses. `wake` is called when events wait.
+    init?(wake: @escaping @Sendable () -> Void) {
+        let descriptor = inotify_init1(Int32(IN_NONBLOCK | IN_CLOEXEC))
+        guard descriptor >= 0 else { return nil }
+        self.descriptor = descriptor
+        source = Mutex(DispatchSource.makeReadSource(fileDescriptor: descriptor))
+        source.withLock { [queue] source in
+            source.setEventHandler {
+                Self.read(descriptor, into: queue)
+                if queue.events.withLock({ !$0.isEmpty }) { wake() }
+            }
+            source.setCancelHandler { close(descriptor) }
+            source.activate()
+        }
+    }
+
+    deinit { source.withLock { $0.cancel() } }
+
+    /// Watches a directory; nil with `errno` set if that fails.
+    ///
+    /// - Parameter opens: also report when a document in it is opened.
+    func add(_ directory: String, opens: Bool = false) -> Int32? {
+        let flags = IN_ONLYDIR | IN_DONT_FOLLOW | IN_EXCL_UNLINK | IN_MASK_ADD
+        let watch = inotify_add_watch(
+            descriptor, directory, UInt32(Self.changes | flags | (opens ? IN_OPEN : 0)))
+        return watch < 0 ? nil : watch
+    }
+
+    func remove(_ watch: Int32) { inotify_rm_watch(descriptor, watch) }
+
+    /// The events up to this moment that were not taken yet.
+    func take() -> [Event] {
+        Self.read(descriptor, into: queue)
+        return queue.events.withLock { exchange(&$0, with: []) }
+    }
+
+    /// Reads under the queue's lock, so that two readers cannot reorder events.
+    private static func read(_ descriptor: Int32, into queue: Queue) {
+        queue.events.withLock { events in
+            withUnsafeTemporaryAllocation(byteCount: 32_768, alignment: 8) { buffer in
+                while case let count = Glibc.read(descriptor, buffer.baseAddress, buffer.count),
+                    count > 0
+                {
+                    parse(UnsafeRawBufferPointer(rebasing: buffer[..<count]), into: &events)
+                }
+            }
+        }
+    }
+
+    private static func parse(_ bytes: UnsafeRawBufferPointer, into events: inout [Event]) {
+        var offset = 0
+        while offset + 16 <= bytes.count {
+            func field(_ index: Int) -> UInt32 {
+                bytes.loadUnaligned(fromByteOffset: offset + 4 * index, as: UInt32.self)
+            }
+            let end = min(offset + 16 + Int(field(3)), bytes.count)
+            let name = String(decoding: bytes[offset + 16..<end].prefix { $0 != 0 }, as: UTF8.self)
+            let event = Event(
+                watch: Int32(bitPattern: field(0)), mask: field(1), cookie: field(2), name: name)
+            // The watcher opens directories and hidden files itself, which must not wake it again.
+            if !event.has(IN_OPEN) || !event.has(IN_ISDIR) && FileName.isDocument(name) {
+                events.append(event)
+            }
+            offset = end
+        }
+        if events.count > FolderLimits.queuedEvents {
+            events = [Event(watch: -1, mask: UInt32(IN_Q_OVERFLOW), cookie: 0, name: "")]
+        }
+    }
+}

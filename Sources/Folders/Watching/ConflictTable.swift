@@ -1,0 +1,40 @@
+internal import DocumentIO
+internal import Documents
+
+/// The conflict files of a folder, each with the revision of its text.
+struct ConflictTable {
+    private struct Entry {
+        let document: String
+        let stamp: FileStamp
+        let file: ConflictFile
+    }
+
+    /// By path.
+    private var entries: [String: Entry] = [:]
+
+    /// The paths of the documents that have a conflict file.
+    var documents: Set<String> { Set(entries.values.map(\.document)) }
+
+    func files(of document: String) -> [ConflictFile] {
+        entries.values.filter { $0.document == document }.map(\.file).sorted { $0.name < $1.name }
+    }
+
+    /// Reads those that are new or have changed.
+    mutating func update(_ paths: Set<String>, in folder: Folder, listings: Listings) {
+        let earlier = exchange(&entries, with: [:])
+        for path in paths.sorted().suffix(FolderLimits.conflictFiles) {
+            let (directory, name) = Path.split(path)
+            guard let stamp = listings.stamp(of: folder.absolute(path)),
+                let original = FileName.original(ofConflict: name)
+            else { continue }
+            if let entry = earlier[path], entry.stamp == stamp {
+                entries[path] = entry
+                continue
+            }
+            let revision = VersionStore.content(of: folder.absolute(path), isIdle: false)?.revision
+            entries[path] = Entry(
+                document: Path.join(directory, original), stamp: stamp,
+                file: ConflictFile(name: name, revision: revision))
+        }
+    }
+}

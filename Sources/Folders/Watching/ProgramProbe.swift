@@ -1,0 +1,117 @@
+internal import DocumentIO
+internal import Documents
+
+/// Collects the signs of one of this editor's programs, from its marker and its process.
+final class ProgramProbe {
+    let id: Int
+    let markerPath: String
+    /// The path under which the program saves.
+    private let originalPath: String
+    private let program: EditorProgram
+    let process: LocalProcess
+    private let readsMarker: Bool
+    /// To the cifs client, another spelling of a directory is another directory.
+    private let bypassesWatch: Bool
+    private var openFile: FileStamp.Identity?
+
+    /// Nil unless a running program of this user on this machine has made the marker.
+    init?(_ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder, user: LocalUser) {
+        guard let marker = seen.marker, let document = seen.document, marker.author != .planted,
+            let process = Self.process(of: seen, at: markerPath, in: folder, user: user)
+        else { return nil }
+        (self.id, program, self.markerPath, self.process) = (
+            id, marker.program, markerPath, process
+        )
+        (originalPath, readsMarker) = (document, marker.wasRead)
+        bypassesWatch = process.misspells(Path.split(document).directory, in: folder)
+        if program == .libreOffice {
+            openFile = process.openFile(movedFrom: folder.absolute(document))
+        }
+    }
+
+    /// - Parameter path: where the document is now.
+    func signs(at path: String, in watched: WatchedFolder) -> ProgramSigns {
+        var signs = ProgramSigns(id: id, program)
+        (signs.readsMarker, signs.bypassesWatch) = (readsMarker, bypassesWatch)
+        (signs.isRunning, signs.bytesWritten) = (process.isRunning, process.bytesWritten)
+        guard watched.isAvailable else { return signs }
+        // The marker of a program that has just ended may have gone since the kernel's last report.
+        if !signs.isRunning { watched.table.refresh(own: markerPath) }
+        let (folder, seen) = (watched.folder, watched.table.markers[markerPath])
+        (signs.marker, signs.markerStamp) = (seen.map { kind(of: $0.marker) }, seen?.stamp)
+        if program == .libreOffice {
+            signs.hasFileOpen = process.hasOpen(
+                path, in: folder, forWriting: !readsMarker, known: &openFile)
+        } else if program == .vim, !readsMarker || seen?.marker?.pid != process.pid {
+            signs.hasFileOpen = process.hasOpen(markerPath, in: folder)
+        }
+        guard path != originalPath else { return signs }
+        signs.oldName = NewName(path: originalPath, article: folder.article(of: originalPath))
+        signs.oldNameStamp = watched.listings.stamp(of: folder.absolute(originalPath))
+        return signs
+    }
+
+    private func kind(of marker: Marker?) -> ProgramSigns.Marker {
+        guard let marker else { return .other }
+        switch marker.author {
+        case .planted: return .planted
+        case .replaced(_, let revision): return .replaced(revision: revision)
+        case .editor:
+            return marker.pid ?? process.pid == process.pid
+                ? .own(isDirty: marker.isDirty, documentTime: marker.documentTime) : .other
+        }
+    }
+
+    private static func process(
+        of seen: SeenMarker, at markerPath: String, in folder: Folder, user: LocalUser
+    ) -> LocalProcess? {
+        guard let marker = seen.marker, let document = seen.document,
+            marker.author != .editor || marker.host.map(user.isOn) != false
+        else { return nil }
+        guard marker.wasRead else {
+            return process(marker.program, editing: document, markerPath, in: folder)
+        }
+        switch marker.program {
+        case .libreOffice:
+            guard marker.author != .editor || marker.login == user.login ?? marker.login else {
+                return nil
+            }
+            return LocalProcess.all.first {
+                $0.executable.hasPrefix("soffice")
+                    && ($0.hasOpen(document, in: folder) || $0.openFile(movedFrom: document) != nil)
+            }
+        case .vim:
+            return marker.pid.flatMap(LocalProcess.init).flatMap {
+                $0.hasOpen(markerPath, in: folder) ? $0 : nil
+            }
+        case .nano, .emacs:
+            // After a restart of the machine, another program may have that pid. The margin is for
+            // the clock of a file server.
+            return marker.pid.flatMap(LocalProcess.init).flatMap {
+                $0.executable.contains(marker.program.rawValue.lowercased())
+                    && $0.started < seen.stamp.changed + .seconds(300) ? $0 : nil
+            }
+        case .kate:
+            return LocalProcess.all.first { $0.hasOpen(markerPath, in: folder) }
+        case .microsoftOffice, .inCopy: return nil
+        }
+    }
+
+    /// The process behind a marker that was not read, and may therefore be a colleague's.
+    private static func process(
+        _ program: EditorProgram, editing document: String, _ markerPath: String, in folder: Folder
+    ) -> LocalProcess? {
+        LocalProcess.all.first { process in
+            switch program {
+            case .libreOffice:
+                process.executable.hasPrefix("soffice")
+                    && process.hasOpen(document, in: folder, forWriting: true)
+            case .vim, .kate: process.hasOpen(markerPath, in: folder, forWriting: true)
+            case .nano, .emacs:
+                process.executable.contains(program.rawValue.lowercased())
+                    && process.wasStarted(with: document, in: folder)
+            case .microsoftOffice, .inCopy: false
+            }
+        }
+    }
+}

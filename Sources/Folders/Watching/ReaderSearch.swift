@@ -1,0 +1,41 @@
+internal import DocumentIO
+internal import Documents
+
+/// Finds the programs that open a colleague's file without a marker, as a read-only one does.
+struct ReaderSearch {
+    /// Programs that open files without their user.
+    private static let backgroundPrograms = [
+        "byline", "syncthing", "nextcloud", "dropbox", "git", "rsync", "tracker", "localsearch",
+        "baloo", "thumbnail", "tumbler", "restic", "borg", "clam",
+    ]
+
+    private var readers: Set<LocalProcess> = []
+    /// When to look at all processes.
+    private var due: ContinuousClock.Instant?
+
+    var isPending: Bool { due != nil }
+
+    /// Returns whether a program has the file that did not have it before.
+    ///
+    /// - Parameter wasOpened: the kernel has reported that something opened it.
+    mutating func findsNewReader(of file: FolderFile, wasOpened: Bool) -> Bool {
+        readers = readers.filter { $0.isRunning && $0.hasOpen(file.relativePath, in: file.folder) }
+        var candidates: [LocalProcess] = []
+        if wasOpened {
+            due = due ?? .now + DocumentLimits.pollPause
+            // A read-only LibreOffice closes the file as soon as it has loaded it.
+            candidates = LocalProcess.all.filter { $0.executable.hasPrefix("soffice") }
+        }
+        if due.map({ $0 <= .now }) == true { (due, candidates) = (nil, LocalProcess.all) }
+        let found = candidates.filter { process in
+            guard !Self.backgroundPrograms.contains(where: process.executable.contains) else {
+                return false
+            }
+            let isYoung = .wallClock - process.started < FolderLimits.newMarker
+            return process.hasOpen(file.relativePath, in: file.folder)
+                || isYoung && process.wasStarted(with: file.relativePath, in: file.folder)
+        }
+        defer { readers.formUnion(found) }
+        return !readers.isSuperset(of: found)
+    }
+}

@@ -1,0 +1,107 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+internal import JSONRPC
+
+/// The session that shows which articles the editor has open, and what it has last reported.
+struct ViewingState {
+    var link: SessionLink?
+    var sent: (articles: Set<String>, connection: Int, at: ContinuousClock.Instant)?
+}
+
+/// Brings the daemon and the diagnostics in line with the open documents.
+extension LSPServer {
+    func pass() async {
+        for event in mirror.take().events { apply(event) }
+        await reportViewing()
+        for (uri, file) in documents {
+            file.look(at: mirror.view)
+            await file.runner.flush()
+            if file.document.buffer == nil { documents[uri] = nil }
+            publish(file.isOpen ? view(of: file).diagnostics : [], for: file, at: uri)
+        }
+        if isDaemonAway, !documents.isEmpty, !exchange(&hasReportedAbsence, with: true) {
+            show(
+                "the daemon is not running, so your documents are not protected; run `byline "
+                    + "daemon start`", as: .warning)
+        }
+    }
+
+    private var isDaemonAway: Bool {
+        mirror.view.absence ?? .zero > LanguageServerLimits.daemonRestart
+    }
+
+    func view(of file: OpenFile) -> LockView {
+        let article = file.document.article
+        return LockView(
+            file: file, lock: mirror.view.lock(of: article), isDaemonAway: isDaemonAway,
+            messages: askMessages[article] ?? [:])
+    }
+
+    private func apply(_ event: Event) {
+        if event.name == .snapshot { (hasReportedAbsence, askMessages) = (false, [:]) }
+        let articles = (event.locks ?? []).map(\.article) + [event.article]
+        let concerned = documents.values.filter {
+            articles.contains($0.document.article)
+                || [.snapshot, .caughtUp, .memberHere].contains(event.name)
+        }
+        for file in concerned { file.hasNews = true }
+        if event.name == .asked, let article = event.article, let asker = event.by {
+            askMessages[article, default: [:]][asker.member] = event.message
+        }
+        if [.asked, .answered, .given, .revisionForked].contains(event.name), !concerned.isEmpty {
+            show(event.text, as: event.name == .revisionForked ? .error : .warning)
+        }
+    }
+
+    private func publish(_ diagnostics: [Diagnostic], for file: OpenFile, at uri: String) {
+        guard exchange(&file.published, with: diagnostics) != diagnostics else { return }
+        connection.notify(
+            "textDocument/publishDiagnostics",
+            PublishedDiagnostics(uri: uri, diagnostics: diagnostics))
+    }
+
+    private func reportViewing() async {
+        let open = documents.values.filter(\.isOpen).sorted { $0.lastUsed > $1.lastUsed }
+        guard let lastUsed = open.first?.lastUsed else {
+            // A session that is closed views nothing.
+            if documents.isEmpty { viewing = ViewingState() }
+            return
+        }
+        let link =
+            viewing.link
+            ?? SessionLink(client: client) { [wake] in if case .item = $0 { wake() } }
+        viewing.link = link
+        guard let connection = link.connection else { return }
+        let articles = Set(open.prefix(LanguageServerLimits.viewed).map(\.document.article))
+        if let sent = viewing.sent, sent.articles == articles, sent.connection == connection,
+            sent.at.duration(to: lastUsed) < DocumentLimits.activity
+        {
+            return
+        }
+        let isActive = lastUsed.duration(to: .now) < LanguageServerLimits.activeFor
+        let request = ActivityRequest(state: isActive ? .active : .idle, viewing: articles.sorted())
+        guard (try? await client.report(request, in: link.id)) != nil else { return }
+        viewing.sent = (articles, connection, .now)
+    }
+
+    /// Records the last saves and ends all sessions, unless the daemon takes too long.
+    func finish() async {
+        let work = Task {
+            repeat {
+                await pass()
+            } while await hasDocumentsAfterPause()
+        }
+        let deadline = Task {
+            try await Task.sleep(for: DocumentLimits.lastSave + DocumentLimits.flicker)
+            work.cancel()
+        }
+        await work.value
+        deadline.cancel()
+    }
+
+    func hasDocumentsAfterPause() async -> Bool {
+        guard !documents.isEmpty else { return false }
+        return (try? await Task.sleep(for: .milliseconds(10))) != nil
+    }
+}

@@ -1,0 +1,137 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+internal import FoundationEssentials
+internal import JSONRPC
+
+/// Follows the editor's notifications about its documents.
+extension LSPServer {
+    func handle(_ call: Call) throws(RPCError) {
+        guard call.method.hasPrefix("textDocument/did") else { return }
+        try requireRunning(call)
+        let parameters = try call.parameters(as: DocumentParameters.self)
+        let item = parameters.textDocument
+        if call.method == "textDocument/didOpen" { return try didOpen(item) }
+        guard !ignored.contains(item.uri) else {
+            if call.method == "textDocument/didClose" { ignored.remove(item.uri) }
+            return
+        }
+        var isMissed = documents[item.uri]?.isOpen != true
+        if isMissed, call.method == "textDocument/didChange" {
+            // Its didOpen may have been too large. It is protected without a copy of its text.
+            open(item.uri, text: nil, version: nil)
+        } else if isMissed, call.method == "textDocument/didSave",
+            let text = parameters.text.map(buffer) ?? textOnDisk(at: item.uri)
+        {
+            // Neovim 0.7 says nothing else after "save as".
+            closePredecessor(of: text)
+            open(item.uri, text: text, version: nil)
+            isMissed = false
+        }
+        if let file = documents[item.uri], file.isOpen {
+            switch call.method {
+            case "textDocument/didChange": try change(file, to: item.version, call)
+            case "textDocument/didSave":
+                file.text = parameters.text.map(buffer) ?? file.text
+                file.report(.saved)
+            case "textDocument/didClose": file.report(.closed)
+            default: break
+            }
+        }
+        if isMissed {
+            throw .invalidRequest("\(call.method.prefix(64)) came before the document's didOpen")
+        }
+    }
+
+    private func buffer(_ text: String) -> TextBuffer {
+        TextBuffer(text, endsLinesAtCR: endsLinesAtCR)
+    }
+
+    private func didOpen(_ item: DocumentParameters.Item) throws(RPCError) {
+        let (isRepeated, text) = (documents[item.uri]?.isOpen == true, item.text.map(buffer))
+        if isRepeated { documents[item.uri]?.keepUnsavedText() }
+        // For "save as", Eglot opens the new name before it writes the file.
+        if !isRepeated, let text, predecessor(of: text) != nil,
+            textOnDisk(at: item.uri)?.id != text.id
+        {
+            closePredecessor(of: text)
+        }
+        open(item.uri, text: text, version: item.version)
+        if isRepeated { throw .invalidRequest("the document is already open") }
+    }
+
+    private func open(_ uri: String, text: TextBuffer?, version: Int?) {
+        guard let file = documents[uri] ?? makeFile(at: uri) else {
+            ignored.insert(uri)
+            return
+        }
+        ignored.remove(uri)
+        (documents[uri], file.text, file.version) = (file, text, version)
+        file.report(.opened)
+    }
+
+    private func makeFile(at uri: String) -> OpenFile? {
+        guard let path = Self.path(of: uri) else { return nil }
+        do {
+            guard let file = try FolderFile.at(path), file.isDocument else { return nil }
+            let limits = (try? FolderSettings.load(from: home))?.versions
+            var services = DocumentRunner.Services(
+                home: home, client: client, versions: VersionStore(in: home.state, limits: limits))
+            services.wake = wake
+            return OpenFile(file, home: home, services: services) { [unowned self] in
+                show($0, as: $1)
+            }
+        } catch {
+            show("\(Path.split(path).name) is not protected: \(error)", as: .warning)
+            return nil
+        }
+    }
+
+    private func change(_ file: OpenFile, to version: Int?, _ call: Call) throws(RPCError) {
+        if let version, let last = file.version, version < last {
+            throw .invalidRequest("version \(version) came after version \(last) and was ignored")
+        }
+        file.version = version
+        defer { file.report(.changed) }
+        do throws(RPCError) {
+            let changes = try call.parameters(as: ChangeParameters.self).contentChanges
+            guard changes.allSatisfy({ $0.range.map { $0.start <= $0.end } ?? true }) else {
+                throw .invalidParameters("a change's range ends before it starts")
+            }
+            for change in changes {
+                if let range = change.range {
+                    file.text?.replace(range, with: change.text)
+                } else {
+                    file.text = buffer(change.text)
+                }
+            }
+        } catch {
+            // The text has changed in an unknown way. Keep what was known of it until now.
+            file.keepUnsavedText()
+            file.text = nil
+            throw error
+        }
+    }
+
+    // MARK: "Save as", after which editors do not close the old name
+
+    /// The held document whose buffer has now appeared under another name.
+    private func predecessor(of text: TextBuffer) -> OpenFile? {
+        documents.values.first {
+            $0.isOpen && $0.document.claim.isHeld && $0.text?.id == text.id && text.id != .empty
+        }
+    }
+
+    private func closePredecessor(of text: TextBuffer) { predecessor(of: text)?.report(.closed) }
+
+    private func textOnDisk(at uri: String) -> TextBuffer? {
+        Self.path(of: uri).flatMap {
+            VersionStore.bytes(of: $0, limit: LanguageServerLimits.messageBytes)?.bytes
+        }
+        .map { buffer(String(fileBytes: $0)) }
+    }
+
+    private static func path(of uri: String) -> String? {
+        URL(string: uri).flatMap { $0.isFileURL ? $0.path(percentEncoded: false) : nil }
+    }
+}

@@ -1,0 +1,156 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+internal import PrivateFiles
+
+/// A file in a folder that the editor has open. It follows the editor's text, and collects the
+/// signs for the model, which makes every decision.
+final class OpenFile {
+    let runner: DocumentRunner
+    /// Nil if the server has missed a message, and so does not know the text.
+    var text: TextBuffer?
+    var version: Int?
+    var lastUsed = ContinuousClock.now
+    /// Whether the article's recorded saves may have changed.
+    var hasNews = true
+    /// How the lock was last lost.
+    private(set) var loss = ""
+    /// The last holder's note, until the first save. A message would vanish while she types.
+    private(set) var note: String?
+    /// The claim whose take-over was refused because its holder cannot be reached.
+    var unreachableClaim: String?
+    var published: [Diagnostic] = []
+
+    private let home: HomeLocation
+    private let show: (String, Severity) -> Void
+    /// A marker of another machine means nothing in a copy.
+    private let isCopy: Bool
+    private var signs = FileSigns(nil)
+    private var nextListing = ContinuousClock.now
+    private var fileUsesCRLF = false
+    /// What became of the unsaved text that the model has just had kept.
+    private var keptText: String?
+
+    init(
+        _ file: FolderFile, home: HomeLocation, services: DocumentRunner.Services,
+        show: @escaping (String, Severity) -> Void
+    ) {
+        (self.home, self.show) = (home, show)
+        isCopy = (try? FolderSettings.load(from: home))?.entry(of: file.folder.root)?.mode == .copy
+        let setup = Document.Setup(.buffer, access: Mount(of: file.path).access)
+        runner = DocumentRunner(file, Document(file.article, setup), services: services)
+        runner.reader = { [unowned self] in read() }
+        runner.shell = { [unowned self] in
+            perform($0)
+            return nil
+        }
+    }
+
+    var document: Document { runner.document }
+    var isOpen: Bool { document.buffer?.isClosed == false }
+    var isDirty: Bool { document.buffer?.isDirty == true }
+    private var file: FolderFile { runner.file }
+    private var isSafeToRead: Bool { document.setup.access == .always }
+
+    /// Tells the model what the editor has done with ``text``.
+    func report(_ event: Buffer.Event) {
+        lastUsed = .now
+        // Typing goes on without a listing, but its beginning may be a reload.
+        if case .changed = event, isDirty { refreshSigns() } else { refreshSigns(isUrgent: true) }
+        var reported = BufferText(text?.id)
+        if !isSafeToRead, let bytes, Int64(bytes.count) == signs.stamp?.size {
+            reported.revision = bytes.revision
+        }
+        runner.receiveEvents()
+        runner.observe(.buffer(event, reported, signs))
+    }
+
+    func look(at newsroom: NewsroomMirror.View) {
+        if isOpen { refreshSigns() }
+        var look = Look(newsroom.view(of: document.article, in: file.folder), signs)
+        look.hasNews = exchange(&hasNews, with: false)
+        runner.receiveEvents()
+        runner.observe(.look(look))
+    }
+
+    /// Lists the directory only as often as that does not keep its server busy.
+    private func refreshSigns(isUrgent: Bool = false) {
+        let start = ContinuousClock.now
+        if isSafeToRead { signs.stamp = FileStamp(file.path) }
+        guard isUrgent || nextListing <= start else { return }
+        if !isSafeToRead { signs.stamp = file.stamp }
+        if !isCopy { signs.outside = file.findOutsideMarker(isTextEditor: true) }
+        nextListing =
+            .now + max(DocumentLimits.idlePause, start.duration(to: .now) * FolderLimits.pollFactor)
+    }
+
+    /// The buffer's text, with the file's line endings; nil if it is unknown.
+    private var bytes: [UInt8]? { text.map { $0.utf8(withCRLF: $0.usesCRLF || fileUsesCRLF) } }
+
+    private func read() -> FileContent? {
+        guard
+            let (digest, bytes) = VersionStore.bytes(
+                of: file.path, limit: LanguageServerLimits.messageBytes)
+        else { return nil }
+        var content = FileContent(digest: digest)
+        guard let text = bytes.map(String.init(fileBytes:)) else { return content }
+        let buffer = TextBuffer(text)
+        (content.text, fileUsesCRLF) = (buffer.id, buffer.usesCRLF)
+        // Decoding replaces invalid bytes with U+FFFD.
+        content.isComparable = !buffer.contains(13) && !buffer.contains(0xFFFD)
+        return content
+    }
+
+    private func perform(_ effect: Effect) {
+        switch effect {
+        case .keep(.buffer, .unsaved): keptText = keepUnsavedText()
+        case .keep(let kept, let reason):
+            note = nil
+            if kept == .buffer, let bytes {
+                try? runner.services.versions?.keep(
+                    text: bytes, of: document.article, because: reason)
+            }
+            runner.services.versions?.pruneUnlessWatched(at: home)
+        case .alert(let alert):
+            let message = alert.text(about: document.article, now: .now)
+            let withKeptText = [message, isDirty ? keptText : nil].compactMap(\.self).joined(
+                separator: "; ")
+            switch alert {
+            case .lost:
+                loss = withKeptText
+                show(loss, .error)
+            case .yielding, .released: show(withKeptText, .warning)
+            case .note(let handover):
+                note = handover.text
+                show(message, .information)
+            default: show(message, .error)
+            }
+        default: break
+        }
+    }
+
+    /// Copies a buffer with unsaved changes into the version store, and says what happened.
+    @discardableResult
+    func keepUnsavedText() -> String? {
+        guard isDirty else { return nil }
+        let unsaved = "your changes were not saved to the file"
+        guard let bytes else { return "\(unsaved); save them under another name" }
+        do {
+            try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
+            runner.services.versions?.pruneUnlessWatched(at: home)
+            return
+                "\(unsaved), and `byline versions \(file.path.quotedForShell)` lists a copy of them"
+        } catch {
+            return "\(unsaved), and no copy could be kept (\(error)); save them under another name"
+        }
+    }
+}
+
+extension String {
+    /// A file's text, without its byte order mark.
+    init(fileBytes bytes: [UInt8]) {
+        self.init(
+            decoding: bytes.dropFirst(bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0), as: UTF8.self
+        )
+    }
+}

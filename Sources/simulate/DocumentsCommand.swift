@@ -1,0 +1,69 @@
+internal import ArgumentParser
+internal import DocumentSimulator
+
+struct DocumentsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "documents",
+        abstract: "Simulate editor programs, agents and sync tools around the daemons.",
+        discussion: """
+            EXAMPLES
+              simulate documents --seeds 500
+              simulate documents --seed 42 --shrink --trace    reduce a failing run, and print it
+              simulate documents --planted                     find one planted bug per invariant
+            """)
+
+    /// The seeds within which each planted bug must be found.
+    private static let plantedSeeds: UInt64 = 500
+
+    @Option(name: .long, help: "The seed, or the first seed with --seeds.")
+    var seed: UInt64 = 1
+
+    @Option(name: .long, help: "The number of seeds to run.")
+    var seeds: UInt64 = 1
+
+    @Flag(name: .long, help: "Reduce each failing seed to a short scenario, and print it.")
+    var shrink = false
+
+    @Flag(name: .long, help: "Print every act, file operation, request and alert.")
+    var trace = false
+
+    @Flag(name: .long, help: "Search for the planted bugs.")
+    var planted = false
+
+    func validate() throws {
+        if seeds < 1 || seed.addingReportingOverflow(seeds).overflow {
+            throw ValidationError(
+                "--seeds \(seeds): must be at least 1, and end below \(UInt64.max)")
+        }
+    }
+
+    func run() throws {
+        if planted { return try findPlantedBugs() }
+        let failures = (seed..<seed + seeds).count { !passes($0) }
+        Output.lines(["\(seeds) seeds, \(failures) failed"])
+        if failures > 0 { throw ExitCode(1) }
+    }
+
+    private func passes(_ seed: UInt64) -> Bool {
+        var scenario = Scenario(seed: seed)
+        if shrink { scenario = DocumentRun.shrink(scenario) }
+        let run = DocumentRun(scenario, trace: trace ? { Output.lines([$0]) } : nil)
+        guard let (invariant, text) = run.violation else { return true }
+        Output.lines(
+            ["seed \(seed): \(invariant.rawValue) \(text)"] + (shrink ? ["\(scenario)"] : []))
+        return false
+    }
+
+    private func findPlantedBugs() throws {
+        for bug in DocumentInvariant.allCases {
+            let found = (bug.plantedSeed..<bug.plantedSeed + Self.plantedSeeds).first {
+                DocumentRun(Scenario(seed: $0), bug: bug).violation?.invariant == bug
+            }
+            Output.lines([
+                "\(bug.rawValue), \(bug.plantedBug): "
+                    + (found.map { "found by seed \($0)" } ?? "NOT FOUND")
+            ])
+            if found == nil { throw ExitCode(1) }
+        }
+    }
+}

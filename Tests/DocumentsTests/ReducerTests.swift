@@ -1,0 +1,99 @@
+import BylineClient
+import Testing
+
+@testable import Documents
+
+/// Whole lists of effects.
+@Suite struct ReducerTests {
+    private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
+    private let signs = FileSigns(.with(modified: .seconds(1), changed: .seconds(1)))
+    private let records = Records(
+        lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
+    private let note = HandoverReport(from: .ada, changes: nil, note: "check the quotes")
+
+    private var view: ArticleView {
+        var view = ArticleView()
+        (view.absence, view.isConnected) = (nil, true)
+        return view
+    }
+
+    private var content: FileContent {
+        var content = FileContent(digest: "0123456789abcdef")
+        (content.text, content.isComparable) = (TextID(1), true)
+        return content
+    }
+
+    private func held(since: Int64 = 1) -> LockAnswer {
+        var lock = Lock(
+            article: "a.md", state: .held, holder: .me, term: 1, token: UInt64(since),
+            claim: "\(since)-bb",
+            since: Timestamp(milliseconds: since), established: true)
+        lock.handover = note
+        return LockAnswer(.held, "", lock: lock)
+    }
+
+    /// A restarted language server is sent a changed text, and claims the article.
+    private func restartedServer() -> Document {
+        var document = Document("a.md", .init(.buffer, access: .always))
+        let steps: [(Observation, [Effect])] = [
+            (.buffer(.opened, BufferText(TextID(2)), signs), [.read(isIdle: false)]),
+            (.read(content), []),
+            (.look(Look(view, signs)), [.openSession, .send(.lookUp)]),
+            (.lookedUp(records), []),
+            (
+                .session(.connected(hasArticle: false)),
+                [.send(.claim(context: Lock.reporterContext, isExplicit: false))]
+            ),
+            (
+                .answered(held()),
+                [.alert(.note(note)), .send(.changes(.unsaved, cannotSave: false))]
+            ),
+            (.answered(LockAnswer(.reported, "", lock: nil)), []),
+        ]
+        for (observation, effects) in steps {
+            #expect(document.reduce(observation, at: time) == effects)
+        }
+        return document
+    }
+
+    @Test func `a changed text is claimed at its opening, with the last holder's note`() {
+        #expect(restartedServer().claim.isHeld)
+    }
+
+    @Test func `a report of a save that the file does not confirm has no effect`() {
+        var document = restartedServer()
+        #expect(document.reduce(.buffer(.saved, BufferText(TextID(2)), signs), at: time) == [])
+        #expect(
+            document.reduce(.session(.yield(to: .ada)), at: time) == [
+                .keep(.buffer, .unsaved), .alert(.yielding(to: .ada)),
+                .send(.changes(.unsaved, cannotSave: true)),
+            ])
+    }
+
+    @Test func `a loss ends with a new tenure, and not with a late view of the old one`() {
+        var (document, view) = (restartedServer(), view)
+        #expect(
+            document.reduce(.session(.lost(token: 1, cause: "taken")), at: time)
+                == [.keep(.buffer, .unsaved), .alert(.lost(cause: "taken"))])
+        for (since, isLost) in [(Int64(1), true), (5, false)] {
+            view.lock = held(since: since).lock
+            var look = Look(view, signs)
+            look.hasNews = false
+            let effects = document.reduce(.look(look), at: time)
+            #expect(document.claim.isLost == isLost && effects.isEmpty == isLost)
+        }
+    }
+
+    @Test func `an agent may not write while the daemon is away`() {
+        var document = Document("a.md", .init(.writer, access: .never))
+        #expect(
+            document.reduce(.writer(.asksToWrite(claim: "1-bb", revision: nil), signs), at: time)
+                == [.send(.lookUp)])
+        #expect(
+            document.reduce(.lookedUp(nil), at: time) == [
+                .send(.check(claim: "1-bb", revision: nil))
+            ])
+        #expect(
+            document.reduce(.checked(.current), at: time) == [.permit(.unconfirmed(.unverified))])
+    }
+}

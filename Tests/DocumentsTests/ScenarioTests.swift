@@ -1,0 +1,238 @@
+import BylineClient
+import DocumentSimulator
+import Documents
+import Foundation
+import Testing
+
+/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D6.
+@Suite struct ScenarioTests {
+    typealias Step = Scenario.Step
+
+    private func play(
+        _ storage: Scenario.Storage, _ programs: [Scenario.Program], _ parts: [Step]...,
+        at location: SourceLocation = #_sourceLocation
+    ) -> DocumentRun.Result {
+        let run = DocumentRun(Scenario(storage, programs, parts.flatMap(\.self)))
+        #expect(run.violation?.text == nil, sourceLocation: location)
+        return run.result
+    }
+
+    /// The first act comes after a pause in which the sync tool and the daemons catch up.
+    private func ada(_ acts: Scenario.Act..., after pause: Int = 25_000) -> [Step] {
+        steps(0, acts, pause)
+    }
+    private func grace(_ acts: Scenario.Act..., after pause: Int = 25_000) -> [Step] {
+        steps(1, acts, pause)
+    }
+
+    private func steps(_ machine: Int, _ acts: [Scenario.Act], _ pause: Int) -> [Step] {
+        acts.enumerated().map { Step(machine, $1, after: $0 == 0 ? pause : 3_000) }
+    }
+
+    @Test(arguments: Scenario.Storage.allCases, Scenario.Program.allCases)
+    func `editors who take turns are never alarmed`(
+        storage: Scenario.Storage, program: Scenario.Program
+    ) {
+        let result = play(
+            storage, [program, program], ada(.open, .type, .save, .type, .save, .close, .pull),
+            grace(.pull, .open, .type, .save, .close))
+        #expect(result.alerts == [[], []] && result.holder == nil && result.forks == 0)
+    }
+
+    // MARK: "Saved", and permission to write
+
+    @Test(arguments: [Scenario.Storage.syncthing, .smb])
+    func `writing another file is no save`(storage: Scenario.Storage) {
+        let result = play(storage, [.neovim, .vim], ada(.open, .type, .writeOther))
+        #expect(result.holder == 0 && result.isUnsaved)
+    }
+
+    @Test(arguments: [Scenario.Storage.syncthing, .nfs, .smb])
+    func `sed over an unsaved buffer is no save of hers`(storage: Scenario.Storage) {
+        let result = play(storage, [.neovim, .vim], ada(.open, .type, .sed))
+        #expect(
+            result.isUnsaved
+                && result.texts(of: 0).contains { $0.contains("overwritten outside your editor") })
+    }
+
+    @Test(arguments: [Scenario.Storage.git, .smb])
+    func `an agent must read again after its editor has saved`(storage: Scenario.Storage) {
+        let result = play(
+            storage, [.neovim, .vim],
+            ada(.agentClaims, .agentWrites, .open, .type, .save, .agentWrites))
+        #expect(result.permissions == [.granted, .granted, .changed])
+        #expect(result.texts(of: 0).contains { $0.contains("held by your agent") })
+    }
+
+    @Test func `an agent's write is no overwrite of its editor's open document`() {
+        let result = play(.smb, [.libreOffice, .vim], ada(.agentClaims, .open, .agentWrites))
+        #expect(result.alerts[0].map(\.event) == [.fileHeld])
+    }
+
+    @Test func `a document that is open in Word is refused to an agent, and a person is warned`() {
+        let result = play(
+            .nfs, [.vim, .vim], ada(.word, .agentClaims, .agentWrites, .agentReleases, .open))
+        #expect(result.permissions.count == 2 && !result.permissions.contains(.granted))
+        #expect(result.texts(of: 0).map { $0.contains("may be open outside Byline") } == [true])
+    }
+
+    // MARK: Text that leaves an article
+
+    @Test(arguments: [Scenario.Program.vim, .nano, .neovim])
+    func `a save at home is reported after a night, and so is the conflict file`(
+        program: Scenario.Program
+    ) {
+        let result = play(
+            .syncthing, [program, .vim], grace(.open, .type), ada(.home), grace(.save, .close),
+            ada(.open, .type, .save, .close, .power), ada(.power, .home))
+        #expect(result.forks == 2)
+        #expect(result.texts(of: 0).contains { $0.contains("you saved story.md without its lock") })
+        #expect(result.texts(of: 1).contains { $0.contains(".md beside it has your text") })
+    }
+
+    @Test(
+        arguments: [Scenario.Storage.syncthing, .nfs, .smb],
+        [Scenario.Program.libreOffice, .vim, .neovim])
+    func `a save under the old name of a moved file is reported, and nobody is blamed`(
+        storage: Scenario.Storage, program: Scenario.Program
+    ) {
+        let result = play(storage, [program, .vim], ada(.open, .type, .move), ada(.save))
+        #expect(result.alerts == [[.savedUnderOldName(movedTo: "published.md")], []])
+    }
+
+    @Test func `an editor who has released by hand learns that a colleague has her open article`() {
+        let result = play(.nfs, [.nano, .vim], ada(.open, .type, .release), grace(.open))
+        #expect(result.holder == 1 && result.alerts[0].map(\.event) == [.fileHeld])
+    }
+
+    @Test(arguments: [Scenario.Storage.syncthing, .git])
+    func `a write at home by a program without a marker is reported to both`(
+        storage: Scenario.Storage
+    ) {
+        let result = play(storage, [.vim, .vim], grace(.open), ada(.home), ada(.sed), ada(.home))
+        #expect(result.texts(of: 0).contains { $0.contains("you saved story.md without its lock") })
+        #expect(result.alerts[1].map(\.event) == [.fileChanged])
+    }
+
+    @Test func `a look at another branch does not make a stale copy current`() {
+        let result = play(
+            .git, [.vim, .vim], ada(.open, .type, .save, .close), grace(.checkOut),
+            grace(.open, .type, .save))
+        #expect(result.alerts[1].first?.event == .fileStale && result.forks == 2)
+    }
+
+    // MARK: False alarms
+
+    @Test(arguments: [Scenario.Program.vim, .emacs, .neovim], [100, 1_000])
+    func `a formatter after a save is no overwrite`(program: Scenario.Program, delay: Int) {
+        let result = play(
+            .syncthing, [program, .vim], ada(.open, .type, .save), ada(.sed, after: delay))
+        #expect(result.alerts == [[], []] && !result.isUnsaved)
+    }
+
+    @Test func `a colleague's checkout and pull alarm nobody`() {
+        let result = play(
+            .git, [.vim, .vim, .vim], steps(2, [.sed, .pull], 1_000), ada(.open, .type),
+            grace(.checkOut), grace(.pull))
+        #expect(result.alerts == [[], [], []] && result.holder == 0)
+    }
+
+    @Test func `a change in a colleague's copy names her machine, and not her`() {
+        let result = play(.git, [.vim, .vim], ada(.open), grace(.sed))
+        #expect(
+            result.texts(of: 0).map {
+                $0.hasPrefix("the copy of story.md on host-1 was overwritten")
+            } == [true])
+    }
+
+    @Test(arguments: [Scenario.Program.vim, .neovim], [0, 1])
+    func `a daily piece from a template is neither stale nor a fork`(
+        program: Scenario.Program, copier: Int
+    ) {
+        let result = play(
+            .syncthing, [program, program], ada(.open, .type, .save, .close),
+            steps(copier, [.template], 25_000),
+            grace(.open, .type, .save, .close))
+        #expect(result.alerts == [[], []] && result.forks == 0)
+    }
+
+    // MARK: Ghost locks
+
+    @Test func `a shutdown right after LibreOffice has quit leaves no unsaved lock`() {
+        let result = play(
+            .syncthing, [.libreOffice, .vim], ada(.open, .type, .save, .close),
+            ada(.power, after: 500))
+        #expect(result.holder == nil)
+    }
+
+    @Test(arguments: [Scenario.Storage.syncthing, .nfs, .smb])
+    func `a reader does not take the lock when its holder closes`(storage: Scenario.Storage) {
+        #expect(play(storage, [.vim, .vim], ada(.open), grace(.open), ada(.close)).holder == nil)
+    }
+
+    @Test func `a reader who begins to type does take it`() {
+        #expect(
+            play(.nfs, [.vim, .vim], ada(.open), grace(.open), ada(.close), grace(.type)).holder
+                == 1)
+    }
+
+    @Test(arguments: [false, true])
+    func `after a take-over, LibreOffice saves again unless the file has changed`(hasChanged: Bool)
+    {
+        let work = hasChanged ? grace(.open, .type, .save, .close) : grace(.release)
+        let result = play(.syncthing, [.libreOffice, .vim], ada(.open, .type), grace(.take), work)
+        #expect(result.isBlocked[0] == hasChanged && result.holder == (hasChanged ? nil : 0))
+        #expect(result.alerts[0].contains(.saveBlocked) == hasChanged)
+    }
+
+    // MARK: The simulator itself
+
+    @Test func `the simulated programs make the file events that the real ones made`() throws {
+        let work: [Scenario.Act] = [.open, .type, .save, .close]
+        func events(_ storage: Scenario.Storage, _ program: Scenario.Program, _ parts: [Step]...)
+            -> [String]
+        {
+            DocumentRun(Scenario(storage, [program, .vim], parts.flatMap(\.self))).result.fileEvents
+        }
+        var simulated = Scenario.Program.allCases.map {
+            ($0.rawValue, events(.git, $0, steps(0, work, 1)))
+        }
+        simulated += [
+            ("sed", events(.git, .vim, ada(.sed))),
+            ("git", events(.git, .vim, grace(.sed, .pull), ada(.pull))),
+            ("syncthing", events(.syncthing, .vim, grace(.sed))),
+            (
+                "syncthing conflict",
+                Array(
+                    events(.syncthing, .vim, ada(.home, .sed), grace(.sed), ada(.home)).dropFirst(3)
+                )
+            ),
+        ]
+        let text = simulated.map { (["# " + $0] + $1).joined(separator: "\n") + "\n" }.joined()
+        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
+            path: "file-events.txt")
+        let recorded = try String(contentsOf: file, encoding: .utf8)
+        #expect(text.replacing(/conflict-[-\w]+/, with: "conflict-N") == recorded)
+    }
+
+    @Test func `a seed always gives the same run`() {
+        func trace() -> [String] {
+            var lines: [String] = []
+            _ = DocumentRun(Scenario(seed: 4)) { lines.append($0) }
+            return lines
+        }
+        #expect(trace() == trace() && trace().count > 20)
+    }
+
+    @Test func `the shrinker leaves the steps that cause the failure`() {
+        let steps = ada(.open, .type, .save) + grace(.open, .close, .checkOut) + ada(.close)
+        let shortest = DocumentRun.shrink(Scenario(.git, [.vim, .vim], steps), bug: .noFalseAlarm)
+        #expect(shortest.steps.map(\.act) == [.open, .checkOut])
+    }
+}
+
+extension DocumentRun.Result {
+    fileprivate func texts(of machine: Int) -> [String] {
+        alerts[machine].map { $0.text(about: "story.md", now: Timestamp(milliseconds: 0)) }
+    }
+}

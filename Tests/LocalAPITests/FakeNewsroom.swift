@@ -14,6 +14,7 @@ final class FakeNewsroom: Sendable {
     let unseen = Mutex<[Event]>([
         FakeNewsroom.lost("essay", .takenOver, "n1"), FakeNewsroom.lost("poem", .expired, "n2"),
     ])
+    private let sessions = Mutex<Set<String>>([FakeNewsroom.session])
     /// One element for each subscription to events.
     let subscriptions: AsyncStream<Void>
     /// The session of each connection that was closed.
@@ -299,6 +300,7 @@ final class FakeNewsroom: Sendable {
     func openSession(_ request: SessionRequest) async throws(APIError) -> Feed {
         let id = request.session ?? Self.session
         if id == "full" { throw .limit("enough sessions; close some") }
+        sessions.withLock { _ = $0.insert(id) }
         let events = hub.subscribe(startingWith: [Self.opened(id)])
         return Feed(events) { [noteClosing] in noteClosing.yield(id) }
     }
@@ -306,13 +308,13 @@ final class FakeNewsroom: Sendable {
     func report(
         _ session: String, _ request: ActivityRequest
     ) async throws(APIError) -> ActivityRequest {
-        guard session == Self.session else { throw .noSession(session) }
+        guard sessions.withLock({ $0.contains(session) }) else { throw .noSession(session) }
         noteReport.yield(request)
         return request
     }
 
     func endSession(_ session: String) async throws(APIError) -> EndedSession {
-        guard session == Self.session else { throw .noSession(session) }
+        guard sessions.withLock({ $0.contains(session) }) else { throw .noSession(session) }
         return EndedSession(released: ["mayor"])
     }
 

@@ -124,7 +124,13 @@ extension GuestSuite {
             try await save(in: office)
             try await office("close")
             for name in ["story.md", "report.odt"] {
-                try await ada.isTold("fileChanged", "\(name) was overwritten on this machine")
+                // The message calls it her save only where a marker shows that.
+                try await eventually("Ada is told who holds \(name)", within: .seconds(25)) {
+                    try ada.alerts("fileChanged").contains {
+                        $0.contains("you saved Articles/\(name) although it is held by Grace")
+                            || $0.contains("\(name) was overwritten on this machine while Grace")
+                    }
+                }
                 try await grace.isTold("fileChanged", "\(name) was overwritten")
                 try grace.sh("byline release \(name)")
             }

@@ -21,8 +21,8 @@ import Testing
             let id = String(repeating: "0a", count: 16)
             var stream = try await server.client.session(id).makeAsyncIterator()
             #expect(try await stream.next()?.session == id)
-            #expect(try await server.client.endSession(FakeNewsroom.session) == ["mayor"])
-            await #expect(throws: ClientError.self) { try await server.client.endSession(id) }
+            #expect(try await server.client.endSession(id) == ["mayor"])
+            await #expect(throws: ClientError.self) { try await server.client.endSession("none") }
         }
     }
 

@@ -38,7 +38,10 @@ package final class WrittenFile {
         -> Permission?
     {
         // An agent's calls may overlap.
-        while exchange(&isBusy, with: true) { try? await Task.sleep(for: .milliseconds(2)) }
+        while exchange(&isBusy, with: true) {
+            // A cancelled task does not sleep, and must still let the other call finish.
+            do { try await Task.sleep(for: .milliseconds(2)) } catch { await Task.yield() }
+        }
         defer { isBusy = false }
         var signs = runner.file.folder.isAvailable ? FileSigns(runner.file.stamp) : nil
         if signs != nil, !isCopy {

@@ -97,23 +97,27 @@ final class SimulatedProgram {
         guard isDirty, !isBlocked, isForced || onDisk ?? loaded == loaded else { return }
         machine.office.noteWrite(of: text, to: name, on: machine, by: .program)
         let backup = name + "~"
-        let anew = [FileOperation.create(name), .write(name)]
-        let aside = onDisk == nil ? [] : [FileOperation.rename(name, backup)]
+        let recreate = [FileOperation.create(name), .write(name)]
+        let moveToBackup = onDisk == nil ? [] : [FileOperation.rename(name, backup)]
         let probe = [FileOperation.create("4913"), .delete("4913")]
         let operations: [FileOperation] =
             switch kind {
             case .vim:
-                probe + aside + [.write(markerName)] + anew + [.write(markerName), .delete(backup)]
-            case .neovim: probe + aside + anew + [.delete(backup)]
-            case .nano: onDisk == nil ? anew : [.write(name)]
+                probe + moveToBackup + [.write(markerName)] + recreate + [
+                    .write(markerName), .delete(backup),
+                ]
+            case .neovim: probe + moveToBackup + recreate + [.delete(backup)]
+            case .nano: onDisk == nil ? recreate : [.write(name)]
             case .emacs:
-                (hasBackup && onDisk != nil ? [.write(name)] : aside + anew) + [.delete(markerName)]
+                (hasBackup && onDisk != nil ? [.write(name)] : moveToBackup + recreate) + [
+                    .delete(markerName)
+                ]
             case .libreOffice:
                 [
                     .delete(markerName), .create("luN.tmp"), .create(markerName),
                     .write(markerName), .write("luN.tmp"),
                 ]
-                    + (onDisk == nil ? anew + [.delete("luN.tmp")] : [.rename("luN.tmp", name)])
+                    + (onDisk == nil ? recreate + [.delete("luN.tmp")] : [.rename("luN.tmp", name)])
             }
         hasBackup = true
         run(operations) { [self] in report(.saved) }

@@ -25,9 +25,10 @@ package struct Transfer: Hashable, Sendable {
 /// Follows renames and deletions.
 extension Document {
     mutating func judgeDisappearance(_ change: PendingChange) -> Bool {
-        guard let found = change.newName ?? (file.stamp == nil ? .some(nil) : nil) else {
-            return file.stamp.map { ask(.newName, .findName($0)) } ?? true
+        if case .none = change.newName, let stamp = file.stamp {
+            return ask(.newName, .findName(stamp))
         }
+        let found = change.newName ?? nil
         let (old, stamp, origin, isHeld) = (file.content, file.stamp, origin, isMine)
         let lock = isHeld ? lock : change.newsroom.colleaguesLock
         let isSuspect =

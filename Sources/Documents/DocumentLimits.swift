@@ -24,6 +24,8 @@ package enum DocumentLimits {
     static let failingClaim = Duration.seconds(5)
     /// How long a save may take to be recorded after its file has changed.
     static let revisionDelay = Duration.seconds(2)
+    /// A daemon has a returning colleague's news within this time.
+    static let catchUp = Duration.seconds(3)
     /// A planted marker stays this long after a release, unless the last revision arrives.
     static let linger = Duration.seconds(300)
     /// Planted markers outlast a restart of the daemon, but not its absence.

@@ -84,6 +84,23 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a save at home outlasts a lock that ended while the daemons were apart`(isSynced: Bool) {
+        var document = Document("a.md", .init(.watcher, access: .always))
+        var save = Save(revision: "ab", base: "cd", time: 990_000)
+        save.isAnnounced = true
+        var view = view
+        (view.isConnected, view.isHolderHere, view.isHolderWatching) = (isSynced, true, true)
+        view.lock = Lock(
+            article: "a.md", state: .held, holder: .ada, term: 1, token: 1, claim: "1-aa",
+            since: Timestamp(milliseconds: 1), established: true)
+        _ = document.reduce(.recalled(save), at: time)
+        #expect(document.reduce(.look(Look(view, nil)), at: time) == [])
+        view.lock = nil
+        #expect(document.reduce(.look(Look(view, nil)), at: time) == [.send(.lookUp)])
+        #expect(document.reduce(.lookedUp(records), at: time) == [.openSession])
+    }
+
     @Test func `an agent may not write while the daemon is away`() {
         var document = Document("a.md", .init(.writer, access: .never))
         #expect(

@@ -77,7 +77,12 @@ extension Document {
             return forgetSave()
         }
         let isHeard = newsroom.isHolderWatching || age < DocumentLimits.failingClaim
-        let isTold = newsroom.isHolderHere && isHeard
+        // Right after the daemons have met again, the lock may be one that has ended since.
+        let isLockCurrent =
+            claim.inTouchSince.map {
+                !save.isAnnounced || self.age(of: $0) > DocumentLimits.catchUp
+            }
+        let isTold = isLockCurrent == true && isHeard
         if isTold || !save.isAnnounced {
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: isTold, isKept: save.isKept))
         }

@@ -39,6 +39,8 @@ package struct SessionClaim: Sendable {
     var reported: ChangeState?
     var owesYieldAnswer = false
     var save: Save?
+    /// Since when the daemon has been in sync, with the holder here.
+    var inTouchSince: Duration?
     var nextClaim = Duration.zero
     var nextReport = Duration.zero
     /// Since when the claim has not succeeded, and why.
@@ -120,6 +122,8 @@ extension Document {
     // MARK: Observations
 
     mutating func noteLock() {
+        let isInTouch = newsroom.isLive && newsroom.isConnected && newsroom.isHolderHere
+        claim.inTouchSince = isInTouch ? claim.inTouchSince ?? now.monotonic : nil
         guard newsroom.isLive else { return }
         if let lock, lock.isEditorsOwn {
             claim.isPending = false

@@ -10,7 +10,7 @@ extension LabSuite {
 
         @Test(
             "each machine alone shows its members, locks, history and notices",
-            arguments: Release.all, policies)
+            arguments: Release.opened, policies)
         func alone(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 3) { lab in
                 let homes = try ReleasedHomes(release, policy: policy, in: lab)
@@ -31,7 +31,7 @@ extension LabSuite {
 
         @Test(
             "with the founder first, the machines meet, claim, invite and remove",
-            arguments: Release.all, policies)
+            arguments: Release.opened, policies)
         func founderFirst(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 4) { lab in
                 let homes = try ReleasedHomes(release, policy: policy, in: lab)
@@ -43,7 +43,7 @@ extension LabSuite {
 
         @Test(
             "with the founder last, the other two claim before it starts",
-            arguments: Release.all, policies)
+            arguments: Release.opened, policies)
         func founderLast(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 4) { lab in
                 let homes = try ReleasedHomes(release, policy: policy, in: lab)
@@ -60,7 +60,7 @@ extension LabSuite {
 
         @Test(
             "with the founder second, it claims before the last machine starts",
-            arguments: Release.all, policies)
+            arguments: Release.opened, policies)
         func founderSecond(release: Release, policy: String) async throws {
             try await Lab.with(hosts: 3) { lab in
                 let homes = try ReleasedHomes(release, policy: policy, in: lab)
@@ -76,7 +76,7 @@ extension LabSuite {
         @Test("the folder is watched again, and its versions are listed and restored")
         func folders() async throws {
             var count = 0
-            for release in Release.all {
+            for release in Release.opened {
                 try await Lab.with(hosts: 1) { lab in
                     let host = lab[1]
                     let homes = try ReleasedHomes(release, policy: "advisory", in: lab)

@@ -2,7 +2,7 @@ public import Foundation
 
 /// The builds of `byline` and `bylined` that tests run.
 public enum Programs {
-    /// The directory in `BYLINE_BIN`, where `scripts/test` has built the shipped programs.
+    /// The directory in `BYLINE_BIN`, where `scripts/test --all` has built the shipped programs.
     public static let chosenDirectory = ProcessInfo.processInfo.environment["BYLINE_BIN"]
         .flatMap { $0.isEmpty ? nil : URL(fileURLWithPath: $0, isDirectory: true) }
 

@@ -22,6 +22,16 @@ public struct Release: Hashable, Sendable, CustomStringConvertible {
         return releases
     }()
 
+    /// The releases whose homes the lab opens: one of each stored format, or all of them if
+    /// `BYLINE_EVERY_RELEASE` is set. Releases of one format have the same migrations.
+    public static let opened: [Release] = {
+        guard ProcessInfo.processInfo.environment["BYLINE_EVERY_RELEASE"] == nil else { return all }
+        let formats = Dictionary(grouping: all) {
+            try? Data(contentsOf: $0.directory.appendingPathComponent("migrations.json"))
+        }
+        return all.filter(formats.values.compactMap(\.last).contains)
+    }()
+
     private static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Releases")
 

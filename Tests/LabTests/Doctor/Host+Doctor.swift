@@ -42,6 +42,16 @@ extension Host {
         return diagnosis
     }
 
+    /// Runs the doctor once, and expects exactly these findings.
+    @discardableResult
+    func expectFindings(_ codes: String..., at location: SourceLocation = #_sourceLocation) throws
+        -> Diagnosis
+    {
+        let diagnosis = try doctor()
+        #expect(diagnosis.codes == codes, "\(self): \(diagnosis.findings)", sourceLocation: location)
+        return diagnosis
+    }
+
     /// Waits until the doctor reports exactly these findings, and so none of the wrong ones. The
     /// daemons need some seconds to notice a fault.
     @discardableResult

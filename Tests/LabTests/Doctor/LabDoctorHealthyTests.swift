@@ -10,13 +10,12 @@ extension LabSuite {
                     try host.run("sh", "-c", #"find "$BYLINE_HOME" -printf '%p %s %T@\n'"#).output
                 }
                 let empty = try contents(lab[1])
-                #expect(try lab[1].doctor().codes == ["(not-joined)"])
+                try lab[1].expectFindings("(not-joined)")
                 #expect(try contents(lab[1]) == empty)
 
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
                 let founded = try contents(lab[1])
-                let stopped = try lab[1].doctor()
-                #expect(stopped.codes == ["no-daemon"])
+                let stopped = try lab[1].expectFindings("no-daemon")
                 #expect(stopped.findings.first?.commands == ["bylined --home \(lab[1].home.path)"])
                 #expect(try contents(lab[1]) == founded)
 
@@ -47,13 +46,12 @@ extension LabSuite {
                 #expect(together[check: "network"] == "ok: 10.77.0.1 on eth0; the router answers")
 
                 try await lab[2].stop()
-                #expect(try lab[1].doctor().codes == [])
+                try lab[1].expectFindings()
                 try await lab[3].shutDown()
                 try await eventually("Ada is alone", within: .seconds(15)) {
                     try lab[1].status().cutOffReason == nil
                 }
-                let alone = try lab[1].doctor()
-                #expect(alone.codes == [])
+                let alone = try lab[1].expectFindings()
                 #expect(alone[check: "colleagues"].hasPrefix("ok: not running or not here"))
             }
         }
@@ -95,7 +93,7 @@ extension LabSuite {
                 for host in lab.hosts.prefix(2) { try host.launch() }
                 try lab[3].launch("--peer", "10.77.0.1:7947")
                 try await lab.meet(within: .seconds(30))
-                for host in lab.hosts { #expect(try host.doctor().codes == [], "\(host)") }
+                for host in lab.hosts { try host.expectFindings() }
 
                 try lab.run("tunnel", "down")
                 let finding = try await lab[3].awaitFinding("peer-unreachable")
@@ -112,7 +110,7 @@ extension LabSuite {
                 try lab[1].launch()
                 try lab[2].launch("--peer", "10.77.0.1:7947")
                 try await lab.meet(within: .seconds(30))
-                for host in lab.hosts { #expect(try host.doctor().codes == [], "\(host)") }
+                for host in lab.hosts { try host.expectFindings() }
             }
         }
     }

@@ -20,9 +20,10 @@ extension Lab {
     ///   - options: those of `byline folder add`. The tests sync no markers, and say so. With
     ///     `--share` both use one directory.
     ///   - isMounted: each host reaches the share through a mount of its own.
+    ///   - source: what the mount table names as the source of those mounts.
     ///   - prepare: runs on each workstation before its folder is added.
     static func withFolder(
-        _ options: String..., policy: String = "advisory", isMounted: Bool = false,
+        _ options: String..., policy: String = "advisory", isMounted: Bool = false, source: String? = nil,
         prepare: (Workstation) throws -> Void = { _ in },
         _ body: (_ ada: Workstation, _ grace: Workstation) async throws -> Void
     ) async throws {
@@ -35,7 +36,7 @@ extension Lab {
                         host, folder: "\(scratch)/\(place)/Articles", in: scratch)
                 }
                 for station in stations {
-                    if isMounted { try await station.mount("\(scratch)/server") }
+                    if isMounted { try await station.mount("\(scratch)/server", as: source) }
                     try station.host.launch()
                 }
                 try await lab.meet()

@@ -42,6 +42,31 @@ extension LabSuite {
             }
         }
 
+        @Test("the watcher opens no document on a file system that may be SMB", arguments: [nil, "//server/news"])
+        func opening(source: String?) async throws {
+            try await Lab.withFolder("--share", isMounted: true, source: source) { ada, grace in
+                for station in [ada, grace] {
+                    station.signalWatcher(SIGTERM)
+                    try await station.startWatcher(under: [
+                        "strace", "-D", "-f", "--seccomp-bpf", "-e", "trace=/^open", "-o", "opened",
+                    ])
+                }
+                let vim = try Terminal.vim(ada, "story.md")
+                try await grace.sees("Ada", holding: "story.md")
+                try vim.type("A More.", "Escape", ":w", "Enter")
+                try await eventually("the save is seen", within: .seconds(25)) {
+                    try Command.text(of: ada.host.log).contains("saved Articles/story.md")
+                }
+                try vim.type(":q", "Enter")
+                try await grace.seesFree("story.md")
+                for station in [ada, grace] {
+                    let opened = try station.sh(#"grep story.md "$HOME/opened" || true"#)
+                    // The safe mount shows that the trace would list the document.
+                    #expect(opened.isEmpty == (source != nil), "\(opened)")
+                }
+            }
+        }
+
         @Test("a hung file server is reported, and the lock survives until it recovers")
         func hanging() async throws {
             try await Lab.withFolder("--share", isMounted: true) { ada, grace in

@@ -82,10 +82,13 @@ final class Workstation {
 
     /// Mounts a directory through FUSE. As with NFS, the kernel then reports only the changes that
     /// go through this mount.
-    func mount(_ directory: String) async throws {
+    ///
+    /// - Parameter source: what the mount table names as its source, instead of the directory.
+    func mount(_ directory: String, as source: String? = nil) async throws {
         try Command.run("install", "-d", "-m", "2775", "-g", "users", directory)
         fileServer = try Command.start(
-            ["scripts/lab", "exec", "\(host.number)", "bindfs", "-f", directory, folder],
+            ["scripts/lab", "exec", "\(host.number)", "bindfs", "-f", directory, folder]
+ + (source.map { ["-o", "fsname=\($0)"] } ?? []),
             lab: host.lab.name, output: host.log, errors: host.log)
         try await eventually("it is mounted") { try host.run("mountpoint", folder).status == 0 }
     }

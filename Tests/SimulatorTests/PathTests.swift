@@ -52,6 +52,15 @@ import Testing
             path(from: 1, to: 0)?.kind == .multicast && path(from: 1, to: 0)?.multicastLoss == 0)
     }
 
+    @Test func `beacons before the first datagram do not count as loss`() {
+        cluster.rates.isMulticastOn = false
+        start(for: .seconds(2))
+        cluster.rates.isMulticastOn = true
+        cluster.run(.seconds(7))
+        #expect(
+            path(from: 1, to: 0)?.multicastLoss == 0 && path(from: 0, to: 1)?.multicastLoss == 0)
+    }
+
     @Test func `an absence does not count as loss`() {
         start(for: .seconds(10))
         cluster.partition([0, 2], [1])

@@ -36,7 +36,8 @@ struct Reception: Hashable, Sendable {
         }
         guard let endpoint, awaitsDatagram(of: next) else { return }
         // A long run of losses was an outage that has now ended, and says nothing about the path.
-        if min(window.trailingZeroBitCount, covered) > NewsroomLimits.outageBeacons {
+        // Nor do the beacons before the first datagram: this daemon may not have been listening.
+        if window.trailingZeroBitCount > NewsroomLimits.outageBeacons {
             (window, covered) = (0, 1)
         }
         window |= 1

@@ -49,7 +49,7 @@ extension LSPServer {
 
     private func didOpen(_ item: DocumentParameters.Item) throws(RPCError) {
         let (isRepeated, text) = (documents[item.uri]?.isOpen == true, item.text.map(buffer))
-        if isRepeated { documents[item.uri]?.keepUnsavedText() }
+        if isRepeated { documents[item.uri]?.report(.interrupted) }
         // For "save as", Eglot opens the new name before it writes the file.
         if !isRepeated, let text, predecessor(of: text) != nil,
             textOnDisk(at: item.uri)?.id != text.id
@@ -107,7 +107,7 @@ extension LSPServer {
             }
         } catch {
             // The text has changed in an unknown way. Keep what was known of it until now.
-            file.keepUnsavedText()
+            file.report(.interrupted)
             file.text = nil
             throw error
         }

@@ -103,7 +103,9 @@ public actor LSPServer {
             guard phase == .new else { throw .invalidRequest("the server is already initialized") }
             let parameters = try call.parameters(as: InitializeParameters.self)
             editor = parameters.processId.flatMap(LocalProcess.init)
-            endsLinesAtCR = parameters.clientInfo?.name != "Neovim"
+            // Eglot 1.9 sends no name.
+            endsLinesAtCR = TextBuffer.endsLinesAtCR(
+                in: parameters.clientInfo?.name ?? editor?.name)
             phase = .running
             let info = ["name": "byline", "version": Version.current]
             return connection.respond(to: id, with: InitializeResult(serverInfo: info))

@@ -63,6 +63,7 @@ final class OpenFile {
         }
         runner.receiveEvents()
         runner.observe(.buffer(event, reported, signs))
+        keptText = nil
     }
 
     func look(at newsroom: NewsroomMirror.View) {
@@ -113,7 +114,7 @@ final class OpenFile {
             runner.services.versions?.pruneUnlessWatched(at: home)
         case .alert(let alert):
             let message = alert.text(about: document.article, now: .now)
-            let withKeptText = [message, isDirty ? keptText : nil].compactMap(\.self).joined(
+            let withKeptText = [message, keptText.take()].compactMap(\.self).joined(
                 separator: "; ")
             switch alert {
             case .lost:
@@ -130,9 +131,7 @@ final class OpenFile {
     }
 
     /// Copies a buffer with unsaved changes into the version store, and says what happened.
-    @discardableResult
-    func keepUnsavedText() -> String? {
-        guard isDirty else { return nil }
+    private func keepUnsavedText() -> String {
         let unsaved = "your changes were not saved to the file"
         guard let bytes else { return "\(unsaved); save them under another name" }
         do {

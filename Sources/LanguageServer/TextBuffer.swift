@@ -39,6 +39,12 @@ struct TextBuffer: Sendable {
         chunks = chunks(of: units)
     }
 
+    /// Whether an editor ends a line at a lone carriage return, as the protocol demands.
+    static func endsLinesAtCR(in editor: String?) -> Bool {
+        !["neovim", "eglot", "emacs", "helix"].contains(
+            where: (editor ?? "").lowercased().hasPrefix)
+    }
+
     /// Replaces a range. Positions beyond the end of a line or of the text mean that end.
     mutating func replace(_ range: TextRange, with text: String) {
         let start = locate(range.start)

@@ -74,4 +74,9 @@ import Testing
         buffer.replace(TextRange(start: end, end: end), with: "😀")
         #expect(buffer.utf8(withCRLF: false) == Array("😀".utf8))
     }
+
+    @Test func `only some editors count a lone carriage return`() {
+        let editors = ["Neovim", "Eglot", "emacs-nox", "helix", "Visual Studio Code", nil]
+        #expect(editors.filter(TextBuffer.endsLinesAtCR) == ["Visual Studio Code", nil])
+    }
 }

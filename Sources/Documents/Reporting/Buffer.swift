@@ -29,6 +29,8 @@ package struct Buffer: Sendable {
         case changed
         /// Programs also say this after writing another file.
         case saved
+        /// The reported text is about to be replaced, or to become unknown, by a faulty message.
+        case interrupted
         case closed
         /// The program has exited, or has died with its changes neither saved nor discarded.
         case ended(hasDied: Bool)
@@ -74,6 +76,7 @@ extension Document {
         case .opened?: openBuffer()
         case .changed?: changeBuffer()
         case .saved?: isSafeToRead ? confirmSave() : confirmUnreadSave()
+        case .interrupted?: keepUnsavedText()
         case .closed?: closeBuffer(isDiscarded: true)
         case .ended(let hasDied)?:
             closeBuffer(isDiscarded: !hasDied)

@@ -241,6 +241,22 @@ def death(ada, grace):
     grace.sees_free(seconds=8)
     assert ada.kept_text() == b"Unsaved First draft.\n"
 
+    editor = Editor(ada).open()
+    editor.type("Not closed ")
+    grace.sees("Ada", "unsaved")
+    editor.quit()
+    grace.sees_free()
+    assert ada.kept_text() == b"Not closed First draft.\n"
+
+    grace.byline("claim", STORY, "--wait")
+    editor = Editor(ada).open()
+    editor.shows("held")
+    editor.type("Not held ")
+    editor.process.stdin.close()
+    editor.process.wait(20)
+    assert ada.kept_text() == b"Not held First draft.\n"
+    grace.byline("release", STORY)
+
     # The editor dies, but another process keeps the server's input open.
     program = start(["sleep", "100"])
     Editor(ada, program.pid).open().type("Again ")

@@ -82,8 +82,10 @@ public struct FileGuard: Sendable {
         if let lock, let person = try await client.grantRequest(for: lock) {
             return "\(person.plainName) asked for \(article) and holds it now; do not edit it"
         }
-        let event = WriterEvent.asksToWrite(claim: lock?.claim ?? "", revision: nil)
-        let permission = try await WrittenFile(file, home: home, client: client).observe(event)
+        let event = WriterEvent.hookAsks(claim: lock?.claim ?? "")
+        let permission = try await WrittenFile(
+            file, home: home, client: client, agent: agent.processKey
+        ).observe(event)
         switch permission ?? .unconfirmed(.unverified) {
         case .granted: return nil
         case .lacks(let save):

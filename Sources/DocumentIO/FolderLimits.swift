@@ -25,6 +25,8 @@ package enum FolderLimits {
     package static let ignoreRules = Duration.seconds(10)
     /// A file server that takes longer to answer counts as gone.
     package static let serverAnswer = Duration.seconds(3)
+    /// How long git may take. The watcher waits for it, and then judges without its answer.
+    package static let gitAnswer = Duration.seconds(3)
     /// The longest that a directory's listing is used, however slow the server is.
     package static let listing = Duration.seconds(5)
     /// How long a watcher that is stopped goes on reporting saves and closed documents.

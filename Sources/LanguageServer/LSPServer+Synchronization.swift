@@ -78,9 +78,11 @@ extension LSPServer {
             var services = DocumentRunner.Services(
                 home: home, client: client, versions: VersionStore(in: home.state, limits: limits))
             services.wake = wake
-            return OpenFile(file, home: home, services: services) { [unowned self] in
+            let open = OpenFile(file, home: home, services: services) { [unowned self] in
                 show($0, as: $1)
             }
+            open.runner.writer = "lsp " + ((editor ?? .caller(skippingScripts: true))?.key ?? "")
+            return open
         } catch {
             show("\(Path.split(path).name) is not protected: \(error)", as: .warning)
             return nil

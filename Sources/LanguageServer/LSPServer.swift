@@ -28,7 +28,7 @@ public actor LSPServer {
     var ignored: Set<String> = []
     /// Whether the editor ends a line at a lone carriage return, as the protocol demands.
     var endsLinesAtCR = true
-    private var editor: LocalProcess?
+    private(set) var editor: LocalProcess?
 
     /// Creates a server for the daemon of a home.
     public init(connection: Connection, home: HomeLocation) {

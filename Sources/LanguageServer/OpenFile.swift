@@ -61,6 +61,7 @@ final class OpenFile {
         if !isSafeToRead, let bytes, Int64(bytes.count) == signs.stamp?.size {
             reported.revision = bytes.revision
         }
+        if case .opened = event { reported.storedBase = runner.storedBase }
         runner.receiveEvents()
         runner.observe(.buffer(event, reported, signs))
         keptText = nil
@@ -106,7 +107,7 @@ final class OpenFile {
         switch effect {
         case .keep(.buffer, .unsaved): keptText = keepUnsavedText()
         case .keep(let kept, let reason):
-            note = nil
+            if reason == .saved { note = nil }
             if kept == .buffer, let bytes {
                 try? runner.services.versions?.keep(
                     text: bytes, of: document.article, because: reason)

@@ -259,6 +259,9 @@ extension AgentSession {
         let lock = try await client.lock(of: arguments.article)
         guard let lock, isOwn(lock) else { return notHeld(arguments, lock) }
         let revision = arguments.text("revision")
+        if identity.holds(lock, through: .guard), let base = file(of: arguments)?.storedBase {
+            try await observe(.inherits(base), arguments)
+        }
         var permission = try await observe(
             .asksToWrite(claim: lock.claim, revision: revision), arguments)
         if permission == nil {
@@ -273,7 +276,7 @@ extension AgentSession {
             return result(
                 "staleCopy", arguments, lock,
                 next: """
-                    The file has changed since your last claim or saved. Do not write. Call claim, \
+                    The file may have changed since you read it. Do not write. Call claim, \
                     and read the file again.
                     """)
         case .lacks?, .unconfirmed(.staleCopy)?: return staleCopy(arguments, lock)

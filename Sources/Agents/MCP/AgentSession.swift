@@ -80,7 +80,9 @@ actor AgentSession {
     /// The model of an article's file; nil if the article is no file.
     func file(of arguments: ToolArguments) -> WrittenFile? {
         copies[arguments.article]
-            ?? arguments.file.map { WrittenFile($0, home: home, client: client) }
+            ?? arguments.file.map {
+                WrittenFile($0, home: home, client: client, agent: identity.processKey)
+            }
     }
 
     /// Tells the model what the agent does with a file that it holds.

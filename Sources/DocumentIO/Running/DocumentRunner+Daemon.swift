@@ -61,6 +61,11 @@ extension DocumentRunner {
             if let last = revisions.last, !last.by.isSelf, records.arrived != last.revision {
                 records.checkout = checkout(since: last.at)
             }
+            if let last = revisions.last, last.by.isSelf, lock == nil,
+                last.revision != document.revision
+            {
+                records.revert = revert(of: last)
+            }
             return .lookedUp(records)
         case .check(let claim, let revision):
             let body = LockRequest { ($0.claim, $0.revision) = (claim, revision) }

@@ -33,6 +33,8 @@ package final class DocumentRunner {
     package private(set) var document: Document
     /// The session's id. It is random for each session unless the shell sets it.
     package var sessionID: String?
+    /// The name under which the base of this process's writer is stored.
+    package var writer = ""
     /// Performs an effect in the shell's own way, and returns its answer, if it has one.
     package var shell: (Effect) -> Observation? = { _ in nil }
     /// Reads the file in the shell's own way.
@@ -46,10 +48,13 @@ package final class DocumentRunner {
     private var queue: [Effect] = []
     private var wasIdle = false
     private var gitAnswer: (stamp: FileStamp, isCheckedOut: Bool)?
+    private var revertAnswer: (stamp: FileStamp, isRevert: Bool)?
 
     package init(_ file: FolderFile, _ document: Document, services: Services) {
         (self.file, self.document, self.services) = (file, document, services)
     }
+
+    package var storedBase: Base? { services.notes.base(of: document.article, in: writer) }
 
     package func observe(_ observation: Observation) {
         var observations = [observation]
@@ -84,13 +89,14 @@ package final class DocumentRunner {
         case .storeSave(let save): store(save, isAbandoned: false)
         case .leaveSave(let save): store(save, isAbandoned: true)
         case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
-        case .askGit: return .askedGit(isCommitted: SyncTool.isCheckedOut(file.path))
+        case .storeBase(let base, nil): services.notes.store(base, of: article, in: writer)
+        case .askGit: return .askedGit(isCommitted: isCheckedOut)
         case .openSession: openSession()
         case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,
             .moveClaim:
             queue.append(effect)
         case .keep(.buffer, _), .alert, .findName, .transfer, .blockSave, .unblockSave,
-            .permit:
+            .permit, .storeBase:
             return shell(effect)
         }
         return nil
@@ -136,8 +142,25 @@ package final class DocumentRunner {
             let stamp = FileStamp(file.path),
             stamp.changed > time.since1970
         else { return nil }
-        if gitAnswer?.stamp != stamp { gitAnswer = (stamp, SyncTool.isCheckedOut(file.path)) }
+        if gitAnswer?.stamp != stamp { gitAnswer = (stamp, isCheckedOut) }
         return gitAnswer?.isCheckedOut == true ? stamp : nil
+    }
+
+    private var isCheckedOut: Bool { Git.carrying(file.path)?.hasWritten(file.path) == true }
+
+    /// The file's stamp, if git has checked it out over a save that is in no commit.
+    func revert(of save: Revision) -> FileStamp? {
+        guard let stamp = checkout(since: save.at) else { return nil }
+        if revertAnswer?.stamp != stamp {
+            let copy = services.versions?.versions(of: document.article).last {
+                $0.revision == save.revision
+            }
+            revertAnswer = (
+                stamp,
+                copy.flatMap { Git.carrying(file.path)?.lacks($0.path, at: file.path) } == true
+            )
+        }
+        return revertAnswer?.isRevert == true ? stamp : nil
     }
 
     private func store(_ save: Save?, isAbandoned: Bool) {

@@ -9,9 +9,12 @@ package final class WrittenFile {
     private var isBusy = false
     private var permission: Permission?
 
-    /// - Parameter session: the session in which a command's save is recorded.
+    /// - Parameters:
+    ///   - session: the session in which a command's save is recorded.
+    ///   - agent: the name under which an agent's base is stored.
     package init(
-        _ file: FolderFile, home: HomeLocation, client: DaemonClient, session: String? = nil
+        _ file: FolderFile, home: HomeLocation, client: DaemonClient, session: String? = nil,
+        agent: String = ""
     ) {
         let settings = try? FolderSettings.load(from: home)
         let entry = settings?.folders.first { $0.path == file.folder.root }
@@ -21,7 +24,7 @@ package final class WrittenFile {
         runner = DocumentRunner(
             file, Document(file.article, .init(.writer, access: Mount(of: file.path).access)),
             services: .init(home: home, client: client, versions: versions))
-        runner.sessionID = session
+        (runner.sessionID, runner.writer) = (session, agent)
         runner.shell = { [weak self] effect in
             if case .permit(let permission) = effect { self?.permission = permission }
             return nil
@@ -29,6 +32,7 @@ package final class WrittenFile {
     }
 
     package var document: Document { runner.document }
+    package var storedBase: Base? { runner.storedBase }
     /// Why no version was kept.
     package var problem: String? { runner.problem }
 

@@ -44,7 +44,8 @@ public struct SyncTool: Hashable, Sendable {
         case .nextcloud: nextcloudLists.first { !$0.hasPrefix("/etc/") }
         case .dropbox: nil
         // Unlike .gitignore, it is no part of the work tree, where it could stop a pull.
-        case .git: git("rev-parse", "--path-format=absolute", "--git-path", "info/exclude").first
+        case .git:
+            git.run(["rev-parse", "--path-format=absolute", "--git-path", "info/exclude"])?.first
         }
     }
 
@@ -57,8 +58,8 @@ public struct SyncTool: Hashable, Sendable {
         switch kind {
         case .syncthing: return Self.match(samples, syncthingPatterns) ? Self.plantedKinds : []
         case .git:
-            let ignored = git(["check-ignore", "--no-index", "--"] + samples)
-            return ignored.count == samples.count ? Self.plantedKinds : []
+            let ignored = git.run(["check-ignore", "--no-index", "--"] + samples)
+            return ignored?.count == samples.count ? Self.plantedKinds : []
         case .dropbox: return []
         case .nextcloud:
             // LibreOffice's marker, even if ignored, makes it lock the document on the server.
@@ -140,19 +141,6 @@ public struct SyncTool: Hashable, Sendable {
         ["a.md", "Z 9"].map { MarkerName(kind, of: $0).fileName }
     }
 
-    /// Whether only git carries a file, and has it exactly like this or is merging it.
-    static func isCheckedOut(_ path: String) -> Bool {
-        let (directory, name) = Path.split(path)
-        let existing = Path.ancestors(from: directory).first { FileStamp($0) != nil } ?? directory
-        let tools = carrying(existing)
-        guard tools.map(\.kind) == [.git], let tool = tools.first else { return false }
-        // The first line names the branch, and so shows that git has answered.
-        let lines = tool.git(
-            "--no-optional-locks", "--literal-pathspecs", "status", "--porcelain", "--branch",
-            "--no-ahead-behind", "--untracked-files", "--ignored", "--", Path.join(directory, name))
-        return !lines.isEmpty && lines.dropFirst().allSatisfy { $0.prefix(2).contains("U") }
-    }
-
     private static func match(_ names: [String], _ patterns: [String]) -> Bool {
         names.allSatisfy { name in patterns.contains { fnmatch($0, name, 0) == 0 } }
     }
@@ -190,31 +178,7 @@ public struct SyncTool: Hashable, Sendable {
             + general.filter(exists).prefix(1)
     }
 
-    private func git(_ arguments: String...) -> [String] { git(arguments) }
-
-    /// The lines of a short output of git in this directory; none if it fails.
-    private func git(_ command: [String]) -> [String] {
-        var ends: [Int32] = [-1, -1]
-        guard
-            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
-        else { return [] }
-        defer { for end in ends { close(end) } }
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO)
-        posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0)
-        let words = ["git", "-C", directory] + command
-        let arguments = words.map { strdup($0) } + [nil]
-        defer { for argument in arguments { free(argument) } }
-        var pid = pid_t(0)
-        guard posix_spawnp(&pid, "git", &actions, nil, arguments, environ) == 0 else { return [] }
-        while waitpid(pid, nil, 0) < 0, errno == EINTR {}
-        var output = [UInt8](repeating: 0, count: Int(PATH_MAX))
-        let count = recv(ends[0], &output, output.count, Int32(MSG_DONTWAIT))
-        return output[..<max(count, 0)].split(separator: UInt8(ascii: "\n"))
-            .map { String(decoding: $0, as: UTF8.self) }
-    }
+    private var git: Git { Git(directory: directory) }
 }
 
 extension SyncTool.Kind {

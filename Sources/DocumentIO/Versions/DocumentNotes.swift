@@ -15,10 +15,12 @@ package struct DocumentNotes: Sendable {
 
     private let arrivals: String
     private let saves: String
+    private let bases: String
 
     package init(in home: String) {
         arrivals = Path.join(home, "versions/arrived")
         saves = Path.join(home, "versions/unreported")
+        bases = Path.join(home, "versions/bases")
     }
 
     /// The last revision of a colleague that has been on this machine.
@@ -31,6 +33,20 @@ package struct DocumentNotes: Sendable {
         let path = Path.join(arrivals, article.shortHash)
         unlink(path)
         try? Files.create(path, Array(revision.utf8), mode: 0o600)
+    }
+
+    /// What a writer's text was made from. A writer is usually named by the key of its process.
+    package func base(of article: String, in writer: String) -> Base? {
+        Files.text(of: Path.join(bases, "\(writer)\n\(article)".shortHash))
+            .flatMap { try? APICoding.decode(Base.self, from: Data($0.utf8)) }
+    }
+
+    package func store(_ base: Base?, of article: String, in writer: String) {
+        let path = Path.join(bases, "\(writer)\n\(article)".shortHash)
+        unlink(path)
+        guard let base, let json = try? APICoding.encode(base) else { return }
+        try? Files.makeDirectory(bases)
+        try? Files.create(path, Array(json), mode: 0o600)
     }
 
     /// Stores a save that the daemon has not recorded; nil removes it.
@@ -62,7 +78,7 @@ package struct DocumentNotes: Sendable {
 
     /// Deletes the notes that are too old to matter.
     package func prune() {
-        for directory in [arrivals, saves] {
+        for directory in [arrivals, saves, bases] {
             for path in Files.names(in: directory).map({ Path.join(directory, $0) })
             where FileStamp(path).map({ .wallClock - $0.modified > DocumentLimits.staleness })
                 == true

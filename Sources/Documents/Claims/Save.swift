@@ -15,6 +15,8 @@ package struct Save: Codable, Hashable, Sendable {
     let time: Int64
     /// Whether a program of the editor made it, and not just something on her machine.
     var isByProgram = true
+    /// Whether it only withdraws her last save, and so competes with nothing.
+    var isRevert: Bool?
     var isKept = false
     /// Whether the editor knows that she has saved without the lock.
     var isAnnounced = false
@@ -65,10 +67,12 @@ extension Document {
         // editors if a colleague has saved from the same base.
         guard lookUp() else { return false }
         let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
-        return !isRecorded || forgetSave()
+        return !isRecorded || save.isRevert == true && lastSave?.revision == save.base
+            || forgetSave()
     }
 
     private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Bool {
+        guard save.isRevert != true else { return forgetSave() }
         if lock.holder.isSelf {
             // The watcher may yet join a claim that is not exclusive.
             guard claim.isExcluded || buffer != nil else { return true }

@@ -26,12 +26,21 @@ package enum FileName {
         {
             return String(name[..<mark.lowerBound] + name[mark.upperBound...].drop { $0 != "." })
         }
-        guard let mark = name.firstRange(of: "conflicted copy "),
-            let start = name[..<mark.lowerBound].ranges(of: " (").last,
-            let end = name[mark.upperBound...].firstIndex(of: ")")
-        else { return nil }
-        return String(name[..<start.lowerBound] + name[end...].dropFirst())
+        // Dropbox translates the words, and keeps the parentheses and the date.
+        guard name.utf8.contains(UInt8(ascii: ")")) else { return nil }
+        for start in name.ranges(of: " (").reversed() {
+            guard let date = name[start.upperBound...].firstRange(of: /\d{4}-\d\d-\d\d/),
+                let end = name[date.upperBound...].firstIndex(of: ")"),
+                case let words = name[start.upperBound..<end].lowercased(),
+                [conflictWords, copyWords].allSatisfy({ $0.contains { words.contains($0) } })
+            else { continue }
+            return String(name[..<start.lowerBound] + name[end...].dropFirst())
+        }
+        return nil
     }
+
+    private static let conflictWords = ["confli", "konfli", "конфл", "競合", "冲突", "衝突", "충돌"]
+    private static let copyWords = ["cop", "cóp", "kopi", "коп", "コピー", "副本", "複本", "사본"]
 }
 
 extension String {

@@ -10,21 +10,6 @@ struct KnownFile: Sendable {
     var written: Duration?
 }
 
-/// A program's copy of a file that must not be opened. Size and time stand in for the hash.
-struct ListedCopy: Sendable {
-    private var stamp: FileStamp?
-    private let taken: Duration
-
-    init(_ stamp: FileStamp?, at moment: Duration) { (self.stamp, taken) = (stamp, moment) }
-
-    /// Accepts the time that the server sets a while after a save.
-    mutating func follow(_ new: FileStamp?, at moment: Duration) {
-        if new?.size == stamp?.size, moment < taken + DocumentLimits.lateTime { stamp = new }
-    }
-
-    func isReplaced(by new: FileStamp?) -> Bool { new?.hasSizeAndTime(of: stamp) == false }
-}
-
 extension Document {
     /// The revision of the file as it was last read.
     package var revision: String? { file.content?.revision }

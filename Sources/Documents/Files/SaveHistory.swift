@@ -53,6 +53,8 @@ extension Document {
             history.arrived = last.revision
             emit(.storeArrival(revision: last.revision))
         }
+        // A writer that still has the earlier text is stale now.
+        if revision == last.revision { history.restart = nil }
         // A file that the last save has just replaced is no earlier text that was put back.
         if let revision, revision != last.revision, revisions.known.contains(revision),
             file.signs?.stamp == file.stamp, conflicts.isEmpty, !isCheckout,

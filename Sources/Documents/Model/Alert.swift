@@ -20,6 +20,12 @@ package enum Alert: Hashable, Sendable {
     case note(HandoverReport)
     case stale(Revision)
     case arrived(Revision)
+    /// The file has a text that her program may not have loaded. Nil if its save is unknown.
+    case outdated(Revision?)
+    /// She has saved over such a text.
+    case savedOverNewer(Revision?)
+    /// A colleague has saved over this editor's revision, from an older text.
+    case replaced(revision: String, by: Holder)
     case changed(ChangeNotice, holder: Holder, Source, isKept: Bool)
     case savedWithoutLock(holder: Holder, isHolderTold: Bool, isKept: Bool)
     /// The file was moved to another article, and then saved under its old name.
@@ -36,9 +42,10 @@ package enum Alert: Hashable, Sendable {
         switch self {
         case .held, .openOutside, .unprotected, .yielding, .lost, .released: .fileHeld
         case .note: .fileNote
-        case .stale, .saveBlocked: .fileStale
+        case .stale, .outdated, .saveBlocked: .fileStale
         case .arrived: .fileArrived
-        case .changed, .savedWithoutLock, .savedUnderOldName, .conflict: .fileChanged
+        case .changed, .savedWithoutLock, .savedUnderOldName, .conflict, .savedOverNewer, .replaced:
+            .fileChanged
         }
     }
 
@@ -60,6 +67,21 @@ package enum Alert: Hashable, Sendable {
         case .arrived(let save):
             return "the version of \(article) that \(save.by) saved has arrived; reload the file "
                 + "before you edit it"
+        case .outdated(let save):
+            let change =
+                save.map { "\($0.by) saved \(article) at \($0.at.minute(now: now))" }
+                ?? "\(article) has changed"
+            return
+                "\(change), and your window may have the older text; reload the file before you edit it"
+        case .savedOverNewer(let save?):
+            return "you saved \(article) over the version that \(save.by) saved at "
+                + "\(save.at.minute(now: now)), and your text may lack those changes; compare the two"
+        case .savedOverNewer(nil):
+            return "\(article) had changed since you opened it, so your save may have replaced a "
+                + "colleague's text; ask who has worked on it"
+        case .replaced(_, let author):
+            return "\(author) saved \(article) over your version, and that text may lack your "
+                + "changes; compare the two"
         case .changed(let notice, let holder, let source, let isKept):
             let hasRemedy = isKept && notice.kind != .renamed
             return source.describing(notice)
@@ -73,6 +95,10 @@ package enum Alert: Hashable, Sendable {
                 : "without its lock, and \(holder) may still be editing it; Byline compares your "
                     + "saves when you are both connected"
             return "you saved \(article) \(fact)" + (isKept ? "; \(versions) lists yours" : "")
+        case .savedUnderOldName(article):
+            return
+                "\(article) was renamed to another encoding of its accents, and then saved under its "
+                + "old name, which may not be synced; use Save As to replace the other file of that name"
         case .savedUnderOldName(let new):
             return "\(article) was saved under its old name, so \(new) lacks that change; move the "
                 + "file again, or save it under the new name"

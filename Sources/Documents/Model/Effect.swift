@@ -14,6 +14,8 @@ package enum Effect: Hashable, Sendable {
     /// Stores a save that this process will not report, for the watcher.
     case leaveSave(Save)
     case storeArrival(revision: String)
+    /// Stores the base of a program with a marker, or of this process's writer; nil removes it.
+    case storeBase(Base?, program: Int? = nil)
     case transfer(Transfer)
     /// Writes a colleague's name into a program's marker, which stops its save.
     case blockSave(program: Int, revision: String, holder: Holder, since: Timestamp)

@@ -90,6 +90,8 @@ package struct Records: Sendable {
     package let arrived: String?
     /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
     package var checkout: FileStamp?
+    /// The file's stamp, if git has checked it out over her own last save, which is in no commit.
+    package var revert: FileStamp?
 
     package init(lock: Lock?, revisions: RevisionList, arrived: String?) {
         (self.lock, self.revisions, self.arrived) = (lock, revisions, arrived)

@@ -1,7 +1,7 @@
 package import BylineClient
 
 /// A hash that is equal for a buffer and for the file that holds its text.
-package struct TextID: Hashable, Sendable {
+package struct TextID: Codable, Hashable, Sendable {
     package static let empty = TextID(0)
 
     private let hash: UInt64
@@ -15,6 +15,8 @@ package struct BufferText: Sendable {
     package var id: TextID?
     /// Where the file must not be opened: the text's revision, if it has the file's size.
     package var revision: String?
+    /// At the opening: the base that an earlier process has stored for this program.
+    package var storedBase: Base?
 
     package init(_ id: TextID?, revision: String? = nil) {
         (self.id, self.revision) = (id, revision)
@@ -40,16 +42,26 @@ package struct Buffer: Sendable {
     var text = BufferText(nil)
     /// The event that waits for the file to be read.
     var due: Event?
-    /// The text when it last had no unsaved changes.
-    var clean: TextID?
-    /// The revision that the text was made from.
-    var base: String?
+    var base = Base()
+    /// Whether the text came with changes, and with nothing to show what it was made from.
+    package internal(set) var isBaseGuessed = false
+    var storedBase: Base?
+    /// The last revision of the file that was kept, because a save of this text would replace it.
+    var endangered: String?
     /// The base before the text last came to match the file, and when that was.
     var formerBase: (revision: String?, at: Duration)?
     /// When the program last reported a save that the file does not confirm.
     var unconfirmedSave: Duration?
-    var listed: ListedCopy?
     var closed: (at: Duration, isDiscarded: Bool)?
+
+    /// Whether the program has left. It may only be restarting its server.
+    private(set) var hasEnded = false
+
+    mutating func end(at moment: Duration) {
+        hasEnded = true
+        // No reload will follow.
+        closed?.at = moment - DocumentLimits.reload
+    }
 
     package var isClosed: Bool { closed != nil }
 }
@@ -58,7 +70,9 @@ package struct Buffer: Sendable {
 extension Document {
     /// Whether the file has changed since the buffer was loaded or saved.
     package var isBehindFile: Bool {
-        buffer?.listed?.isReplaced(by: file.stamp) ?? revision.map { $0 != buffer?.base } ?? false
+        buffer?.base.listed?.isReplaced(by: file.stamp) ?? revision.map {
+            $0 != buffer?.base.revision
+        } ?? false
     }
 
     /// A marker of a program that does not use Byline.
@@ -80,10 +94,10 @@ extension Document {
         case .closed?: closeBuffer(isDiscarded: true)
         case .ended(let hasDied)?:
             closeBuffer(isDiscarded: !hasDied)
-            // No reload will follow.
-            buffer?.closed?.at = now.monotonic - DocumentLimits.reload
+            buffer?.end(at: now.monotonic)
         case nil: followFile()
         }
+        secureBase()
         guard request == nil, placeSave() else { return }
         guard let closed = buffer?.closed, age(of: closed.at) >= DocumentLimits.reload else {
             if hold(demand), newsroom.isLive { _ = lookUp() }
@@ -121,6 +135,7 @@ extension Document {
         }
         guard report(demand.changes), claim.session == .none || endSession() else { return }
         leaveSave()
+        if buffer?.hasEnded == false { emit(.storeBase(nil)) }
         buffer = nil
     }
 
@@ -138,14 +153,39 @@ extension Document {
         buffer?.text.id != nil && buffer?.text.id == file.content?.text
     }
 
+    private func base(of text: BufferText) -> Base {
+        Base(revision: text.revision ?? revision, listed: currentBase.listed, text: text.id)
+    }
+
     private mutating func openBuffer() {
         guard let text = buffer?.text else { return }
-        var new = Buffer(text: text, clean: text.id, base: text.revision ?? revision)
-        if !isSafeToRead { new.listed = ListedCopy(file.stamp, at: now.monotonic) }
+        var new = Buffer(text: text, base: base(of: text))
         let onDisk =
             file.stamp == nil ? .empty : file.content.flatMap { $0.isComparable ? $0.text : nil }
-        if let onDisk, text.id ?? onDisk != onDisk { (new.clean, new.isDirty) = (onDisk, true) }
+        // Without a comparison, another text right after a closing is a reload.
+        let differs =
+            onDisk.map { text.id ?? $0 != $0 }
+            ?? (text.revision == nil && buffer?.isClosed == false && text.storedBase != nil)
+        if differs {
+            new.base.text = onDisk
+            (new.base, new.isBaseGuessed) = (text.storedBase ?? new.base, text.storedBase == nil)
+            new.isDirty = text.id != new.base.text
+        }
         (buffer, file.written, claim.isLost, claim.isRequested) = (new, nil, false, new.isDirty)
+    }
+
+    /// Stores the base, and keeps a text that the next save would replace without a trace.
+    private mutating func secureBase() {
+        guard let known = buffer else { return }
+        if !known.isBaseGuessed, known.storedBase != known.base {
+            buffer?.storedBase = known.base
+            emit(.storeBase(known.base))
+        }
+        guard known.isDirty, isBehindFile || known.isBaseGuessed, known.endangered != revision,
+            othersSave(of: revision) != nil
+        else { return }
+        buffer?.endangered = revision
+        keep(file.content, because: .replaced)
     }
 
     /// Requests the lock, unless the change was a reload or an undo.
@@ -156,12 +196,17 @@ extension Document {
             adoptFile()
             if isRecent(before.unconfirmedSave) { confirmSave() }
         } else {
-            buffer?.isDirty = before.text.id == nil || before.text.id != before.clean
+            buffer?.isDirty = before.text.id == nil || before.text.id != before.base.text
         }
         let isDirty = buffer?.isDirty == true
         claim.isRequested = isDirty || claim.save != nil
         if isDirty, !before.isDirty { claim.isExplicit = true }
-        if !isDirty, before.isDirty || before.base != buffer?.base { claim.isLost = false }
+        if !isDirty, buffer?.base.revision == revision, othersSave(of: revision) != nil {
+            buffer?.endangered = nil
+        }
+        if !isDirty, before.isDirty || before.base.revision != buffer?.base.revision {
+            claim.isLost = false
+        }
     }
 
     private mutating func followFile() {
@@ -171,15 +216,13 @@ extension Document {
         if buffer?.isDirty == true { confirmSave() } else { adoptFile() }
     }
 
-    private mutating func followListing() { buffer?.listed?.follow(file.stamp, at: now.monotonic) }
+    private mutating func followListing() { buffer?.base.listed?.follow(file.stamp, at: now) }
 
     /// The buffer has the file's text, as after a reload.
     private mutating func adoptFile() {
         guard var buffer else { return }
-        if isBehindFile { buffer.formerBase = (buffer.base, now.monotonic) }
-        (buffer.clean, buffer.isDirty) = (buffer.text.id, false)
-        buffer.base = buffer.text.revision ?? revision
-        if !isSafeToRead { buffer.listed = ListedCopy(file.stamp, at: now.monotonic) }
+        if isBehindFile { buffer.formerBase = (buffer.base.revision, now.monotonic) }
+        (buffer.base, buffer.isDirty, buffer.isBaseGuessed) = (base(of: buffer.text), false, false)
         self.buffer = buffer
     }
 
@@ -196,13 +239,20 @@ extension Document {
             return
         }
         // A change that arrives after its own write looks like a reload.
-        let base = isRecent(before.formerBase?.at) ? before.formerBase?.revision : before.base
+        let base =
+            isRecent(before.formerBase?.at) ? before.formerBase?.revision : before.base.revision
         adoptFile()
         buffer?.formerBase = nil
+        buffer?.endangered = nil
         buffer?.unconfirmedSave = nil
         let isNew = base != content.revision && lastSave?.revision != content.revision
         guard isNew || claim.isHeld && isRecent(file.written) else {
             return claim.isRequested = claim.save != nil
+        }
+        if let replaced = othersSave(of: before.endangered),
+            replaced.revision != base || before.isBaseGuessed
+        {
+            reportStaleSave(over: replaced)
         }
         let isKept = keep(content, because: .saved)
         noteSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)
@@ -218,7 +268,7 @@ extension Document {
         guard before.isDirty || claim.isHeld else { return }
         emit(.keep(.buffer, .saved))
         noteSave(
-            of: before.text.revision, from: before.base, under: claim.held?.claim,
+            of: before.text.revision, from: before.base.revision, under: claim.held?.claim,
             isKept: before.text.id != nil)
     }
 }

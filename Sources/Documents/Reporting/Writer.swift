@@ -7,6 +7,10 @@ package enum WriterEvent: Sendable {
     case claimed
     /// An agent is about to write under its lock.
     case asksToWrite(claim: String, revision: String?)
+    /// An agent's hook asks. The agent itself makes sure that it has read the file.
+    case hookAsks(claim: String)
+    /// The agent has the base that its hook has stored.
+    case inherits(Base)
     /// An agent has written the file, and waits.
     case saved(isIdle: Bool)
     case commandStarts(isIdle: Bool)
@@ -19,7 +23,7 @@ package enum Permission: Hashable, Sendable {
     /// The daemon does not confirm the lock, or the revision that the agent has named.
     case unconfirmed(CheckOutcome)
     case lacks(Revision)
-    /// The file has changed since the agent's claim or last save.
+    /// The file has changed since the agent's claim or last save, or may have.
     case changed
     case openOutside(FolderReport.OpenOutside)
 }
@@ -30,7 +34,7 @@ struct Writer: Sendable {
     var hasRead = false
     var check: CheckOutcome?
     /// The file as the writer knows it; nil if it has not said when it read it.
-    var copy: (revision: String?, listed: ListedCopy)?
+    var copy: Base?
 }
 
 extension Document {
@@ -48,11 +52,12 @@ extension Document {
             takeCopy()
             emit(.permit(obstacleToWriting ?? .granted))
         case .asksToWrite(let claim, let revision):
-            guard let check = writer.check else {
-                _ = send(.check(claim: claim, revision: revision))
-                return
-            }
-            emit(.permit(permission(after: check)))
+            guard answer(under: claim, revision: revision) else { return }
+        case .hookAsks(let claim):
+            takeCopy()
+            guard answer(under: claim, revision: nil) else { return }
+            emit(.storeBase(writer.copy))
+        case .inherits(let base): writer.copy = writer.copy ?? base
         case .saved:
             keep(file.content, because: .saved)
             takeCopy()
@@ -65,12 +70,20 @@ extension Document {
         writer.due = nil
     }
 
+    private mutating func answer(under claim: String, revision: String?) -> Bool {
+        guard let check = writer.check else {
+            return send(.check(claim: claim, revision: revision))
+        }
+        emit(.permit(permission(after: check)))
+        return true
+    }
+
     private mutating func read(for event: WriterEvent) -> Bool {
         guard !exchange(&writer.hasRead, with: true) else { return true }
         (file.stamp, file.content) = (file.signs?.stamp, nil)
         let isIdle =
             switch event {
-            case .claimed, .asksToWrite: false
+            case .claimed, .asksToWrite, .hookAsks, .inherits: false
             case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
             }
         guard file.stamp != nil, isSafeToRead || isIdle && setup.access == .whenIdle else {
@@ -80,7 +93,7 @@ extension Document {
     }
 
     private mutating func takeCopy() {
-        writer.copy = (revision, ListedCopy(file.stamp, at: now.monotonic))
+        writer.copy = Base(revision: revision, listed: ListedCopy(file.stamp, at: now))
     }
 
     private var obstacleToWriting: Permission? {
@@ -91,10 +104,11 @@ extension Document {
         guard check == .current else { return .unconfirmed(check) }
         guard revisions != nil, file.signs != nil else { return .unconfirmed(.unverified) }
         if let obstacleToWriting { return obstacleToWriting }
-        writer.copy?.listed.follow(file.stamp, at: now.monotonic)
-        guard let copy = writer.copy else { return .granted }
+        writer.copy?.listed?.follow(file.stamp, at: now)
+        guard let copy = writer.copy else { return .changed }
         let hasChanged =
-            isSafeToRead ? copy.revision != revision : copy.listed.isReplaced(by: file.stamp)
+            isSafeToRead
+            ? copy.revision != revision : copy.listed?.isReplaced(by: file.stamp) != false
         return hasChanged ? .changed : .granted
     }
 
@@ -106,7 +120,7 @@ extension Document {
             guard revision != copy.revision, revisions?.known.contains(revision) == false else {
                 return
             }
-        } else if !copy.listed.isReplaced(by: file.stamp) {
+        } else if copy.listed?.isReplaced(by: file.stamp) == false {
             return
         }
         let isHeld = history.records?.lock?.holder.isSelf == true

@@ -17,6 +17,8 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     package var to: String?
     /// Whether the sender knows that its editor made the change, and not a sync tool.
     var byEditor: Bool?
+    /// The revision that the sender's editor has saved over, from an older text.
+    package var replaced: String?
 
     /// What tells one change from the next.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }

@@ -38,6 +38,11 @@ package struct ProgramSigns: Hashable, Sendable {
     package var bytesWritten: Int64?
     /// Whether the kernel reports none of its saves, as it spells the directory differently.
     package var bypassesWatch = false
+    /// Whether the document was written on this machine after the marker had appeared, and before
+    /// the program was found, as by "save as".
+    package var hasWritten = false
+    /// The base that an earlier watcher has stored for it.
+    package var storedBase: String?
     /// The name under which the program saves, if the file has been renamed since it was opened.
     package var oldName: NewName?
     /// The file that has that name now.
@@ -52,6 +57,13 @@ package struct MarkedProgram: Hashable, Sendable {
     private(set) var signs: ProgramSigns
     /// The revision that its text was made from; nil until the file has been read.
     var base: String?
+    var storedBase: String?
+    /// Whether it was opened after a change of the file that has not been judged yet.
+    var hasLoadedChange = false
+    /// Where the file cannot be read: whether another machine has written it since it was loaded.
+    var hasMissedWrite = false
+    /// The file of which the editor has been told that it is newer than her text.
+    var announcedFile: FileStamp?
     /// Whether the model has reacted to its opening.
     var isKnown = false
     /// Since when it seems closed. It may be open again a moment later.
@@ -64,17 +76,21 @@ package struct MarkedProgram: Hashable, Sendable {
 
     private var isDirty = false
     private var hasSaved = false
+    /// Whether the next change of the file is the save with which it was opened.
+    private var isSavingAs: Bool
     /// When it last lost its unsaved changes, since 1970.
     private var becameClean: Duration?
     /// When the marker last changed, unless that has been taken as the sign of a save.
     private var markerChanged: Duration?
+    /// The time of the document that Vim has read or written since its last known base.
+    private var newDocumentTime: UInt32?
     private var lastSeenOpen: Duration
     /// The process's output at the last two looks that found the file unchanged.
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
     init(_ signs: ProgramSigns, at now: Duration) {
-        (self.signs, lastSeenOpen) = (signs, now)
+        (self.signs, lastSeenOpen, isSavingAs) = (signs, now, signs.hasWritten)
         (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
         if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
         if case .replaced(let revision) = signs.marker { base = revision }
@@ -114,6 +130,10 @@ package struct MarkedProgram: Hashable, Sendable {
             case .planted?, .replaced?: break
             case .own?, .other?, nil: markerChanged = now
             }
+        }
+        if case .own(_, let old?) = signs.marker, case .own(_, let time?) = new.marker, old != time
+        {
+            newDocumentTime = time
         }
         signs = new
         // Nano recreates its marker at the first change.
@@ -156,19 +176,39 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Takes a look that found the file unchanged.
     mutating func noteUnchanged(_ file: FileStamp?, revision: String?, at now: Duration) {
         (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
+        (hasLoadedChange, isSavingAs) = (false, false)
+        if let file, hasReloaded(file, at: now) { (base, hasMissedWrite) = (revision, false) }
+        newDocumentTime = nil
+    }
+
+    private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
         // Emacs and Kate reload without a sign, and ask before they change an outdated text.
-        if program == .emacs || program == .kate, signs.marker == nil { base = revision }
-        guard base != revision, !isDirty, program != .nano, let file, let markerChanged,
-            let marker = signs.markerStamp, marker.changed > file.changed,
-            // LibreOffice also renews its marker just before it saves.
-            program == .vim || now - markerChanged > DocumentLimits.reopening
-        else { return }
-        // The program has read the file again.
-        base = revision
+        if program == .emacs || program == .kate, signs.marker == nil { return true }
+        if newDocumentTime == UInt32(truncatingIfNeeded: file.modified.components.seconds) {
+            return true
+        }
+        guard let markerChanged, seemsToHaveRead(file) else { return false }
+        // LibreOffice also renews its marker just before it saves.
+        return program == .vim || now - markerChanged > DocumentLimits.reopening
+    }
+
+    /// Whether its marker was written after the file, and not because of typing.
+    func seemsToHaveRead(_ file: FileStamp) -> Bool {
+        if case .own(_, let time?) = signs.marker, program == .vim,
+            time != UInt32(truncatingIfNeeded: file.modified.components.seconds)
+        {
+            return false
+        }
+        return !isDirty && program != .nano && isMarked(after: file)
+    }
+
+    func isMarked(after file: FileStamp) -> Bool {
+        signs.markerStamp.map { $0.changed > file.changed } ?? false
     }
 
     /// Whether this program can have written the file that now has this stamp.
     func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
+        if isSavingAs { return true }
         // A large document takes LibreOffice a while, after it has renewed its marker.
         let window = Duration.seconds(program == .libreOffice ? 60 : 5)
         let isMarked = markerChanged.map { now - $0 < window } ?? false
@@ -193,8 +233,13 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     /// The file's change has been examined, so the signs so far say nothing about the next one.
-    mutating func noteExamined(savedAs revision: String?, at now: Duration) {
-        if let revision { (base, hasSaved, wasUsed, lastSeenOpen) = (revision, true, true, now) }
+    mutating func noteExamined(_ revision: String?, isOwnSave: Bool, at now: Duration) {
+        if hasLoadedChange { (base, hasMissedWrite) = (revision, false) }
+        (hasLoadedChange, isSavingAs) = (false, false)
+        if isOwnSave { newDocumentTime = nil }
+        if let revision, isOwnSave {
+            (base, hasSaved, wasUsed, lastSeenOpen) = (revision, true, true, now)
+        }
         if closed == nil { markerChanged = nil }
         (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
     }

@@ -8,6 +8,7 @@ extension Document {
         hasReporter: Bool = false
     ) {
         guard let lock, watch.reportedChanges.insert(notice.outcome).inserted else { return }
+        if lock.holder.isSelf { noteAnnouncement() }
         // On a share of unknown origin, every watcher sees the change and none can claim it.
         let isHere = origin == .local || setup.isCopy && origin != .remote
         if isHere {
@@ -28,6 +29,7 @@ extension Document {
     }
 
     mutating func noteReport(_ notice: ChangeNotice, by sender: Holder) {
+        guard notice.replaced == nil else { return watch.staleSaves.append((notice, sender)) }
         let isNew = watch.reportedChanges.insert(notice.outcome).inserted
         // A fast sync may have brought the change first.
         guard let lock, lock.holder.isSelf, watch.unattributedChange.take() != notice.outcome,
@@ -36,5 +38,17 @@ extension Document {
         let isKept = keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
+    }
+
+    /// Tells the editor of the stale saves that have replaced a text of hers.
+    mutating func reportReplacements() -> Bool {
+        guard !watch.staleSaves.isEmpty else { return true }
+        guard lookUp() else { return false }
+        for (notice, sender) in exchange(&watch.staleSaves, with: []) {
+            let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
+            guard let own else { continue }
+            alert(.replaced(revision: own.revision, by: sender))
+        }
+        return true
     }
 }

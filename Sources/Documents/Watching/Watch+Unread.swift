@@ -40,6 +40,8 @@ extension Document {
             facts.hasReporter
             ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
         guard facts.verdict != .overwrite || age >= patience else { return true }
+        let wasOutdated = watch.programs.contains(where: \.hasMissedWrite)
+        noteUnreadWrite(isMissed: origin != .local)
         accept(nil)
         watch.isOwnText = facts.verdict == .ownSave
         noteReturn(isOwnSave: watch.isOwnText || facts.isLastRevision)
@@ -47,6 +49,7 @@ extension Document {
         case .expected: break
         case .ownSave:
             watch.lastTouched = now.monotonic
+            if wasOutdated { reportStaleSave(over: nil) }
             noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
             raise(
@@ -60,7 +63,14 @@ extension Document {
     /// change was the last holder's save.
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
+        if signs.stamp?.size != file.stamp?.size { noteUnreadWrite(isMissed: true) }
         (file.stamp, watch.change, watch.lastTouched) = (signs.stamp, nil, now.monotonic)
+    }
+
+    private mutating func noteUnreadWrite(isMissed: Bool) {
+        for (index, program) in watch.programs.enumerated() {
+            watch.programs[index].hasMissedWrite = isMissed && !program.hasLoadedChange
+        }
     }
 
     /// Keeps and names this editor's last save, between the end of her program and the release.

@@ -9,6 +9,8 @@ struct PendingChange: Sendable {
     let newsroom: ArticleView
     /// This editor's claim at that time.
     let ownClaim: String?
+    /// When the first of the texts was written that have replaced each other without a verdict.
+    var unexplainedSince: Duration?
     var content: FileContent?
     /// Whether a read since the last look has found the file changing again.
     var isMoving = false
@@ -38,7 +40,10 @@ extension Document {
         keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
         watch.change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
-            ownClaim: isMine ? lock?.claim : watch.lastOwnClaim)
+            ownClaim: isMine ? lock?.claim : watch.lastOwnClaim,
+            unexplainedSince: earlier.flatMap {
+                $0.unexplainedSince ?? ($0.content == nil ? nil : $0.at)
+            })
     }
 
     /// Judges a change once it has settled.
@@ -75,7 +80,7 @@ extension Document {
     mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
         for index in watch.programs.indices {
             watch.programs[index].noteExamined(
-                savedAs: isOwnSave ? new?.revision : nil, at: now.monotonic)
+                new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
         (file.stamp, file.content) = (watch.change?.stamp, new)
         (watch.change, watch.activity) = (nil, FileActivity())
@@ -102,7 +107,11 @@ extension Document {
             ? DocumentLimits.revisionDelay
             : facts.verdict == .overwrite ? DocumentLimits.flicker : .zero
         let isCertain = facts.origin == .local && !facts.hasReporter
-        guard facts.verdict == .expected || isCertain || age(of: change.at) >= patience else {
+        // A program that keeps saving must not put the verdict off, unless it is the holder's.
+        let hasNoRecord = change.newsroom.lock?.lastRevision?.revision == lastSave?.revision
+        let since =
+            (hasNoRecord || setup.isCopy && !isMine ? change.unexplainedSince : nil) ?? change.at
+        guard facts.verdict == .expected || isCertain || age(of: since) >= patience else {
             return true
         }
         if facts.verdict == .overwrite && facts.holder == .colleague || facts.bypassesLastKnownLock,
@@ -125,6 +134,10 @@ extension Document {
         case .expected: noteExpectedWrite(over: old, facts)
         case .ownSave:
             if hasMissedText || newsroom.obstacle != nil { keep(old, because: .replaced) }
+            if base != old?.revision, !watch.wasReportedOn, let save = othersSave(of: old?.revision)
+            {
+                reportStaleSave(over: save)
+            }
             noteOwnSave(
                 from: base, change, isByProgram: isByProgram, isKept: keep(new, because: .saved))
         case .overwrite:
@@ -163,7 +176,9 @@ extension Document {
             return
         }
         watch.awaitedSave = nil
-        if facts.isLastRevision || facts.origin == .remote { alert(.arrived(awaited)) }
+        guard facts.isLastRevision || facts.origin == .remote else { return }
+        alert(.arrived(awaited))
+        noteAnnouncement()
     }
 
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {

@@ -60,6 +60,8 @@ struct Watch: Sendable {
     /// Whether a blocked save may be allowed again, once the editor holds the article.
     var mayResume = false
     var hasExplainedBlock = false
+    /// The reports of stale saves that have not been compared with her own saves.
+    var staleSaves: [(ChangeNotice, by: Holder)] = []
     var conflicts: [Conflict] = []
     /// The conflict files of which the editor has been told.
     var toldConflicts: Set<String> = []
@@ -140,7 +142,12 @@ extension Document {
         guard !watch.isAbandoned else { return abandon() }
         if file.signs != nil, !exchange(&watch.hasLooked, with: true) {
             (watch.lastTouched, watch.activity) = (now.monotonic, FileActivity())
-            guard readIfChanged() else { return }
+            if watch.programs.contains(where: \.signs.hasWritten) {
+                // What the file holds is a save, and is judged like any other.
+                watch.activity = .written
+            } else {
+                guard readIfChanged() else { return }
+            }
         }
         if exchange(&watch.isLookNew, with: false) {
             returnToOldNames()
@@ -148,11 +155,15 @@ extension Document {
             takeHolder()
             if file.signs != nil { compareWithLastLook() }
         }
-        guard file.signs == nil || judgeChange(), placeSave(), updateClaim() else { return }
+        guard file.signs == nil || judgeChange() else { return }
+        storeBases()
+        guard placeSave(), updateClaim(), reportReplacements() else { return }
         watch.lastOwnClaim = isMine ? lock?.claim : nil
         guard file.signs != nil else { return }
         warnOfHolder()
-        _ = warnOfStaleCopy() && updateShownLock() && guardSaves() && reportConflicts()
+        _ =
+            warnOfStaleCopy() && updateShownLock() && guardSaves() && warnOfOutdatedText()
+            && reportConflicts() && recordRevert()
     }
 
     private mutating func takePrograms() {
@@ -168,7 +179,7 @@ extension Document {
                 if newsroom.obstacle != nil { watch.isWarningDue = true }
             }
             guard !exchange(&watch.programs[index].isKnown, with: true) else { continue }
-            watch.programs[index].base = watch.programs[index].base ?? revision
+            findBase(ofProgramAt: index)
             keep(file.content, because: .opened)
             claim.request()
             (watch.isWarningDue, watch.needsStaleCheck) = (true, true)
@@ -218,6 +229,7 @@ extension Document {
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
         let isKept = keep(file.content, because: .saved)
+        for index in watch.programs.indices { watch.programs[index].base = revision }
         noteSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
     }
 }

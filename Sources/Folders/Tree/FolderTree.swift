@@ -33,6 +33,8 @@ final class FolderTree {
     private(set) var fileCount = 0
     /// The conflict files of sync tools.
     private(set) var conflictFiles: Set<String> = []
+    /// By marker: when its document was last written here while the marker existed, since 1970.
+    private(set) var writes: [String: Duration] = [:]
     /// When the kernel last dropped events.
     private(set) var lastOverflow: ContinuousClock.Instant?
 
@@ -183,6 +185,7 @@ final class FolderTree {
             changedMarkers.insert(path)
             if event.has(IN_DELETE | IN_MOVED_FROM) {
                 directories[directory]?.markers.remove(event.name)
+                writes[path] = nil
             } else {
                 directories[directory]?.markers.insert(event.name)
             }
@@ -206,7 +209,13 @@ final class FolderTree {
         }
         activity[path, default: Activity()].changes.wasChanged = true
         guard !event.has(IN_ATTRIB) else { return }
-        activity[path]?.changes.wasDownloaded = event.has(IN_MOVED_TO) && event.cookie == download
+        let isDownload = event.has(IN_MOVED_TO) && event.cookie == download
+        activity[path]?.changes.wasDownloaded = isDownload
+        let directory = Path.split(path).directory
+        for name in directories[directory]?.markers ?? []
+        where MarkerName(name)?.document == event.name {
+            writes[Path.join(directory, name)] = isDownload ? nil : .wallClock
+        }
     }
 
     /// Reads a directory, and those below it that are new.

@@ -11,6 +11,8 @@ struct ConflictTable {
 
     /// By path.
     private var entries: [String: Entry] = [:]
+    private var known: Set<String> = []
+    private var newest: [String] = []
 
     /// The paths of the documents that have a conflict file.
     var documents: Set<String> { Set(entries.values.map(\.document)) }
@@ -22,7 +24,13 @@ struct ConflictTable {
     /// Reads those that are new or have changed.
     mutating func update(_ paths: Set<String>, in folder: Folder, listings: Listings) {
         let earlier = exchange(&entries, with: [:])
-        for path in paths.sorted().suffix(FolderLimits.conflictFiles) {
+        if exchange(&known, with: paths) != paths {
+            let times = paths.map {
+                (listings.stamp(of: folder.absolute($0))?.modified ?? .zero, $0)
+            }
+            newest = times.sorted(by: >).prefix(FolderLimits.conflictFiles).map(\.1)
+        }
+        for path in newest {
             let (directory, name) = Path.split(path)
             guard let stamp = listings.stamp(of: folder.absolute(path)),
                 let original = FileName.original(ofConflict: name)

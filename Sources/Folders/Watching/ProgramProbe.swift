@@ -13,6 +13,8 @@ final class ProgramProbe {
     /// To the cifs client, another spelling of a directory is another directory.
     private let bypassesWatch: Bool
     private var openFile: FileStamp.Identity?
+    private var hasWritten = false
+    private var storedBase: String?
 
     /// Nil unless a running program of this user on this machine has made the marker.
     init?(_ seen: SeenMarker, at markerPath: String, id: Int, in folder: Folder, user: LocalUser) {
@@ -29,11 +31,24 @@ final class ProgramProbe {
         }
     }
 
+    /// Collects what has happened before the program was found.
+    func lookBack(in watched: WatchedFolder) {
+        let folder = watched.folder
+        storedBase =
+            watched.context.services.notes.base(
+                of: folder.article(of: originalPath), in: process.key)?.revision
+        // After a crash, the marker is older than the process.
+        hasWritten =
+            [.libreOffice, .vim].contains(program)
+            && watched.tree?.writes[markerPath].map { $0 > process.started } == true
+    }
+
     /// - Parameter path: where the document is now.
     func signs(at path: String, in watched: WatchedFolder) -> ProgramSigns {
         var signs = ProgramSigns(id: id, program)
         (signs.readsMarker, signs.bypassesWatch) = (readsMarker, bypassesWatch)
         (signs.isRunning, signs.bytesWritten) = (process.isRunning, process.bytesWritten)
+        (signs.hasWritten, signs.storedBase) = (hasWritten, storedBase)
         guard watched.isAvailable else { return signs }
         // The marker of a program that has just ended may have gone since the kernel's last report.
         if !signs.isRunning { watched.table.refresh(own: markerPath) }

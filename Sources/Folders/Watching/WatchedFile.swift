@@ -50,7 +50,10 @@ final class WatchedFile {
         await runner.flush()
         searchForReaders()
         await runner.flush()
-        probes.removeAll { probe in !document.programs.contains { $0.id == probe.id } }
+        for probe in probes where !document.programs.contains(where: { $0.id == probe.id }) {
+            probes.removeAll { $0 === probe }
+            if !probes.contains(where: { $0.process == probe.process }) { store(nil, of: probe) }
+        }
         if !wasShown, document.shownLock != nil { folder.reportOpens(of: path) }
         context.lookAgain(within: readers.isPending ? DocumentLimits.busyPause : document.pause)
     }
@@ -90,10 +93,14 @@ final class WatchedFile {
         }
     }
 
+    private func store(_ base: Base?, of probe: ProgramProbe) {
+        runner.services.notes.store(base, of: document.article, in: probe.process.key)
+    }
+
     private func perform(_ effect: Effect) -> Observation? {
         switch effect {
         case .findName(let stamp): return .foundName(folder.newName(of: stamp, from: path))
-
+        case .storeBase(let base, let id): probes.first { $0.id == id }.map { store(base, of: $0) }
         case .transfer(let transfer): folder.perform(transfer, from: self)
         case .keep: folder.context.hasCopied = true
         case .blockSave(let id, let revision, let holder, let since):

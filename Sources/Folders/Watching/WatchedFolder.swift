@@ -26,6 +26,8 @@ final class WatchedFolder {
     private var unresolved: [String: (generation: Int, at: ContinuousClock.Instant)] = [:]
     /// When a new marker was last compared with the running processes.
     private var lastSearch: [String: ContinuousClock.Instant] = [:]
+    /// When the document of a marker without a program was last opened.
+    private var lastOpening: [String: ContinuousClock.Instant] = [:]
 
     init(_ folder: Folder, _ entry: FolderSettings.Entry, context: WatchContext) {
         (self.folder, self.entry, self.context) = (folder, entry, context)
@@ -39,10 +41,9 @@ final class WatchedFolder {
     var mode: FolderMode { isSafeToRead ? entry.mode : .share }
     var isAvailable: Bool { tree != nil }
     /// Whether the folder is a copy whose tools' writes can be told from this editor's.
-    private(set) lazy var recognizesArrivals: Bool = {
-        let tools = mode == .copy ? SyncTool.carrying(folder.root).map(\.kind) : []
-        return !tools.isEmpty && !tools.contains(.dropbox)
-    }()
+    var recognizesArrivals: Bool { !tools.isEmpty && !tools.contains(.dropbox) }
+    private var isCarriedByGit: Bool { tools == [.git] }
+    private lazy var tools = mode == .copy ? SyncTool.carrying(folder.root).map(\.kind) : []
     var probes: [ProgramProbe] { files.values.flatMap(\.probes) }
 
     /// One pass.
@@ -54,6 +55,10 @@ final class WatchedFolder {
         if outage != nil, !isHung { planter.plant(for: [], in: &table, user: context.user) }
         readDisk(isAvailable: outage == nil)
         findHeldFiles()
+        // The lock of a stale save may have ended already.
+        for (notice, _) in reports where notice.replaced != nil {
+            if let tree, let path = path(of: notice.article, in: tree) { watch(path) }
+        }
         for file in Array(files.values) {
             await file.update(
                 reports: reports.filter { $0.notice.article == file.document.article })
@@ -111,9 +116,15 @@ final class WatchedFolder {
         // Polling sees no write into an existing marker, and a server's directory times are cached.
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
         table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
-        findPrograms()
+        findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
+        // Git may have discarded her last save.
+        for (path, activity) in reported
+        where isCarriedByGit && activity.changes.wasDownloaded == false {
+            let versions = context.versions.versions(of: folder.article(of: path))
+            if versions.contains(where: { $0.reason == .saved }) { watch(path) }
+        }
         // The kernel reports a name as the program has spelled it.
         let activity = Dictionary(grouping: reported) { folder.key($0.key) }
         for file in files.values {
@@ -129,22 +140,36 @@ final class WatchedFolder {
         }
     }
 
-    private func findPrograms() {
+    private func findPrograms(opened: Set<String>) {
         let known = Set(files.values.flatMap(\.runningMarkers))
         // LibreOffice and Kate name no process. A search through all is made only for a new marker.
         lastSearch = lastSearch.filter { table.markers[$0.key] != nil }
+        lastOpening = lastOpening.filter { $0.value + FolderLimits.newMarker > .now }
         for (path, seen) in table.markers where !known.contains(path) {
+            if mayBeReused(seen, opened: opened) { lastOpening[path] = .now }
+            let isNew = seen.isNew || lastOpening[path] != nil
             let last = lastSearch[path].flatMap { $0 >= seen.seen ? $0 : nil }
-            if seen.isNew { context.lookAgain(within: DocumentLimits.pollPause) }
-            guard last.map({ seen.isNew && $0.duration(to: .now) > DocumentLimits.settle }) ?? true
+            if isNew { context.lookAgain(within: DocumentLimits.pollPause) }
+            guard last.map({ isNew && $0.duration(to: .now) > DocumentLimits.settle }) ?? true
             else { continue }
             (lastSearch[path], probeCount) = (.now, probeCount + 1)
             guard let document = seen.document,
                 let probe = ProgramProbe(
                     seen, at: path, id: probeCount, in: folder, user: context.user)
             else { continue }
+            probe.lookBack(in: self)
             watch(document).probes.append(probe)
         }
+    }
+
+    /// After a crash, LibreOffice uses its old marker again without writing it.
+    private func mayBeReused(_ seen: SeenMarker, opened: Set<String>) -> Bool {
+        guard let marker = seen.marker, marker.program == .libreOffice, marker.author == .editor,
+            marker.host.map(context.user.isOn) != false, let document = seen.document
+        else { return false }
+        reportOpens(of: document)
+        return opened.contains(document)
+            || tree?.isWatched(directory: Path.split(document).directory) == false
     }
 
     @discardableResult

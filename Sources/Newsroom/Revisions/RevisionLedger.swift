@@ -35,8 +35,13 @@ struct RevisionLedger: Hashable, Sendable {
         // This node lacks the base too, so nothing links the two saves, and the term of a saver who
         // was away is meaningless. Fall back to wall clocks until the base arrives.
         guard save.revision.at > earlier.revision.at else { return false }
-        let ancestors = sequence(first: earlier, next: parent(of:))
-        return !ancestors.prefix(NewsroomLimits.savesPerArticle).contains { $0.id == save.id }
+        return !leads(save, to: earlier)
+    }
+
+    /// Returns whether `later` was made from `save`, in any number of steps.
+    private func leads(_ save: Save, to later: Save) -> Bool {
+        sequence(first: later, next: parent(of:)).prefix(NewsroomLimits.savesPerArticle)
+            .contains { $0.id == save.id }
     }
 
     /// Returns the earlier save that `save` is based on. If its base has only a revision name and
@@ -117,7 +122,10 @@ struct RevisionLedger: Hashable, Sendable {
     func unseenForks(of article: ArticleID, for member: MemberID) -> [RevisionFork] {
         let all = saves[article] ?? []
         return all.filter { $0.revision.member == member && !$0.isForkSeen }.compactMap { own in
-            all.last(where: own.forks).map { RevisionFork(own: own, other: $0) }
+            // After a revert, the later save has the same base as the one that was withdrawn.
+            all.last { own.forks($0) && !leads(own, to: $0) && !leads($0, to: own) }.map {
+                RevisionFork(own: own, other: $0)
+            }
         }
     }
 

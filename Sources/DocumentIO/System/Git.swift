@@ -1,0 +1,99 @@
+internal import Documents
+internal import Glibc
+
+/// Asks git about the files of a directory.
+struct Git {
+    let directory: String
+
+    /// Git at a file's place; nil unless it is the only tool that carries the file.
+    static func carrying(_ path: String) -> Git? {
+        let directory = Path.split(path).directory
+        let existing = Path.ancestors(from: directory).first { FileStamp($0) != nil } ?? directory
+        return SyncTool.carrying(existing).map(\.kind) == [.git] ? Git(directory: existing) : nil
+    }
+
+    /// Whether git has written the file as it is, in a checkout or in a merge.
+    func hasWritten(_ path: String) -> Bool {
+        guard
+            let lines = ask("status", "--porcelain", "--untracked-files", "--ignored", about: path)
+        else { return false }
+        guard let state = lines.first?.prefix(2) else { return !wasCommittedHere(path) }
+        if state.contains("U") || state == "AA" || state == "DD" { return true }
+        // A merge that has stopped at another file leaves this one staged.
+        return state.last == " "
+            && (run(["rev-parse", "--quiet", "--verify", "MERGE_HEAD"]) != nil
+                || run(["ls-files", "--unmerged", "--", ":/"])?.isEmpty == false)
+    }
+
+    /// Whether no commit or stash has the text of `copy` at `path`.
+    func lacks(_ copy: String, at path: String) -> Bool {
+        guard let blob = run(["hash-object", "--path", path, "--", copy])?.first else {
+            return false
+        }
+        return run(["rev-parse", "--quiet", "--verify", blob + "^{blob}"]) == nil
+            || ask("log", "--all", "-m", "-1", "--format=%H", "--find-object=" + blob, about: path)
+                == []
+    }
+
+    /// Whether a clean file was edited, and committed after that.
+    private func wasCommittedHere(_ path: String) -> Bool {
+        guard let written = FileStamp(path)?.changed.components.seconds else { return false }
+        let commit = ask(
+            "log", "--walk-reflogs", "-1", "--date=unix", "--format=%H %gd",
+            "--since=@\(written - 1)",
+            "--extended-regexp", #"--grep-reflog=^commit( \(amend\))?:"#, about: path)?.first?
+            .split(separator: " ")
+        guard let commit, commit.count == 2, Int64(commit[1].filter(\.isNumber)) ?? 0 >= written
+        else { return false }
+        return ask("diff", "--name-only", String(commit[0]), "HEAD", about: path) == []
+    }
+
+    private func ask(_ command: String..., about path: String) -> [String]? {
+        run(["--no-optional-locks", "--literal-pathspecs"] + command + ["--", path])
+    }
+
+    /// The first lines of a command's output; nil if it fails or takes too long.
+    func run(_ command: [String], within limit: Duration = FolderLimits.gitAnswer) -> [String]? {
+        var ends: [Int32] = [-1, -1]
+        guard
+            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
+        else { return nil }
+        defer { close(ends[0]) }
+        let pid = start(command, output: ends[1])
+        close(ends[1])
+        guard let pid else { return nil }
+        let output = Self.read(ends[0], until: .now + limit)
+        if output == nil { kill(pid, SIGKILL) }
+        var status: Int32 = 0
+        while waitpid(pid, &status, 0) < 0, errno == EINTR {}
+        guard status == 0 else { return nil }
+        return output?.split(separator: UInt8(ascii: "\n")).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+
+    private func start(_ command: [String], output: Int32) -> pid_t? {
+        var actions = posix_spawn_file_actions_t()
+        posix_spawn_file_actions_init(&actions)
+        defer { posix_spawn_file_actions_destroy(&actions) }
+        posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO)
+        posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0)
+        let words = ["git", "-C", directory] + command
+        let arguments = words.map { strdup($0) } + [nil]
+        defer { for argument in arguments { free(argument) } }
+        var pid = pid_t(0)
+        return posix_spawnp(&pid, "git", &actions, nil, arguments, environ) == 0 ? pid : nil
+    }
+
+    private static func read(_ socket: Int32, until end: ContinuousClock.Instant) -> [UInt8]? {
+        var (output, part) = ([UInt8](), [UInt8](repeating: 0, count: Int(PATH_MAX)))
+        while case let left = (end - .now) / .milliseconds(1), left > 0 {
+            var wanted = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
+            guard poll(&wanted, 1, Int32(left) + 1) > 0 else { continue }
+            let count = recv(socket, &part, part.count, 0)
+            guard count > 0 else { return output }
+            if output.count < PATH_MAX { output += part[..<count] }
+        }
+        return nil
+    }
+}

@@ -1,0 +1,59 @@
+internal import BylineClient
+
+/// The state of the file that a writer's text was made from. It is set when the writer loads or
+/// saves the file, and is stored so that it outlasts a restart of Byline.
+package struct Base: Codable, Hashable, Sendable {
+    package var revision: String?
+    /// Where the file must not be opened, this stands in for the hash.
+    var listed: ListedCopy?
+    /// The text that a buffer had then.
+    var text: TextID?
+}
+
+/// The size and time of a file that must not be opened.
+struct ListedCopy: Codable, Hashable, Sendable {
+    private let size: Int64?
+    private var modified: Duration?
+    private let taken: Duration
+
+    init(_ stamp: FileStamp?, at time: ClockReading) {
+        (size, modified, taken) = (stamp?.size, stamp?.modified, time.wall)
+    }
+
+    /// Accepts the time that the server sets a while after a save.
+    mutating func follow(_ new: FileStamp?, at time: ClockReading) {
+        if new?.size == size, time.wall < taken + DocumentLimits.lateTime {
+            modified = new?.modified
+        }
+    }
+
+    func isReplaced(by new: FileStamp?) -> Bool {
+        new.map { ($0.size, $0.modified) != (size, modified) } ?? false
+    }
+}
+
+extension Document {
+    /// The base of a writer that reads the file now.
+    var currentBase: Base {
+        Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
+    }
+
+    /// The recorded save of a colleague or an agent that has this revision.
+    func othersSave(of revision: String?) -> Revision? {
+        let save = ((revisions?.saves ?? []) + [lastSave]).last { $0?.revision == revision } ?? nil
+        return save.flatMap { !$0.by.isSelf || $0.by.agent != nil ? $0 : nil }
+    }
+
+    /// Tells both editors that this one has saved over a text that her own was not made from.
+    ///
+    /// - Parameter save: nil where the file cannot be read.
+    mutating func reportStaleSave(over save: Revision?) {
+        // A save without the lock has a message of its own.
+        guard newsroom.obstacle == nil else { return }
+        alert(.savedOverNewer(save))
+        guard let save else { return }
+        var notice = ChangeNotice(article: article, kind: .written, revision: revision)
+        (notice.byEditor, notice.replaced) = (true, save.revision)
+        emit(.broadcast(notice))
+    }
+}

@@ -269,7 +269,9 @@ let package = Package(
             exclude: ["file-events.txt"], swiftSettings: tests),
         .testTarget(
             name: "FoldersTests",
-            dependencies: ["BylineClient", "DocumentIO", "Documents", "Folders", "TestSupport"],
+            dependencies: [
+                "Agents", "BylineClient", "DocumentIO", "Documents", "Folders", "TestSupport",
+            ],
             swiftSettings: tests),
         .testTarget(
             name: "LanguageServerTests",

@@ -3,14 +3,7 @@ internal import DocumentIO
 internal import Documents
 
 /// The agent that has started this process.
-///
-/// An agent may use the MCP server and the guard together. Both put the agent's process into the
-/// context of their claims, by which each recognizes the other's claims as the same agent's.
 struct AgentIdentity: Sendable {
-    enum Program: String {
-        case mcp, `guard`
-    }
-
     /// The name from `--agent` or `$BYLINE_AGENT`.
     let explicitName: String?
     private let process: LocalProcess?
@@ -20,8 +13,9 @@ struct AgentIdentity: Sendable {
         (explicitName, process) = (name, LocalProcess.caller(skippingScripts: isHook))
     }
 
-    /// A text that differs for every process; empty if the process is unknown.
-    var processKey: String { process?.key ?? "" }
+    var claims: AgentClaims {
+        AgentClaims(process: process?.key ?? "", name: explicitName.map { _ in name() })
+    }
 
     /// Returns when the agent's process has ended.
     func waitForExit() async throws {
@@ -36,31 +30,6 @@ struct AgentIdentity: Sendable {
         var name = (names.first { !$0.allSatisfy(\.isWhitespace) } ?? "agent").normalFormC
         while name.utf8.count > AgentLimits.nameBytes { name.removeLast() }
         return name
-    }
-
-    /// Returns the context of a claim.
-    ///
-    /// - Parameter mainSession: for a sub-agent, the session of its conversation's main agent.
-    func context(_ program: Program, session: String, mainSession: String? = nil) -> JSONValue {
-        var fields = ["program": "byline " + program.rawValue, "process": processKey]
-        fields["mainSession"] = mainSession
-        // The MCP server releases the guard's claim in the guard's session.
-        if program == .guard { fields["session"] = session }
-        return .object(fields.mapValues(JSONValue.string))
-    }
-
-    /// Returns whether this agent holds a lock through `program`.
-    func holds(_ lock: Lock, through program: Program) -> Bool {
-        lock.holder.isSelf && process != nil && lock.contextField("process") == processKey
-            && lock.contextField("program") == "byline " + program.rawValue
-            && explicitName.map { _ in lock.holder.agent == name() } ?? true
-    }
-}
-
-extension Lock {
-    /// The first person who has asked for the article.
-    var askingPerson: Holder? {
-        line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
     }
 }
 

@@ -22,7 +22,7 @@ public struct FileGuard: Sendable {
         let conversation = hook?.conversation
         (self.client, agent) = (client, AgentIdentity(name: name, isHook: conversation != nil))
         // A resumed conversation has a new process.
-        let unnamed = conversation == nil ? "process " + agent.processKey : ""
+        let unnamed = conversation == nil ? "process " + agent.claims.process : ""
         let seed = "byline guard\n\(name.map { "agent " + $0 } ?? unnamed)\n\(conversation ?? "")"
         session = (seed + (hook?.subagent.map { "\n" + $0 } ?? "")).shortHash
         mainSession = hook?.subagent.map { _ in seed.shortHash }
@@ -41,18 +41,9 @@ public struct FileGuard: Sendable {
                 for article in claimed { try await client.release(article, in: session) }
                 return refusal
             }
-            if lock?.contextField("session") != session { claimed.append(file.article) }
+            if lock?.guardSession != session { claimed.append(file.article) }
         }
         return nil
-    }
-
-    /// Returns the session from which a claim passes between a main agent and its sub-agent. It
-    /// never passes between two sub-agents, which run at the same time.
-    private func relatedSession(holding lock: Lock?) -> String? {
-        guard let lock, lock.holder.isSelf, let other = lock.contextField("session") else {
-            return nil
-        }
-        return other == mainSession || lock.contextField("mainSession") == session ? other : nil
     }
 
     private func claim(
@@ -60,17 +51,19 @@ public struct FileGuard: Sendable {
     ) async throws(ClientError) -> String? {
         let article = file.article
         var lock = current
-        if let other = relatedSession(holding: lock) {
+        let step = agent.claims.guardStep(at: lock, session: session, mainSession: mainSession)
+        if case .replace(let other) = step {
             try await client.release(article, in: other)
         }
-        if lock.map({ agent.holds($0, through: .mcp) }) != true {
+        if step != .share {
             var opening = SessionRequest(session: session, agent: agent.name())
             opening.exclusive = true
             let events = try await client.session(with: opening)
             defer { withExtendedLifetime(events) {} }
             let request = LockRequest {
                 ($0.session, $0.lease) = (session, Int(lease.components.seconds))
-                $0.context = agent.context(.guard, session: session, mainSession: mainSession)
+                $0.context = agent.claims.context(
+                    .guard, session: session, mainSession: mainSession)
             }
             let answer = try await client.claimAndSettle(article, request)
             guard answer.outcome == .held else {
@@ -84,17 +77,18 @@ public struct FileGuard: Sendable {
         }
         let event = WriterEvent.hookAsks(claim: lock?.claim ?? "")
         let permission = try await WrittenFile(
-            file, home: home, client: client, agent: agent.processKey
+            file, home: home, client: client, agent: agent.claims.process
         ).observe(event)
+        if permission?.endsClaim(of: .guard) == true {
+            try await client.release(article, in: session)
+        }
         switch permission ?? .unconfirmed(.unverified) {
         case .granted: return nil
         case .lacks(let save):
-            try await client.release(article, in: session)
             return
                 "\(save.by.plainName) saved a newer version of \(article), which has not reached "
                 + "this machine; do not edit it until it has been synced"
         case .openOutside(let outside):
-            try await client.release(article, in: session)
             return
                 "\(article) may be open outside Byline, in \(outside.program); do not edit it, and "
                 + "ask the user to have it closed, or to delete the marker that a crash has left"

@@ -1,10 +1,13 @@
 public import BylineClient
+internal import DocumentIO
 public import FoundationEssentials
 
 /// What a coding agent passes to a hook before it runs a tool.
 public struct HookInput: Sendable {
     /// The files that the tool will write. A path is relative if the agent names no directory.
     public let paths: [String]
+    /// The directory below which the tool will search for its file, because its path leads nowhere.
+    let searchedDirectory: String?
     /// The agent's conversation.
     let conversation: String?
     /// The sub-agent that runs the tool; nil for the conversation's main agent.
@@ -17,8 +20,15 @@ public struct HookInput: Sendable {
             let path: JSONValue?
             /// A shell command or a patch, as a string or as a list of arguments.
             let command: JSONValue?
+            /// The directory in which that command runs.
+            let workdir: String?
+            /// A patch.
+            let input: JSONValue?
+            let replacements: [ToolInput]?
+            let oldString: String?
         }
 
+        let toolName: String?
         let toolInput: ToolInput
         let cwd: String?
         let sessionId: String?
@@ -34,15 +44,76 @@ public struct HookInput: Sendable {
                 "standard input is not a hook's JSON; pass an object such as "
                     + #"{"tool_input": {"file_path": "story.md"}}"#)
         }
-        let input = fields.toolInput
-        let patched = try Self.patchedFiles(in: input.command)
-        let named =
-            [input.filePath, input.notebookPath].compactMap(\.self) + Self.strings(in: input.path)
-            + patched
-        let directory = fields.cwd.flatMap { $0.isEmpty ? nil : $0 + "/" } ?? ""
-        paths = named.map { $0.hasPrefix("/") || $0.hasPrefix("~/") ? $0 : directory + $0 }
+        let (input, directory) = (fields.toolInput, fields.cwd ?? "")
+        var named: [String] = []
+        if !Self.onlyReads(fields.toolName) {
+            named =
+                ([input.filePath, input.notebookPath] + (input.replacements ?? []).map(\.filePath))
+                .compactMap(\.self)
+            named += Self.strings(in: input.path)
+            for patch in [input.command, input.input] {
+                named += try Self.patchedFiles(in: patch, from: input.workdir ?? "")
+            }
+        }
+        // Gemini CLI accepts a path as its user has mentioned it.
+        let exists = { (path: String) in
+            unlessHung { FolderFile.exists(Self.join(directory, path)) } != false
+        }
+        named = named.map { $0.hasPrefix("@") && !exists($0) ? String($0.dropFirst()) : $0 }
+        paths = named.map { Self.join(directory, $0) }
+        let needsFile = input.oldString.map { !$0.isEmpty } ?? (fields.toolName == "replace")
+        searchedDirectory =
+            needsFile && named.contains { Self.isRelative($0) && !exists($0) } ? directory : nil
         conversation = fields.sessionId.flatMap { $0.isEmpty ? nil : $0 }
         subagent = fields.agentId
+    }
+
+    /// Throws if the tool may find its file in a folder, under another path than it has named.
+    public func refuseSearch(in home: HomeLocation?) throws(Obstacle) {
+        guard let searchedDirectory, FolderFile.mayLie(below: searchedDirectory, in: home) else {
+            return
+        }
+        throw Obstacle(
+            "\(paths.joined(separator: ", ")) does not exist, and may mean an article in another "
+                + "directory; give the file's absolute path")
+    }
+
+    /// Some agents run a hook for every tool. A tool with an unknown name counts as writing.
+    private static func onlyReads(_ tool: String?) -> Bool {
+        let readers = [
+            "read", "readfile", "readmanyfiles", "readnotebookcelloutput", "notebookread", "view",
+            "viewimage", "ls", "listdir", "listdirectory", "glob", "grep", "grepsearch",
+            "filesearch",
+            "searchfilecontent", "semanticsearch", "geterrors", "getnotebooksummary",
+            "listcodeusages",
+        ]
+        let name = (tool ?? "").lowercased().filter(\.isLetter)
+        return readers.contains(String(name.trimmingPrefix("copilot").trimmingPrefix("vscode")))
+    }
+
+    private static func isRelative(_ path: String) -> Bool {
+        !["/", "~/", "file:/"].contains(where: path.hasPrefix)
+    }
+
+    private static func join(_ directory: String, _ path: String) -> String {
+        isRelative(path) ? Path.join(directory, path) : path
+    }
+
+    /// Follows each `cd` in the shell command before a patch.
+    private static func directory(after script: Substring, from start: String) throws(Obstacle)
+        -> String
+    {
+        var directory = start
+        for match in script.matches(
+            of: /(?:^|[\s;&('"])cd\s+(?:--\s+)?((?:'[^']*'|"[^"]*"|\\.|[^\s;&|])+)/)
+        {
+            guard !match.1.contains(where: "$`*?".contains), match.1 != "-" else {
+                throw Obstacle("the directory of `cd \(match.1)` is unknown; write it out")
+            }
+            let name = match.1.replacing(/'([^']*)'|"([^"]*)"|\\(.)/) { $0.1 ?? $0.2 ?? $0.3 ?? "" }
+            directory = join(directory, name == "~" ? "~/" : String(name))
+        }
+        return directory
     }
 
     private static func strings(in value: JSONValue?) -> [String] {
@@ -54,16 +125,22 @@ public struct HookInput: Sendable {
     }
 
     /// Returns the files that a patch in the format of Codex's `apply_patch` changes.
-    private static func patchedFiles(in command: JSONValue?) throws(Obstacle) -> [String] {
-        let lines = strings(in: command).flatMap { $0.split(whereSeparator: \.isNewline) }
-            .map { $0.drop(while: \.isWhitespace) }
-        guard lines.contains(where: { $0.hasPrefix("*** Begin Patch") }) else { return [] }
+    private static func patchedFiles(in command: JSONValue?, from start: String) throws(Obstacle)
+        -> [String]
+    {
+        let text = strings(in: command).joined(separator: "\n")
+        let lines = text.split(whereSeparator: \.isNewline).map { $0.drop(while: \.isWhitespace) }
+        let mark = "*** Begin Patch"
+        guard let first = lines.firstIndex(where: { $0.hasPrefix(mark) || $0.hasSuffix(mark) })
+        else { return [] }
+        let directory = try directory(
+            after: lines[...first].joined(separator: "\n")[...], from: start)
         let headers = ["Add File", "Update File", "Delete File", "Move to"].map { "*** \($0): " }
         let files = lines.compactMap { line -> String? in
             guard let header = headers.first(where: line.hasPrefix) else { return nil }
             var path = line.dropFirst(header.count)
             while path.last?.isWhitespace == true { path.removeLast() }
-            return String(path)
+            return join(directory, String(path))
         }
         guard !files.isEmpty else {
             throw Obstacle(

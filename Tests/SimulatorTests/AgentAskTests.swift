@@ -86,4 +86,15 @@ import Testing
         cluster.run(.seconds(33))
         #expect(cluster[0].holds(article))
     }
+
+    @Test(arguments: policies)
+    func `a gift goes to the editor, and not to her waiting agent`(policy: LockPolicy) {
+        let cluster = heldByIdlePerson(policy)
+        _ = cluster[1].ask(
+            .wait(article, ClaimDetails(session: cluster[1].openAgent()), isLasting: false))
+        cluster.run(.seconds(1))
+        _ = cluster[0].ask(.give(article, cluster[1].member))
+        cluster.run(.seconds(2))
+        #expect(cluster[1].holds(article) && cluster[1].lock(article)?.claim.agent == nil)
+    }
 }

@@ -85,22 +85,22 @@ extension AgentSession {
     /// Returns the session in which the agent holds a lock; nil if it does not hold it.
     private func session(of lock: Lock?) async throws(ClientError) -> String? {
         guard let lock, isOwn(lock) else { return nil }
-        return held.contains(lock.article) ? try await open() : lock.contextField("session")
+        return held.contains(lock.article) ? try await open() : lock.guardSession
     }
 
     // MARK: Getting an article
 
     private func claim(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let (article, session) = (arguments.article, try await open())
-        // The agent's hook may have claimed it first.
-        if let lock = try await client.lock(of: article), identity.holds(lock, through: .guard) {
-            // A release would pass the article to the line, so the guard then keeps it.
-            guard lock.line.isEmpty else { return try await holding(arguments, lock, warning: nil) }
-            try await client.release(article, in: lock.contextField("session") ?? session)
+        let lock = try await client.lock(of: article)
+        switch identity.claims.serverStep(at: lock) {
+        case .share: return try await holding(arguments, lock, warning: nil)
+        case .replace(let other): try await client.release(article, in: other)
+        case .claim: break
         }
         let request = LockRequest {
             ($0.session, $0.note) = (session, arguments.text("note"))
-            $0.context = identity.context(.mcp, session: session)
+            $0.context = identity.claims.context(.mcp, session: session)
         }
         let answer = try await client.claimAndSettle(article, request)
         note(article, isHeld: answer.outcome != .refused)
@@ -119,7 +119,7 @@ extension AgentSession {
     ) async throws(ClientError) -> ToolResult {
         switch try await observe(.claimed, arguments) {
         case .lacks?: return staleCopy(arguments, lock)
-        case .openOutside?:
+        case let permission? where permission.endsClaim(of: .mcp):
             if let session = try await session(of: lock) {
                 try await client.release(arguments.article, in: session)
             }
@@ -186,7 +186,7 @@ extension AgentSession {
             }
             let isLate = .now >= end || Task.isCancelled
             if answer.outcome == .held || answer.outcome == .pending && isLate
-                || answer.lock.map({ identity.holds($0, through: .guard) }) == true
+                || identity.claims.holds(answer.lock, through: .guard)
             {
                 return try await claim(arguments)
             }
@@ -259,7 +259,8 @@ extension AgentSession {
         let lock = try await client.lock(of: arguments.article)
         guard let lock, isOwn(lock) else { return notHeld(arguments, lock) }
         let revision = arguments.text("revision")
-        if identity.holds(lock, through: .guard), let base = file(of: arguments)?.storedBase {
+        if identity.claims.holds(lock, through: .guard), let base = file(of: arguments)?.storedBase
+        {
             try await observe(.inherits(base), arguments)
         }
         var permission = try await observe(

@@ -81,7 +81,7 @@ actor AgentSession {
     func file(of arguments: ToolArguments) -> WrittenFile? {
         copies[arguments.article]
             ?? arguments.file.map {
-                WrittenFile($0, home: home, client: client, agent: identity.processKey)
+                WrittenFile($0, home: home, client: client, agent: identity.claims.process)
             }
     }
 
@@ -102,7 +102,8 @@ actor AgentSession {
 
     /// Returns whether the agent holds a lock, in this session or through `byline guard`.
     func isOwn(_ lock: Lock) -> Bool {
-        lock.holder.isSelf && held.contains(lock.article) || identity.holds(lock, through: .guard)
+        lock.holder.isSelf && held.contains(lock.article)
+            || identity.claims.holds(lock, through: .guard)
     }
 
     /// Asks the daemon which articles the session holds.

@@ -13,6 +13,8 @@ public struct Folder: Hashable, Sendable {
     public let name: String
     /// Whether its file system finds a name in any letter case, as SMB and FAT do.
     package let ignoresCase: Bool
+    /// In another git worktree: the directory that has the folder's `.byline`.
+    var mainRoot: String?
 
     package init(root: String, name: String, ignoresCase: Bool = false) {
         (self.root, self.name, self.ignoresCase) = (root, name, ignoresCase)
@@ -45,7 +47,8 @@ public struct Folder: Hashable, Sendable {
 
     /// Whether its disk or server answers, and it still has its `.byline`.
     public var isAvailable: Bool {
-        unlessHung { Files.askForFreeSpace(root) && (try? Self.at(root)) != nil } == true
+        unlessHung { Files.askForFreeSpace(root) && (try? Self.at(mainRoot ?? root)) != nil }
+            == true
     }
 
     /// Makes a directory a folder.

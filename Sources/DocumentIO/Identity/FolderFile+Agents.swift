@@ -13,7 +13,9 @@ extension FolderFile {
         by argument: String, in home: HomeLocation, lockedArticles: [String] = []
     ) throws(FolderError) -> FolderFile? {
         let path = try expanded(argument)
-        if let file = try named(path, in: home) { return file }
+        let named = try named(path, in: home)
+        let isPath = named != nil || path.hasPrefix("/") || unlessHung { exists(path) } == true
+        if let file = (isPath ? inWorktree(at: path) : nil) ?? named { return file }
         for folder in folders(of: home) {
             guard let relative = folder.remainder(of: argument), folder.isAvailable,
                 folder.path(ofArticle: argument) != nil, folder.article(of: relative) == argument
@@ -31,9 +33,44 @@ extension FolderFile {
         at argument: String, in home: HomeLocation?
     ) throws(FolderError) -> FolderFile? {
         let path = try expanded(argument)
-        if let file = try reachable(at: path) { return file }
+        let reached = try reachable(at: path)
+        if let file = inWorktree(at: path) ?? reached { return file }
         if let home { try refuseIfAmbiguous(path, in: home, lockedArticles: []) }
         return nil
+    }
+
+    /// Whether a path leads to anything. Nothing is opened on SMB.
+    package static func exists(_ path: String) -> Bool {
+        let (directory, name) = Path.split(path)
+        return Files.names(in: Path.resolved(directory)).contains(name)
+    }
+
+    /// Whether a directory is in a folder, or has one below it.
+    package static func mayLie(below directory: String, in home: HomeLocation?) -> Bool {
+        let resolved = Path.resolved(directory)
+        return (try? hooked(at: Path.join(resolved, "file"), in: nil)) != nil
+            || (home.map(folders) ?? []).contains { Path.relative($0.root, to: resolved) != nil }
+    }
+
+    /// The file in another git worktree of a folder. Git does not carry `.byline` there.
+    private static func inWorktree(at path: String) -> FolderFile? {
+        unlessHung { () -> FolderFile? in
+            let (directory, name) = Path.split(path)
+            let path = Path.join(Path.resolved(directory), name)
+            let ancestors = Path.ancestors(from: Path.split(path).directory)
+            guard let top = ancestors.first(where: { FileStamp(Path.join($0, ".git")) != nil }),
+                let link = Files.text(of: Path.join(top, ".git"))?.trimmed.between("gitdir: ", ""),
+                let end = link.ranges(of: "/.git/worktrees/").last?.lowerBound,
+                case let main = Path.join(link.hasPrefix("/") ? "" : top, String(link[..<end])),
+                let inner = Path.relative(path, to: top),
+                let twin = try? at(Path.join(main, inner)),
+                let root = path.between("", "/" + twin.relativePath)
+            else { return nil }
+            guard (try? Folder.at(root)) == nil else { return nil }
+            var folder = Folder(root: root, name: twin.folder.name)
+            folder.mainRoot = twin.folder.root
+            return FolderFile(folder: folder, relativePath: twin.relativePath)
+        } ?? nil
     }
 
     private static func expanded(_ argument: String) throws(FolderError) -> String {

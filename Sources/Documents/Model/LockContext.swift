@@ -33,7 +33,7 @@ extension Lock {
     /// The revision that the holder's program has opened.
     var openedRevision: String? { contextField("openedRevision") }
 
-    package func contextField(_ name: String) -> String? {
+    func contextField(_ name: String) -> String? {
         if case .string(let text) = field(name) { text } else { nil }
     }
 

@@ -63,7 +63,8 @@ extension Document {
         guard isMine || !watch.programs.isEmpty, name.article != article else { return }
         var transfer = Transfer(name: name, programs: watch.programs.filter { $0.closed == nil })
         transfer.isOwnText = watch.isOwnText || name.isRespelled
-        if let lock = history.records?.lock, lock.holder.isSelf {
+        // An agent claims the new name itself, and any other claim would keep it out.
+        if let lock = history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
             if lock.lasting == true {
                 emit(.moveClaim(lock, to: name.article))
             } else if watch.programs.isEmpty {

@@ -111,7 +111,11 @@ extension NewsroomState {
         else {
             return out.answer(.absent(heir))
         }
-        let offer = Offer(to: heir, wish: waitQueue.lines[article]?[heir]?.lamport)
+        // A gift is for the editor, unless it answers her agent's request.
+        let wish = waitQueue.lines[article]?[heir].flatMap {
+            $0.agent == nil || $0.ask != nil || isAgent(heir) ? $0 : nil
+        }
+        let offer = Offer(to: heir, wish: wish?.lamport)
         guard
             offer.wish != nil
                 || lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
@@ -194,7 +198,7 @@ extension NewsroomState {
     var mayTakeTurns: Bool { detector.isVerified && !isCutOff }
 
     private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
-        let wait = waitQueue.waits[article]
+        var wait = waitQueue.waits[article]
         if wait.map({ isFulfilled($0.wish) }) ?? false
             || lockTable.lock(of: article)?.member == member
         {
@@ -203,6 +207,11 @@ extension NewsroomState {
         guard let vacancy = waitQueue.vacancies[article] else { return }
         if isGiven(vacancy, under: out.common), vacancy.claim?.member == member {
             withdrawGift(vacancy, of: article, &out)
+        }
+        if wait?.wish.agent != nil, !isAgent(member), vacancy.offer?.isGift(to: member) == true,
+            isGiven(vacancy, under: out.common), heir(of: article) == member
+        {
+            wait = nil
         }
         guard out.common.mayTakeTurns(self),
             ownPending(article) == nil, pendingRival(of: article) == nil,
@@ -224,7 +233,9 @@ extension NewsroomState {
         }
         createClaim(article, details, naming: names, &out)
         countGift(article)
-        if let wait, isFulfilled(wait.wish) { forgetWait(for: article, &out) }
+        if let wait = waitQueue.waits[article], isFulfilled(wait.wish) {
+            forgetWait(for: article, &out)
+        }
     }
 
     /// Withdraws this member's unclaimed gift, so that the article is free even on nodes that

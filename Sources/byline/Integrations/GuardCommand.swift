@@ -73,6 +73,7 @@ struct GuardCommand: AsyncParsableCommand {
 
     private func claim() async throws -> String? {
         let hook = stdin ? try HookInput(json: readStandardInput()) : nil
+        try hook?.refuseSearch(in: try? home.location())
         let files = try (path.map { [$0] } ?? hook?.paths ?? []).compactMap {
             try FolderFile.hooked(at: $0, in: try? home.location())
         }

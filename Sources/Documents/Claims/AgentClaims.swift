@@ -1,0 +1,89 @@
+package import BylineClient
+
+/// The rules by which an agent recognizes, continues and gives up its claims.
+///
+/// An agent may use the MCP server and the guard together. Both put the agent's process into the
+/// context of their claims, by which each recognizes the other's claims as the same agent's.
+package struct AgentClaims: Sendable {
+    package enum Program: String, Sendable {
+        case mcp = "byline mcp"
+        case `guard` = "byline guard"
+    }
+
+    /// What a program does to get an article for its agent.
+    package enum Step: Hashable, Sendable {
+        case claim
+        /// It uses the lock of the agent's other program.
+        case share
+        /// It ends the claim of this session, and then claims.
+        case replace(session: String)
+    }
+
+    /// A text that differs for every process; empty if the process is unknown.
+    package let process: String
+    /// The name that the agent was given explicitly.
+    private let name: String?
+
+    package init(process: String, name: String?) { (self.process, self.name) = (process, name) }
+
+    /// Returns the context of a claim.
+    ///
+    /// - Parameter mainSession: for a sub-agent, the session of its conversation's main agent.
+    package func context(_ program: Program, session: String, mainSession: String? = nil)
+        -> JSONValue
+    {
+        var fields = ["program": program.rawValue, "process": process]
+        fields["mainSession"] = mainSession
+        // The MCP server releases the guard's claim in the guard's session.
+        if program == .guard { fields["session"] = session }
+        return .object(fields.mapValues(JSONValue.string))
+    }
+
+    /// Returns whether this agent holds a lock through `program`.
+    package func holds(_ lock: Lock?, through program: Program) -> Bool {
+        guard let lock, lock.holder.isSelf, lock.agentProgram == program else { return false }
+        return !process.isEmpty && lock.contextField("process") == process
+            && name ?? lock.holder.agent == lock.holder.agent
+    }
+
+    /// A claim passes between a main agent and its sub-agent, but never between two sub-agents,
+    /// which run at the same time.
+    package func guardStep(at lock: Lock?, session: String, mainSession: String?) -> Step {
+        if holds(lock, through: .mcp) { return .share }
+        guard let lock, lock.holder.isSelf, let other = lock.guardSession,
+            other == mainSession || lock.contextField("mainSession") == session
+        else { return .claim }
+        return .replace(session: other)
+    }
+
+    /// The agent's hook may have claimed first. With a line, a release would pass the article on.
+    package func serverStep(at lock: Lock?) -> Step {
+        guard holds(lock, through: .guard), let session = lock?.guardSession else { return .claim }
+        return lock?.line.isEmpty == true ? .replace(session: session) : .share
+    }
+}
+
+extension Lock {
+    /// The program through which an agent holds it.
+    var agentProgram: AgentClaims.Program? {
+        contextField("program").flatMap(AgentClaims.Program.init)
+    }
+
+    package var guardSession: String? { contextField("session") }
+
+    /// The first person who has asked for the article. An agent gives it to her.
+    package var askingPerson: Holder? {
+        line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
+    }
+}
+
+extension Permission {
+    /// Whether the agent's new claim ends at once. Over MCP, it may wait for a missing version.
+    package func endsClaim(of program: AgentClaims.Program) -> Bool {
+        switch self {
+        case .openOutside: true
+        case .lacks: program == .guard
+        case .granted, .unconfirmed, .changed: false
+        }
+    }
+}

@@ -18,6 +18,16 @@ package enum DocumentLimits {
     static let lateChange = Duration.seconds(2)
     /// A closed buffer waits this long for the daemon to record its last save.
     package static let lastSave = Duration.seconds(3)
+    /// A program's editor is not told of a shorter absence of the daemon.
+    package static let briefAbsence = Duration.milliseconds(1_500)
+    /// A window may save if its claim is still undecided after this time.
+    package static let savePermission = Duration.milliseconds(2_500)
+    /// A window that has saved for a hand-over stays read-only for this long, until the lock moves.
+    static let handover = Duration.seconds(6)
+    /// The opening of a window that takes longer was cancelled.
+    static let opening = Duration.seconds(60)
+    /// The delay that the answer "later" promises.
+    package static let laterMinutes = 10
     /// A marker whose program runs but does not have the file open counts for this long.
     static let abandonedMarker = Duration.seconds(20)
     /// A claim may fail for this long before the editor is told.

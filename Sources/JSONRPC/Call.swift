@@ -21,12 +21,14 @@ public enum RequestID: Codable, Hashable, Sendable {
     }
 }
 
-/// A request or a notification from the client.
+/// A request, a notification or a response from the client.
 public struct Call: Sendable {
     /// The request's id; nil for a notification.
     public let id: RequestID?
     /// The method's name.
     public let method: String
+    /// Whether it answers a request of the server. It then has no method.
+    public let isResponse: Bool
     private let json: Data
 
     /// Why a message is no call, and the id under which to report that.
@@ -59,8 +61,12 @@ public struct Call: Sendable {
         let params: Value?
     }
 
-    /// Parses a message. Returns nil for a response, because these servers send no requests.
-    init?(_ json: Data) throws(Rejection) {
+    private struct Response<Value: Decodable>: Decodable {
+        let result: Value
+    }
+
+    /// Parses a message. Returns nil for a response that the server does not expect.
+    init?(_ json: Data, expectsResponses: Bool = false) throws(Rejection) {
         let envelope: Envelope
         do {
             envelope = try JSONDecoder().decode(Envelope.self, from: json)
@@ -70,8 +76,11 @@ public struct Call: Sendable {
         } catch {
             throw Rejection(id: nil, error: .parse("the message is not valid JSON in UTF-8"))
         }
-        if envelope.isResponse { return nil }
-        guard envelope.version == "2.0", let method = envelope.method, !envelope.hasInvalidID else {
+        if envelope.isResponse, !expectsResponses { return nil }
+        isResponse = envelope.isResponse
+        guard envelope.version == "2.0", let method = isResponse ? "" : envelope.method,
+            !envelope.hasInvalidID
+        else {
             let error = RPCError.invalidRequest(
                 #"a request needs "jsonrpc": "2.0", a method, and a string or an integer as its id"#
             )
@@ -91,6 +100,11 @@ public struct Call: Sendable {
         } catch {
             throw .invalidParameters("\(method.prefix(64)): \(Self.describe(error))")
         }
+    }
+
+    /// Decodes a response's result; nil after an error.
+    public func result<Value: Decodable>(as type: Value.Type) -> Value? {
+        try? JSONDecoder().decode(Response<Value>.self, from: json).result
     }
 
     private static func describe(_ error: any Error) -> String {

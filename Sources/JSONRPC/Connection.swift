@@ -36,12 +36,14 @@ public final class Connection: Sendable {
         let jsonrpc = "2.0"
         let method: String
         let params: Value
+        var id: RequestID?
     }
 
     /// The unwritten output above which no further call is read.
     private static let backlogBytes = 16 << 20
 
     private let backlog = Atomic(0)
+    private let hasSentRequest = Atomic(false)
     private let batches = Mutex(Batches())
     private let framing: Framing
     private let input: Int32
@@ -91,6 +93,12 @@ public final class Connection: Sendable {
         send(Self.encode(Notification(method: method, params: parameters)))
     }
 
+    /// Sends a request. ``next()`` returns its response.
+    public func request(_ method: String, _ parameters: some Encodable, id: RequestID) {
+        hasSentRequest.store(true, ordering: .releasing)
+        send(Self.encode(Notification(method: method, params: parameters, id: id)))
+    }
+
     /// Waits up to a second until all messages are written.
     public func flush() {
         let done = DispatchSemaphore(value: 0)
@@ -104,7 +112,11 @@ public final class Connection: Sendable {
             guard let json = readFrame() else { return nil }
             if addBatch(json) { continue }
             do {
-                if let call = try Call(json) { return call }
+                if let call = try Call(
+                    json, expectsResponses: hasSentRequest.load(ordering: .acquiring))
+                {
+                    return call
+                }
             } catch {
                 reject(error.id, with: error.error)
             }

@@ -9,7 +9,10 @@ extension LSPServer {
         guard let file = documents[uri] else { return }
         defer { wake() }
         do {
-            let answer = try await request(action, for: file, member: member)
+            guard let answer = try await request(action, for: file, member: member),
+                // A window shows a success in its state.
+                !file.document.isWindow || answer.outcome == .refused || action == .ask
+            else { return }
             let text = [
                 answer.text, answer.warning, action == .take ? answer.lock?.handover?.text : nil,
                 action == .take && answer.refusal == .cutOff ? "to do so, choose it again" : nil,
@@ -24,7 +27,7 @@ extension LSPServer {
 
     private func request(
         _ action: LockAction, for file: OpenFile, member: String?
-    ) async throws(ClientError) -> LockAnswer {
+    ) async throws(ClientError) -> LockAnswer? {
         let (article, runner) = (file.document.article, file.runner)
         var request = LockRequest()
         if [.ask, .wait, .take].contains(action) {
@@ -49,6 +52,9 @@ extension LSPServer {
             runner.observe(.chose(.answer(answer)))
             guard answer.outcome == .waiting else { return answer }
             return action == .ask ? try await client.perform(.ask, article, request) : answer
+        case .edit:
+            runner.observe(.chose(.edit))
+            return nil
         case .unwait:
             runner.observe(.chose(.leaveLine))
             return try await client.perform(.unwait, article)
@@ -58,7 +64,7 @@ extension LSPServer {
         case .give, .decline, .later:
             request.to = member
             request.answer = action == .give ? .give : action == .later ? .later : .decline
-            if action == .later { request.seconds = Double(LanguageServerLimits.laterMinutes * 60) }
+            if action == .later { request.seconds = Double(DocumentLimits.laterMinutes * 60) }
             return try await client.perform(.answer, article, request)
         }
     }

@@ -18,7 +18,14 @@ extension LSPServer {
             file.look(at: mirror.view)
             await file.runner.flush()
             if file.document.buffer == nil { documents[uri] = nil }
-            publish(file.isOpen ? view(of: file).diagnostics : [], for: file, at: uri)
+            if file.document.newsroom.isLive { file.livePasses += 1 }
+            if file.document.isWindow {
+                publishState(of: file, at: uri)
+            } else {
+                publish(
+                    file.isOpen ? view(of: file).diagnostics.map(Diagnostic.init) : [], for: file,
+                    at: uri)
+            }
         }
         if isDaemonAway, !documents.isEmpty, !exchange(&hasReportedAbsence, with: true) {
             show(
@@ -27,15 +34,17 @@ extension LSPServer {
         }
     }
 
-    private var isDaemonAway: Bool {
-        mirror.view.absence ?? .zero > LanguageServerLimits.daemonRestart
+    var isDaemonAway: Bool {
+        mirror.view.absence ?? .zero > DocumentLimits.briefAbsence
     }
 
     func view(of file: OpenFile) -> LockView {
-        let article = file.document.article
-        return LockView(
-            file: file, lock: mirror.view.lock(of: article), isDaemonAway: isDaemonAway,
-            messages: askMessages[article] ?? [:])
+        var view = LockView(of: file.document)
+        (view.loss, view.note, view.unreachableClaim) = (
+            file.loss, file.note, file.unreachableClaim
+        )
+        view.messages = askMessages[file.document.article] ?? [:]
+        return view
     }
 
     private func apply(_ event: Event) {
@@ -49,7 +58,12 @@ extension LSPServer {
         if event.name == .asked, let article = event.article, let asker = event.by {
             askMessages[article, default: [:]][asker.member] = event.message
         }
-        if [.asked, .answered, .given, .revisionForked].contains(event.name), !concerned.isEmpty {
+        // A window shows a request and a hand-over in its state.
+        let isShown = [.answered, .revisionForked].contains(event.name) && !concerned.isEmpty
+        if isShown
+            || [.asked, .given].contains(event.name)
+                && concerned.contains(where: { !$0.document.isWindow })
+        {
             show(event.text, as: event.name == .revisionForked ? .error : .warning)
         }
     }

@@ -7,6 +7,7 @@ internal import JSONRPC
 /// Follows the editor's notifications about its documents.
 extension LSPServer {
     func handle(_ call: Call) throws(RPCError) {
+        if call.method.hasPrefix("byline/did") { return try handleWindow(call) }
         guard call.method.hasPrefix("textDocument/did") else { return }
         try requireRunning(call)
         let parameters = try call.parameters(as: DocumentParameters.self)
@@ -70,7 +71,7 @@ extension LSPServer {
         file.report(.opened)
     }
 
-    private func makeFile(at uri: String) -> OpenFile? {
+    func makeFile(at uri: String) -> OpenFile? {
         guard let path = Self.path(of: uri) else { return nil }
         do {
             guard let file = try FolderFile.at(path), file.isDocument else { return nil }

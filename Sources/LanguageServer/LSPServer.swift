@@ -78,7 +78,13 @@ public actor LSPServer {
     private func serve() async {
         while let call = await connection.next(), call.method != "exit" {
             do {
-                if let id = call.id { try await answer(call, id) } else { try handle(call) }
+                if call.isResponse {
+                    handleResponse(call)
+                } else if let id = call.id {
+                    try await answer(call, id)
+                } else {
+                    try handle(call)
+                }
             } catch {
                 guard call.id == nil else {
                     connection.reject(call.id, with: error)
@@ -106,6 +112,9 @@ public actor LSPServer {
             // Eglot 1.9 sends no name.
             endsLinesAtCR = TextBuffer.endsLinesAtCR(
                 in: parameters.clientInfo?.name ?? editor?.name)
+            if let editor, parameters.initializationOptions?.reportsWindows == true {
+                DocumentNotes(in: home.state).register(editor)
+            }
             phase = .running
             let info = ["name": "byline", "version": Version.current]
             return connection.respond(to: id, with: InitializeResult(serverInfo: info))
@@ -121,11 +130,7 @@ public actor LSPServer {
             connection.respond(to: id, with: Connection.Empty?.none)
         case "textDocument/codeAction":
             let uri = try call.parameters(as: DocumentParameters.self).textDocument.uri
-            let commands = documents[uri].map(view)?.actions.map { action, title, member in
-                ActionCommand(
-                    title: title.withoutControls, command: action.rawValue,
-                    arguments: [uri] + (member.map { [$0] } ?? []))
-            }
+            let commands = documents[uri].map(view)?.actions.map { ActionCommand($0, on: uri) }
             connection.respond(to: id, with: commands ?? [])
         case "workspace/executeCommand":
             let command = try call.parameters(as: ActionCommand.self)
@@ -135,6 +140,14 @@ public actor LSPServer {
             // A take-over waits for the holder's save, and clients block until they are answered.
             connection.respond(to: id, with: Connection.Empty?.none)
             Task { await perform(action, on: uri, member: command.arguments.dropFirst().first) }
+        case "byline/willLoad":
+            connection.respond(to: id, with: await advise(onLoading: try call.parameters()))
+        case "byline/willSave":
+            let uri = try call.parameters(as: WindowParameters.self).uri
+            connection.respond(to: id, with: await permission(toSave: uri))
+        case "byline/keep":
+            try keep(call.parameters())
+            connection.respond(to: id, with: Connection.Empty())
         default: throw .unknownMethod(call.method)
         }
     }

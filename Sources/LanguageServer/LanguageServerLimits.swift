@@ -9,12 +9,10 @@ public enum LanguageServerLimits {
 
     /// The interval at which open files are compared with the disk.
     static let poll = Duration.milliseconds(400)
-    /// A shorter absence of the daemon is a restart, which is not reported.
-    static let daemonRestart = Duration.milliseconds(1_500)
+    /// How long the opening of a window waits for the daemon.
+    static let loading = Duration.milliseconds(1_500)
     /// How long after a keystroke the editor counts as active.
     static let activeFor = Duration.seconds(120)
     /// How long a request waits for a session to open.
     static let daemonResponse = Duration.seconds(3)
-    /// The delay that the code action "later" promises.
-    static let laterMinutes = 10
 }

@@ -1,3 +1,6 @@
+internal import BylineClient
+internal import Documents
+
 // The parts of the Language Server Protocol 3.17 that the server uses.
 
 /// A place in a document. `character` counts UTF-16 code units.
@@ -40,9 +43,19 @@ struct ChangeParameters: Decodable {
 
 struct InitializeParameters: Decodable {
     struct Client: Decodable { let name: String? }
+    struct Options: Decodable {
+        let reportsWindows: Bool
+
+        /// Other clients pass values of any type.
+        init(from decoder: any Decoder) {
+            reportsWindows =
+                (try? [String: JSONValue](from: decoder))?["reportsWindows"] == .bool(true)
+        }
+    }
 
     let processId: Int32?
     let clientInfo: Client?
+    let initializationOptions: Options?
 }
 
 struct InitializeResult: Encodable {
@@ -64,18 +77,10 @@ struct InitializeResult: Encodable {
 }
 
 /// The severity of a diagnostic or a message.
-enum Severity: Int, Encodable, Sendable {
-    case error = 1
-    case warning, information
-}
+typealias Severity = LockView.Severity
 
 struct Diagnostic: Encodable, Hashable, Sendable {
-    /// A stable name for the kind of problem.
-    enum Code: String, Encodable {
-        case held, lost, unverified, pending, stale, asked, unprotected, note
-    }
-
-    let code: Code
+    let code: LockView.Code
     let severity: Severity
     let message: String
     let source = "byline"
@@ -83,8 +88,8 @@ struct Diagnostic: Encodable, Hashable, Sendable {
     let range = TextRange(
         start: Position(line: 0, character: 0), end: Position(line: 0, character: 1))
 
-    init(_ code: Code, _ severity: Severity, _ message: String) {
-        (self.code, self.severity, self.message) = (code, severity, message)
+    init(_ shown: LockView.Message) {
+        (code, severity, message) = (shown.code, shown.severity, shown.text)
     }
 }
 
@@ -106,14 +111,10 @@ struct ActionCommand: Codable, Hashable, Sendable {
     let arguments: [String]
 }
 
-/// What the editor can do about a lock.
-enum LockAction: String, CaseIterable, Sendable {
-    case ask = "byline.ask"
-    case wait = "byline.wait"
-    case unwait = "byline.unwait"
-    case take = "byline.take"
-    case release = "byline.release"
-    case give = "byline.give"
-    case decline = "byline.decline"
-    case later = "byline.later"
+extension ActionCommand {
+    init(_ offer: LockView.Offer, on uri: String) {
+        self.init(
+            title: offer.title.withoutControls, command: offer.action.rawValue,
+            arguments: [uri, offer.member].compactMap(\.self))
+    }
 }

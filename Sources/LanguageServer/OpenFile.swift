@@ -20,6 +20,13 @@ final class OpenFile {
     /// The claim whose take-over was refused because its holder cannot be reached.
     var unreachableClaim: String?
     var published: [Diagnostic] = []
+    /// What a window has last been told.
+    var state: WindowState?
+    var savePermission: SavePermission?
+    /// Asks a window to save its changes, or only to copy them. Nil for a text.
+    var yield: ((_ saves: Bool) -> Void)?
+    /// The passes in which the daemon has answered.
+    var livePasses = 0
 
     private let home: HomeLocation
     private let show: (String, Severity) -> Void
@@ -39,7 +46,9 @@ final class OpenFile {
         isCopy = (try? FolderSettings.load(from: home))?.entry(of: file.folder.root)?.mode == .copy
         let setup = Document.Setup(.buffer, access: Mount(of: file.path).access)
         runner = DocumentRunner(file, Document(file.article, setup), services: services)
-        runner.reader = { [unowned self] in read() }
+        runner.reader = { [unowned self] in
+            yield == nil ? read() : VersionStore.content(of: file.path, isIdle: false)
+        }
         runner.shell = { [unowned self] in
             perform($0)
             return nil
@@ -70,6 +79,7 @@ final class OpenFile {
     func look(at newsroom: NewsroomMirror.View) {
         if isOpen { refreshSigns() }
         var look = Look(newsroom.view(of: document.article, in: file.folder), signs)
+        if !isCopy { look.newsroom.viewers = newsroom.snapshot.viewers(of: document.article) }
         look.hasNews = exchange(&hasNews, with: false)
         runner.receiveEvents()
         runner.observe(.look(look))
@@ -79,7 +89,11 @@ final class OpenFile {
     private func refreshSigns(isUrgent: Bool = false) {
         let start = ContinuousClock.now
         if isSafeToRead { signs.stamp = FileStamp(file.path) }
-        guard isUrgent || nextListing <= start else { return }
+        let isDue = isUrgent || nextListing <= start
+        if yield != nil, isDue || isSafeToRead {
+            signs.hasWindowMarker = file.hasForeignOfficeMarker
+        }
+        guard isDue else { return }
         if !isSafeToRead { signs.stamp = file.stamp }
         if !isCopy { signs.outside = file.findOutsideMarker(isTextEditor: true) }
         nextListing =
@@ -113,6 +127,9 @@ final class OpenFile {
                     text: bytes, of: document.article, because: reason)
             }
             runner.services.versions?.pruneUnlessWatched(at: home)
+        case .yield(let saves): yield?(saves)
+        case .permitSave(let refusal):
+            savePermission = SavePermission(allowed: refusal == nil, message: refusal)
         case .alert(let alert):
             let message = alert.text(about: document.article, now: .now)
             let withKeptText = [message, keptText.take()].compactMap(\.self).joined(
@@ -120,15 +137,25 @@ final class OpenFile {
             switch alert {
             case .lost:
                 loss = withKeptText
-                show(loss, .error)
+                show(loss, document.claim.isLost ? .error : .information)
             case .yielding, .released: show(withKeptText, .warning)
             case .note(let handover):
                 note = handover.text
-                show(message, .information)
+                if !document.isWindow { show(message, .information) }
             default: show(message, .error)
             }
         default: break
         }
+    }
+
+    /// Keeps the temporary file into which a window has written its unsaved text.
+    func keep(copyAt path: String) throws(FolderError) {
+        let limit = LanguageServerLimits.messageBytes
+        let bytes = try Files.read(path, limit: limit + 1)
+        guard bytes.count <= limit else {
+            throw FolderError("it is larger than \(limit >> 20) MiB; save it under another name")
+        }
+        try runner.services.versions?.keep(text: bytes, of: document.article, because: .unsaved)
     }
 
     /// Copies a buffer with unsaved changes into the version store, and says what happened.

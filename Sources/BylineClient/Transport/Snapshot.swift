@@ -29,6 +29,11 @@ package struct Snapshot: Sendable {
     /// Returns the member with this id, if it is present.
     package func member(_ id: String) -> Presence? { here[id] }
 
+    /// Returns the ids of the colleagues who have an article open.
+    package func viewers(of article: String) -> Set<String> {
+        Set(here.values.filter { !$0.isSelf && $0.viewing.contains(article) }.map(\.member))
+    }
+
     /// Applies the locks and members of a `refreshed` event.
     package mutating func refresh(with event: Event) {
         for lock in event.locks ?? [] { setLock(lock, of: lock.article) }

@@ -30,7 +30,7 @@ extension Diagnosis {
             ("versions", [.mixedVersions], comparison("all \(Version.current)")),
             ("keys", [.copiedKey], seen.view == nil ? noDaemon : (.ok, "no key is used twice")),
             ("disk", [.diskFull], diskOutcome),
-            ("folders", [.folderProblem, .unsafeWatcher], foldersOutcome),
+            ("folders", [.folderProblem, .unsafeWatcher, .officePython], foldersOutcome),
         ]
         return areas.map { name, codes, otherwise in
             let found = codes.filter { findings.has($0) }.map(\.rawValue)

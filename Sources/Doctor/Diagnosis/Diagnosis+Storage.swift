@@ -59,4 +59,18 @@ extension Diagnosis {
                 commands: ["systemctl --user stop \(UserUnit.watcher)"])
         }
     }
+
+    var officePython: [Finding] {
+        guard let python = seen.folders.foreignPython else { return [] }
+        return [
+            Finding(
+                .officePython,
+                cause:
+                    "\(python) comes before /usr/bin/python3 on PATH. With that PATH, LibreOffice "
+                    + "may crash at start, or run without Byline's extension.",
+                fix:
+                    "Take that directory out of the PATH of your desktop session, or start LibreOffice like this:",
+                commands: ["PATH=/usr/bin:$PATH libreoffice"])
+        ]
+    }
 }

@@ -29,6 +29,7 @@ enum Code: String, CaseIterable {
     case diskFull = "disk-full"
     case folderProblem = "folder-problem"
     case unsafeWatcher = "unsafe-watcher"
+    case officePython = "libreoffice-python"
 }
 
 typealias Finding = DoctorReport.Finding

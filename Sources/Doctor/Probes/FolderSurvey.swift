@@ -10,6 +10,8 @@ struct FolderSurvey {
     }
 
     var count = 0
+    /// The `python3` that may make LibreOffice crash.
+    var foreignPython: String?
     var shares: [Share] = []
     /// One sentence for each problem, with its remedy after a semicolon.
     var problems: [String] = []
@@ -30,7 +32,7 @@ struct FolderSurvey {
                 entry.folder.map { Share(name: $0.name, mayBeSMB: !entry.isSafeToRead) }
             }
             return FolderSurvey(
-                count: entries.count, shares: shares,
+                count: entries.count, foreignPython: OfficePython.foreign, shares: shares,
                 problems: entries.map(\.path).compactMap(problem))
         } catch {
             return FolderSurvey(problems: [error.description])

@@ -38,4 +38,14 @@ extension FolderFile {
                 && !(isTextEditor && mayBeOwn)
         }.compactMap { $0.openOutside(in: folder, user: .current) }.first
     }
+
+    /// Whether it has a marker that this user's LibreOffice may not take for its own.
+    package var hasForeignOfficeMarker: Bool {
+        let (directory, name) = Path.split(relativePath)
+        let path = Path.join(directory, MarkerName(.libreOffice, of: name).fileName)
+        var table = MarkerTable(folder: folder, listings: Listings(on: Mount(of: self.path)))
+        table.refresh([path])
+        guard let seen = table.markers[path] else { return false }
+        return seen.marker?.author != .editor || seen.openOutside(in: folder, user: .current) != nil
+    }
 }

@@ -96,7 +96,7 @@ package final class DocumentRunner {
             .moveClaim:
             queue.append(effect)
         case .keep(.buffer, _), .alert, .findName, .transfer, .blockSave, .unblockSave,
-            .permit, .storeBase:
+            .permit, .storeBase, .permitSave, .yield:
             return shell(effect)
         }
         return nil

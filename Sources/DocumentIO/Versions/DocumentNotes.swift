@@ -16,11 +16,13 @@ package struct DocumentNotes: Sendable {
     private let arrivals: String
     private let saves: String
     private let bases: String
+    private let reporters: String
 
     package init(in home: String) {
         arrivals = Path.join(home, "versions/arrived")
         saves = Path.join(home, "versions/unreported")
         bases = Path.join(home, "versions/bases")
+        reporters = Path.join(home, "versions/reporters")
     }
 
     /// The last revision of a colleague that has been on this machine.
@@ -33,6 +35,19 @@ package struct DocumentNotes: Sendable {
         let path = Path.join(arrivals, article.shortHash)
         unlink(path)
         try? Files.create(path, Array(revision.utf8), mode: 0o600)
+    }
+
+    /// Records that a program reports on its documents itself, so that its markers mean nothing.
+    package func register(_ process: LocalProcess) {
+        for key in Files.names(in: reporters) where !LocalProcess.isRunning(key: key) {
+            unlink(Path.join(reporters, key))
+        }
+        try? Files.makeDirectory(reporters)
+        try? Files.create(Path.join(reporters, process.key), [], mode: 0o600)
+    }
+
+    package func isRegistered(_ process: LocalProcess) -> Bool {
+        FileStamp(Path.join(reporters, process.key)) != nil
     }
 
     /// What a writer's text was made from. A writer is usually named by the key of its process.

@@ -151,7 +151,8 @@ extension Document {
             claim.isWaiting = false
         case .disconnected: claim.session = .connecting
         case .yield(let heir):
-            // Byline cannot make a program save. It secures a reported text, and says so.
+            guard !isWindow else { return yieldWindow() }
+            // Byline cannot make another program save. It secures a reported text, and says so.
             guard buffer != nil else { return }
             claim.owesYieldAnswer = true
             if keepUnsavedText() { alert(.yielding(to: heir)) }
@@ -174,7 +175,7 @@ extension Document {
         endTenure()
         // The daemon itself notifies the desktop.
         guard buffer != nil else { return watch.knowsOfLoss = newsroom.obstacle == nil }
-        claim.isLost = true
+        claim.isLost = !isWindow || buffer?.isDirty == true
         keepUnsavedText()
         alert(.lost(cause: cause))
     }
@@ -184,6 +185,7 @@ extension Document {
         case .session: openSession()
         case .answer(let answer):
             if !noteHeld(answer), answer.outcome == .waiting { claim.isWaiting = true }
+        case .edit: chooseToEdit()
         case .leaveLine: claim.isWaiting = false
         case .release: claim.isRequested = false
         }

@@ -34,7 +34,7 @@ struct ListedCopy: Codable, Hashable, Sendable {
 
 extension Document {
     /// The base of a writer that reads the file now.
-    var currentBase: Base {
+    package var currentBase: Base {
         Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
     }
 

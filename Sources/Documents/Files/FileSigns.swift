@@ -45,6 +45,8 @@ package struct FileSigns: Sendable {
     package var tellsLocalChanges = false
     /// A marker of a program that does not use Byline.
     package var outside: FolderReport.OpenOutside?
+    /// Whether a marker keeps a window from opening it for editing.
+    package var hasWindowMarker = false
     package var conflictFiles: [ConflictFile] = []
     /// If there are conflict files, the revisions that this editor has saved.
     package var ownRevisions: Set<String> = []

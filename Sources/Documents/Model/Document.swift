@@ -81,6 +81,8 @@ package struct Document: Sendable {
     private mutating func apply(_ observation: Observation) {
         switch observation {
         case .look(let look):
+            // A lock may show a save before the event that announces it.
+            if look.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
             (newsroom, pause) = (look.newsroom, DocumentLimits.idlePause)
             if look.hasNews { history.isCurrent = false }
             see(look.file)
@@ -129,6 +131,7 @@ package struct Document: Sendable {
     var lock: Lock? { newsroom.lock }
     var isMine: Bool { lock?.holder.isSelf == true }
     var isHeldByAgent: Bool { isMine && lock?.holder.agent != nil }
+    var isDaemonAway: Bool { newsroom.absence ?? .zero > DocumentLimits.briefAbsence }
     var isSafeToRead: Bool { setup.access == .always }
 
     func age(of moment: Duration) -> Duration { now.monotonic - moment }

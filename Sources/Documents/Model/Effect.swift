@@ -30,6 +30,10 @@ package enum Effect: Hashable, Sendable {
     case alert(Alert)
     /// Answers a writer.
     case permit(Permission)
+    /// Answers a window that is about to save.
+    case permitSave(refusal: String?)
+    /// Asks a window to save its changes or, failing that, to copy them.
+    case yield(saves: Bool)
 }
 
 /// A request to the daemon that must be answered.

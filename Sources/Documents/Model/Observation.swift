@@ -58,6 +58,8 @@ package struct ArticleView: Sendable {
     package var isHolderHere = false
     /// Whether the holder runs a watcher on this folder, which records her saves.
     package var isHolderWatching = false
+    /// On a share, the ids of the colleagues who have it open.
+    package var viewers: Set<String> = []
 
     package init() {}
 
@@ -128,6 +130,8 @@ package enum Choice: Sendable {
     case session
     /// The daemon's answer to that.
     case answer(LockAnswer)
+    /// She wants her read-only window to be editable.
+    case edit
     case leaveLine
     case release
 }

@@ -36,13 +36,15 @@ package struct Buffer: Sendable {
         case closed
         /// The program has exited, or has died with its changes neither saved nor discarded.
         case ended(hasDied: Bool)
+        case window(WindowEvent)
     }
 
     package internal(set) var isDirty = false
     var text = BufferText(nil)
     /// The event that waits for the file to be read.
     var due: Event?
-    var base = Base()
+    package internal(set) var base = Base()
+    var window: Window?
     /// Whether the text came with changes, and with nothing to show what it was made from.
     package internal(set) var isBaseGuessed = false
     var storedBase: Base?
@@ -55,7 +57,7 @@ package struct Buffer: Sendable {
     var closed: (at: Duration, isDiscarded: Bool)?
 
     /// Whether the program has left. It may only be restarting its server.
-    private(set) var hasEnded = false
+    var hasEnded = false
 
     mutating func end(at moment: Duration) {
         hasEnded = true
@@ -95,8 +97,12 @@ extension Document {
         case .ended(let hasDied)?:
             closeBuffer(isDiscarded: !hasDied)
             buffer?.end(at: now.monotonic)
+        case .window(let event)?:
+            followListing()
+            noteWindow(event)
         case nil: followFile()
         }
+        advanceWindow()
         secureBase()
         guard request == nil, placeSave() else { return }
         guard let closed = buffer?.closed, age(of: closed.at) >= DocumentLimits.reload else {
@@ -112,13 +118,17 @@ extension Document {
             joins: claim.isWaiting && lock?.isEditorsOwn == true)
     }
 
-    private mutating func closeBuffer(isDiscarded: Bool) {
+    mutating func closeBuffer(isDiscarded: Bool) {
         guard buffer?.closed == nil else { return }
+        defer { buffer?.closed = (now.monotonic, isDiscarded) }
         // A program that saves and quits may not report that save.
+        guard !isWindow else {
+            if isSaving, isBehindFile { recordWindowSave(from: buffer?.base.revision) }
+            return
+        }
         if isSafeToRead { followFile() } else if buffer?.isDirty == true { confirmUnreadSave() }
         // She may be closing it because she cannot save, or the terminal may have gone.
         keepUnsavedText()
-        buffer?.closed = (now.monotonic, isDiscarded)
     }
 
     /// Ends the session. The lock stays if another program has the article open.
@@ -143,7 +153,7 @@ extension Document {
     @discardableResult
     mutating func keepUnsavedText() -> Bool {
         guard buffer?.isDirty == true else { return false }
-        emit(.keep(.buffer, .unsaved))
+        if isWindow { yieldWindow() } else { emit(.keep(.buffer, .unsaved)) }
         return true
     }
 
@@ -177,6 +187,7 @@ extension Document {
     /// Stores the base, and keeps a text that the next save would replace without a trace.
     private mutating func secureBase() {
         guard let known = buffer else { return }
+        if case .opening? = window?.mode { return }
         if !known.isBaseGuessed, known.storedBase != known.base {
             buffer?.storedBase = known.base
             emit(.storeBase(known.base))
@@ -184,7 +195,7 @@ extension Document {
         guard known.isDirty, isBehindFile || known.isBaseGuessed, known.endangered != revision,
             othersSave(of: revision) != nil
         else { return }
-        buffer?.endangered = revision
+        buffer?.endangered = file.content?.revision
         keep(file.content, because: .replaced)
     }
 

@@ -18,7 +18,8 @@ struct ReaderSearch {
     /// Returns whether a program has the file that did not have it before.
     ///
     /// - Parameter wasOpened: the kernel has reported that something opened it.
-    mutating func findsNewReader(of file: FolderFile, wasOpened: Bool) -> Bool {
+    mutating func findsNewReader(of file: FolderFile, wasOpened: Bool, notes: DocumentNotes) -> Bool
+    {
         readers = readers.filter { $0.isRunning && $0.hasOpen(file.relativePath, in: file.folder) }
         var candidates: [LocalProcess] = []
         if wasOpened {
@@ -28,7 +29,9 @@ struct ReaderSearch {
         }
         if due.map({ $0 <= .now }) == true { (due, candidates) = (nil, LocalProcess.all) }
         let found = candidates.filter { process in
-            guard !Self.backgroundPrograms.contains(where: process.executable.contains) else {
+            guard !Self.backgroundPrograms.contains(where: process.executable.contains),
+                !notes.isRegistered(process)
+            else {
                 return false
             }
             let isYoung = .wallClock - process.started < FolderLimits.newMarker

@@ -88,7 +88,9 @@ final class WatchedFile {
         guard folder.isAvailable, document.newsroom.obstacle?.holder.isSelf == false else {
             return readers = ReaderSearch()
         }
-        if readers.findsNewReader(of: runner.file, wasOpened: wasOpened) {
+        if readers.findsNewReader(
+            of: runner.file, wasOpened: wasOpened, notes: runner.services.notes)
+        {
             runner.observe(.readerFound)
         }
     }

@@ -155,7 +155,8 @@ final class WatchedFolder {
             (lastSearch[path], probeCount) = (.now, probeCount + 1)
             guard let document = seen.document,
                 let probe = ProgramProbe(
-                    seen, at: path, id: probeCount, in: folder, user: context.user)
+                    seen, at: path, id: probeCount, in: folder, user: context.user),
+                !context.services.notes.isRegistered(probe.process)
             else { continue }
             probe.lookBack(in: self)
             watch(document).probes.append(probe)

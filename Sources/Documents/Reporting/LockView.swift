@@ -1,0 +1,182 @@
+package import BylineClient
+internal import PrivateFiles
+
+/// What the editor can do about a lock.
+package enum LockAction: String, CaseIterable, Sendable {
+    case ask = "byline.ask"
+    case wait = "byline.wait"
+    case unwait = "byline.unwait"
+    case take = "byline.take"
+    case release = "byline.release"
+    case give = "byline.give"
+    case decline = "byline.decline"
+    case later = "byline.later"
+    case edit = "byline.edit"
+}
+
+/// What the editor of a reporting program sees of a document's lock, and what she can do.
+package struct LockView {
+    package enum Severity: Int, Encodable, Sendable {
+        case error = 1
+        case warning, information
+    }
+
+    /// A stable name for the kind of a message.
+    package enum Code: String, Encodable, Sendable {
+        case held, lost, unverified, pending, stale, asked, unprotected, note, refused
+    }
+
+    package struct Message {
+        package let code: Code
+        package let severity: Severity
+        package let text: String
+        /// In a window, its buttons.
+        package var actions: [Offer] = []
+        package var offersCopy = false
+
+        init(_ code: Code, _ severity: Severity, _ text: String) {
+            (self.code, self.severity, self.text) = (code, severity, text.withoutControls)
+        }
+    }
+
+    /// An action that applies, with the member that it concerns.
+    package typealias Offer = (action: LockAction, title: String, member: String?)
+
+    let document: Document
+    /// How the lock was last lost.
+    package var loss = ""
+    /// The last holder's note.
+    package var note: String?
+    /// The claim whose take-over was refused because its holder cannot be reached.
+    package var unreachableClaim: String?
+    /// The messages of colleagues' requests, by member id.
+    package var messages: [String: String] = [:]
+
+    package init(of document: Document) { self.document = document }
+
+    package var lock: Lock? { document.lock }
+    var isDirty: Bool { document.buffer?.isDirty == true }
+    var now: Timestamp { Timestamp(since1970: document.now.wall) }
+    private var article: String { document.article }
+
+    package var askers: [Holder] {
+        lock?.isEditorsOwn == true ? lock?.line.filter(\.asks).map(\.who) ?? [] : []
+    }
+
+    var placeInLine: Int? { lock?.line.firstIndex { $0.who.isSelf }.map { $0 + 1 } }
+
+    package var diagnostics: [Message] {
+        guard !document.isDaemonAway else {
+            let text =
+                "Your lock on \(article) is unverified, because the Byline daemon is not running. "
+                + "Run `byline daemon start`."
+            return document.claim.isHeld || isDirty
+                ? [Message(.unverified, .warning, text)] : []
+        }
+        let note =
+            document.claim.isHeld
+            ? self.note.map { Message(.note, .information, $0 + ".") } : nil
+        return [lockDiagnostic, staleDiagnostic, note].compactMap(\.self) + askers.map(diagnostic)
+    }
+
+    private var lockDiagnostic: Message? {
+        let holding = document.newsroom.obstacle.map(describe)
+        if document.claim.isLost {
+            let text = ["The lock was lost: \(loss).", holding].compactMap(\.self)
+            return Message(.lost, .error, text.joined(separator: " "))
+        }
+        if let holding {
+            return Message(
+                .held, isDirty ? .error : .warning,
+                holding + (isDirty ? " Do not save: you would overwrite their work." : ""))
+        }
+        if let outside = document.openOutside, document.claim.held?.handover == nil {
+            return Message(.held, .warning, outside.warning.withoutControls + ".")
+        }
+        if lock?.state == .unverified {
+            return Message(
+                .unverified, .warning,
+                "Your lock on \(article) is unverified: a colleague may have taken it. Run `byline "
+                    + "why \(article.quotedForShell)` before you save.")
+        }
+        if document.claim.isPending {
+            return Message(
+                .pending, .information,
+                "Your claim of \(article) is pending until a majority acknowledges it.")
+        }
+        return document.claim.problem.flatMap {
+            document.claim.isRequested
+                ? Message(.unprotected, .error, "You do not hold \(article): \($0).") : nil
+        }
+    }
+
+    func describe(_ lock: Lock) -> String {
+        let details = [
+            lock.changes?.state == .unsaved ? "with unsaved changes" : nil,
+            lock.changes?.state == .possiblyUnsaved ? "who may have unsaved changes" : nil,
+            lock.state == .orphaned ? "and is offline" : nil,
+            lock.away.map { "and is away: \"\($0.note)\"" },
+        ]
+        let since = "\(article) is held by \(lock.holder) since \(lock.since.minute(now: now))"
+        return ([since] + details.compactMap(\.self)).joined(separator: ", ").withoutControls + "."
+            + (placeInLine.map { " You are number \($0) in line." } ?? "")
+    }
+
+    private var staleDiagnostic: Message? {
+        let text: String
+        if let save = document.missingSave {
+            text =
+                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which has not "
+                + "reached this machine. Wait for it, then reload the file."
+        } else if document.isBehindFile {
+            let save = document.othersSave(of: document.revision)
+            text =
+                (save.map { "\($0.by) saved a newer version at \($0.at.minute(now: now))" }
+                    ?? "the file has changed on disk") + ". Reload the file before you edit it."
+        } else if document.buffer?.isBaseGuessed == true,
+            let save = document.othersSave(of: document.revision)
+        {
+            return Message(
+                .stale, .warning,
+                "This copy may be stale: \(save.by) saved the file at \(save.at.minute(now: now)). "
+                    + "Compare your text with it before you save.")
+        } else {
+            return nil
+        }
+        return Message(.stale, .warning, "This copy is stale: " + text.withoutControls)
+    }
+
+    private func diagnostic(for asker: Holder) -> Message {
+        let message = messages[asker.member].map { ": \"\($0)\"" } ?? ""
+        return Message(
+            .asked, .warning,
+            "\(article) is requested by \(asker)\(message). Answer with a code action."
+                .withoutControls)
+    }
+
+    /// The titles of the actions that apply, each with the member that it concerns.
+    package var actions: [Offer] {
+        guard let lock, !document.isDaemonAway else { return [] }
+        guard !lock.isEditorsOwn else {
+            let unsaved = isDirty ? ", without saving" : ""
+            let minutes = DocumentLimits.laterMinutes
+            return askers.flatMap { asker in
+                [
+                    (.give, "Give to \(asker)\(unsaved)", asker.member),
+                    (.later, "Give to \(asker) in \(minutes) minutes", asker.member),
+                    (.decline, "Decline the request of \(asker)", asker.member),
+                ]
+            } + [(.release, "Release \(article)\(unsaved)", nil)]
+        }
+        let risk = lock.claim == unreachableClaim ? ", who may still be editing" : ""
+        let title = "Take over from \(lock.holder)\(risk)"
+        let take = (LockAction.take, title, lock.holder.member as String?)
+        // An editor does not queue behind her own agent.
+        guard !lock.holder.isSelf else { return [take] }
+        return [
+            (.ask, "Ask \(lock.holder) for \(article)", nil),
+            placeInLine == nil ? (.wait, "Wait in line", nil) : (.unwait, "Leave the line", nil),
+            take,
+        ]
+    }
+}

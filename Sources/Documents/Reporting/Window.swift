@@ -1,0 +1,227 @@
+internal import BylineClient
+
+/// What a program reports that has no text to send, but can reload, save and refuse a save.
+package enum WindowEvent: Sendable {
+    /// What the text of a loaded window was made from.
+    package enum Source: Sendable {
+        case file, unknown
+        case base(Base)
+    }
+
+    /// - Parameter isViewOnly: the editor herself has opened it read-only.
+    case willLoad(isViewOnly: Bool)
+    case loaded(Source, isReadOnly: Bool, isModified: Bool, isViewOnly: Bool)
+    case modified(Bool)
+    /// Answered by ``Effect/permitSave(refusal:)``.
+    case willSave
+    case saved(isWritten: Bool)
+    /// Another document has been saved under this name.
+    case savedAs
+    /// The answer to ``Effect/yield(saves:)``.
+    case yielded(YieldResult)
+}
+
+/// What a window has done with its unsaved changes.
+package enum YieldResult: String, Decodable, Sendable {
+    case saved, copied, failed
+}
+
+/// What a buffer without a text knows in addition.
+struct Window: Sendable {
+    enum Mode: Hashable, Sendable {
+        /// The editor may yet cancel that.
+        case opening(since: Duration)
+        case readOnly, editable
+    }
+
+    enum Saving: Hashable, Sendable {
+        case idle, permitted
+        case asked(since: Duration)
+        case refused(String)
+    }
+
+    enum Yield: Hashable, Sendable {
+        case none
+        case asked(saves: Bool)
+        case answered(YieldResult, at: Duration)
+    }
+
+    var mode: Mode
+    var saving = Saving.idle
+    var yield = Yield.none
+    var isViewOnly = false
+    /// Whether she wants to edit in spite of a marker or a missing version.
+    var insists = false
+    /// The colleagues who had the document open first; nil until the daemon has answered.
+    var earlierViewers: Set<String>?
+    /// Since when only another's marker keeps the window read-only.
+    var markedSince: Duration?
+}
+
+/// A document whose window Byline makes read-only, reloads, and saves at a hand-over.
+extension Document {
+    enum ReadOnlyReason { case viewOnly, held, yielded, missingSave, laterViewer, marker }
+
+    var window: Window? {
+        get { buffer?.window }
+        set { buffer?.window = newValue }
+    }
+
+    package var isWindow: Bool { window != nil }
+    package var shouldBeReadOnly: Bool { readOnlyReason != nil }
+
+    /// Whether the window must load the file again, for a newer text or for the other mode.
+    package var shouldReload: Bool {
+        guard let window, buffer?.isDirty == false, file.stamp != nil, !isSaving else {
+            return false
+        }
+        if case .opening = window.mode { return false }
+        // A save takes several steps.
+        let isSettled = file.written.map { age(of: $0) >= DocumentLimits.settle } ?? true
+        guard !isBehindFile || isSettled || revision != nil && revision == lastSave?.revision else {
+            return false
+        }
+        // On SMB, a reload could break the holder's save.
+        return shouldBeReadOnly != (window.mode == .readOnly)
+            || isBehindFile && (isSafeToRead || newsroom.obstacle == nil)
+    }
+
+    var isSaving: Bool { window?.saving == .permitted || window?.yield == .asked(saves: true) }
+
+    var readOnlyReason: ReadOnlyReason? {
+        guard let window, buffer?.isDirty == false else { return nil }
+        if window.isViewOnly { return .viewOnly }
+        if !isDaemonAway {
+            if newsroom.obstacle != nil { return .held }
+            if case .answered(.saved, let time) = window.yield,
+                age(of: time) < DocumentLimits.handover
+            {
+                return .yielded
+            }
+            if missingSave != nil, !window.insists { return .missingSave }
+            // On a share only one window can have the marker, and the newest one gets it.
+            if !isMine, window.earlierViewers?.isSuperset(of: newsroom.viewers) == false {
+                return .laterViewer
+            }
+        }
+        let isMarked = window.mode != .editable && file.signs?.hasWindowMarker == true
+        return isMarked && !window.insists ? .marker : nil
+    }
+
+    mutating func noteWindow(_ event: WindowEvent) {
+        if window == nil || buffer?.isClosed == true {
+            buffer = Buffer(base: currentBase, window: Window(mode: .opening(since: now.monotonic)))
+        }
+        switch event {
+        case .willLoad(let isViewOnly): window?.isViewOnly = isViewOnly
+        case .loaded(let source, let isReadOnly, let isModified, let isViewOnly):
+            load(from: source, as: isReadOnly ? .readOnly : .editable)
+            window?.isViewOnly = isViewOnly
+            modify(isModified)
+        case .modified(let isModified): modify(isModified)
+        case .willSave:
+            buffer?.window?.saving = .asked(since: now.monotonic)
+            if refusal == nil { claim.request() }
+        case .saved(let isWritten):
+            if isWritten { recordWindowSave(from: buffer?.base.revision) }
+            if isWritten || window?.saving == .permitted { window?.saving = .idle }
+        case .savedAs:
+            window?.mode = .editable
+            recordWindowSave(from: nil)
+        case .yielded(let result):
+            buffer?.window?.yield = .answered(result, at: now.monotonic)
+            claim.owesYieldAnswer = claim.isHeld && buffer?.isDirty == true
+        }
+    }
+
+    private mutating func load(from source: WindowEvent.Source, as mode: Window.Mode) {
+        let base =
+            switch source {
+            case .file: currentBase
+            case .base(let base): base
+            // It equals no file, so that it is never saved over one.
+            case .unknown: Base(listed: ListedCopy(nil, at: now))
+            }
+        buffer?.base = base
+        window?.mode = mode
+        window?.saving = .idle
+        if mode == .editable { keep(file.content, because: .opened) }
+    }
+
+    private mutating func modify(_ isModified: Bool) {
+        if isModified {
+            if buffer?.isDirty == false { claim.isExplicit = true }
+            // A copy lacks what she types now.
+            if case .answered? = window?.yield, claim.isHeld { window?.yield = .none }
+        } else {
+            claim.isLost = false
+        }
+        buffer?.isDirty = isModified
+        claim.isRequested = isModified || claim.save != nil
+    }
+
+    mutating func recordWindowSave(from base: String?) {
+        guard file.stamp != nil else { return }
+        // The program has not asked, or has not waited for the answer.
+        if let replaced = othersSave(of: buffer?.endangered.take()), base != nil,
+            replaced.revision != base
+        {
+            reportStaleSave(over: replaced)
+        }
+        let new = currentBase
+        buffer?.base = new
+        modify(false)
+        noteSave(
+            of: revision, from: base, under: claim.held?.claim,
+            isKept: keep(file.content, because: .saved))
+    }
+
+    /// Asks a changed window to save its text, or to copy it.
+    mutating func yieldWindow() {
+        if case .asked? = window?.yield { return }
+        guard buffer?.isDirty == true, buffer?.isClosed == false else { return }
+        let saves = claim.isHeld && !claim.isPending && refusal == nil
+        window?.yield = .asked(saves: saves)
+        emit(.yield(saves: saves))
+    }
+
+    mutating func chooseToEdit() {
+        if readOnlyReason == .missingSave || readOnlyReason == .marker { window?.insists = true }
+        claim.request()
+    }
+
+    mutating func advanceWindow() {
+        guard var window else { return }
+        if newsroom.isLive {
+            window.earlierViewers = newsroom.viewers.intersection(
+                window.earlierViewers ?? newsroom.viewers)
+        }
+        if newsroom.obstacle != nil {
+            window.insists = false
+            if case .answered(.saved, _) = window.yield { window.yield = .none }
+        }
+        window.markedSince = readOnlyReason == .marker ? window.markedSince ?? now.monotonic : nil
+        if case .refused = window.saving, refusal == nil { window.saving = .idle }
+        if case .asked(let since) = window.saving,
+            refusal != nil || claim.isHeld && !claim.isPending || isDaemonAway
+                || age(of: since) > DocumentLimits.savePermission
+        {
+            // A program may fail to stop its save.
+            keep(file.content, because: refusal == nil ? .opened : .replaced)
+            window.saving = refusal.map(Window.Saving.refused) ?? .permitted
+            emit(.permitSave(refusal: refusal))
+        }
+        self.window = window
+        if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
+            closeBuffer(isDiscarded: true)
+        }
+    }
+
+    /// Why the window must not save.
+    private var refusal: String? {
+        if let lock = newsroom.obstacle, !isDaemonAway, !claim.isHeld {
+            return "\(lock.holder) holds it"
+        }
+        return isBehindFile ? "the file may have changed since you opened it" : nil
+    }
+}

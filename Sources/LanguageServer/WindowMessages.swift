@@ -1,0 +1,85 @@
+internal import BylineClient
+internal import Documents
+internal import FoundationEssentials
+
+/// The parameters of every `byline/` message from a client.
+struct WindowParameters: Decodable {
+    let uri: String
+    let oldUri: String?
+    let base: String?
+    let path: String?
+    let readOnly: Bool?
+    let viewOnly: Bool?
+    let modified: Bool?
+    let saved: Bool?
+}
+
+struct LoadAdvice: Encodable {
+    let readOnly: Bool
+    let base: String
+    let mayKeepOpen: Bool
+}
+
+struct SavePermission: Encodable {
+    let allowed: Bool
+    let message: String?
+}
+
+struct YieldParameters: Encodable {
+    let uri: String
+    let save: Bool
+}
+
+struct YieldAnswer: Decodable {
+    let result: YieldResult
+}
+
+/// The parameters of `byline/state`.
+struct WindowState: Encodable, Hashable {
+    struct Bar: Encodable, Hashable {
+        let code: LockView.Code
+        let severity: Severity
+        let message: String
+        let actions: [ActionCommand]
+    }
+
+    let uri: String
+    let base: String?
+    let mode: String
+    let reload: Bool
+    let holder: Holder?
+    let since: Timestamp?
+    let note: String?
+    let askers: [Holder]
+    let bars: [Bar]
+
+    init(of document: Document, _ view: LockView, at uri: String) {
+        (self.uri, base) = (uri, document.buffer?.base.token)
+        (mode, reload) = (
+            document.shouldBeReadOnly ? "readOnly" : "editable", document.shouldReload
+        )
+        (holder, since, note, askers) = (
+            view.lock?.holder, view.lock?.since, view.lock?.note, view.askers
+        )
+        let copy = ActionCommand(title: "Save a copy", command: "byline.saveCopy", arguments: [uri])
+        bars = view.bars.map { bar in
+            Bar(
+                code: bar.code, severity: bar.severity, message: bar.text,
+                actions: bar.actions.map { ActionCommand($0, on: uri) }
+                    + (bar.offersCopy ? [copy] : []))
+        }
+    }
+}
+
+extension Base {
+    /// The form in which a client keeps it.
+    var token: String {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        return (try? encoder.encode(self))?.base64EncodedString() ?? ""
+    }
+
+    static func decoding(_ token: String) -> Base? {
+        Data(base64Encoded: token).flatMap { try? JSONDecoder().decode(Base.self, from: $0) }
+    }
+}

@@ -146,6 +146,10 @@ let package = Package(
         .target(
             name: "Agents", dependencies: documentShell + ["JSONRPC"],
             swiftSettings: strict),
+        .target(
+            name: "Comparison",
+            resources: [.embedInCode("word_diff.py"), .embedInCode("office_compare.py")],
+            swiftSettings: strict),
         .target(name: "Logind", dependencies: ["CDBus", logging], swiftSettings: strict),
         .target(
             name: "Node",
@@ -173,7 +177,7 @@ let package = Package(
             swiftSettings: strict),
         .executableTarget(
             name: "bylined",
-            dependencies: nio + [
+            dependencies: nio + subprocess + [
                 "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks", "LocalAPI",
                 "Logind",
                 "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
@@ -186,7 +190,8 @@ let package = Package(
         .executableTarget(
             name: "byline",
             dependencies: [
-                "Agents", "BylineClient", "CStartup", "DocumentIO", "Documents", "Folders",
+                "Agents", "BylineClient", "CStartup", "Comparison", "DocumentIO", "Documents",
+                "Folders",
                 "JSONRPC", "LanguageServer",
                 "StandardStreams",
                 "Vocabulary", argumentParser,

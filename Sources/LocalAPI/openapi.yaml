@@ -217,8 +217,8 @@ paths:
   /v1/folders/alerts:
     post:
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
-      description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
@@ -1040,6 +1040,8 @@ components:
         action: { $ref: '#/components/schemas/EmittedAction', description: 'action: the emitted action' }
         actions: { type: array, items: { $ref: '#/components/schemas/EmittedAction' }, description: 'snapshot: the actions in the members'' windows, as returned by GET /v1/actions' }
         undoUntil: { $ref: '#/components/schemas/Time', description: 'lost: the deadline for taking the article back' }
+        saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }
+        conflict: { type: boolean, description: 'revisionForked, fileChanged: two texts of a file compete, and `byline conflicts` lists them' }
         gap: { type: boolean, description: 'snapshot: the stream could not resume, because the daemon no longer has the requested event' }
     DaemonSummary:
       description: 'The parts of GET /v1/status that users should see'

@@ -5,28 +5,26 @@ internal import CDBus
 struct ButtonListener: Sendable {
     /// The connection that showed the notification. Some desktops send the signal only there.
     let connection: BusConnection
-    /// The notification's id.
-    let id: UInt32
-    /// The unique bus name of the service that shows it.
-    let service: String
+    let shown: ShownNotification
     let buttons: [NotificationButton]
 
-    /// Blocks until a button is pressed. Returns nil if the notification is closed or times out.
-    func awaitPress(within limit: Duration) -> NotificationButton? {
+    /// Blocks until a button is pressed. Returns nil once it is closed, replaced or too old.
+    func awaitPress(within limit: Duration, isReplaced: () -> Bool) -> NotificationButton? {
         let end = ContinuousClock.now + limit
         repeat {
+            if isReplaced() { return nil }
             while let message = dbus_connection_pop_message(connection.pointer) {
                 defer { dbus_message_unref(message) }
                 if isSignal(message, "NotificationClosed", signature: "uu") { return nil }
                 if let button = button(in: message) { return button }
             }
             guard ContinuousClock.now < end else { break }
-            let left = ContinuousClock.now.duration(to: end) / .milliseconds(1)
+            let left = min(end - .now, .seconds(1)) / .milliseconds(1)
             guard dbus_connection_read_write(connection.pointer, Int32(max(left, 1))) != 0 else {
                 return nil
             }
         } while true
-        SessionBus.withdraw(id, on: connection)
+        SessionBus.withdraw(shown.id, on: connection)
         return nil
     }
 
@@ -37,14 +35,14 @@ struct ButtonListener: Sendable {
         dbus_message_iter_init(message, &arguments)
         dbus_message_iter_next(&arguments)
         dbus_message_iter_get_basic(&arguments, &key)
-        return buttons.first { $0.verb.rawValue == key.map { String(cString: $0) } }
+        return buttons.first { $0.key == key.map { String(cString: $0) } }
     }
 
     /// Returns whether a message is the named signal from the service, about this notification.
     private func isSignal(_ message: OpaquePointer, _ name: String, signature: String) -> Bool {
         dbus_message_is_signal(message, SessionBus.service, name) != 0
             && dbus_message_has_signature(message, signature) != 0
-            && dbus_message_has_sender(message, service) != 0
-            && SessionBus.number(in: message) == id
+            && dbus_message_has_sender(message, shown.service) != 0
+            && SessionBus.number(in: message) == shown.id
     }
 }

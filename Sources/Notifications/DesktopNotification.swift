@@ -8,6 +8,8 @@ struct DesktopNotification: Hashable, Sendable {
     /// The message, in plain text.
     let body: String
     var buttons: [NotificationButton] = []
+    /// A notification replaces the last one with the same topic.
+    var topic: String?
 
     init(_ text: String, about article: String?) {
         summary = Self.truncated(article ?? "Byline")
@@ -20,6 +22,7 @@ struct DesktopNotification: Hashable, Sendable {
         guard event.isPersonal, event.name != .moved else { return nil }
         self.init(event.text, about: event.article)
         buttons = NotificationButton.all(for: event)
+        if [.fileChanged, .revisionForked].contains(event.name) { topic = event.article }
     }
 
     /// Truncates a text to `NotificationLimits.textBytes`, adding an ellipsis.

@@ -1,27 +1,63 @@
 public import BylineClient
 
-/// A button on a notification, and the request that it makes.
+/// A button on a notification, and what it does.
 public struct NotificationButton: Hashable, Sendable {
+    /// What a press does.
+    public enum Action: Hashable, Sendable {
+        /// Sends a request about the article's lock.
+        case request(LockRequest.Verb, LockRequest)
+        /// Runs `byline compare`.
+        case compare
+        /// Ends the article's conflict.
+        case resolve
+    }
+
+    /// The button's action key on the bus.
+    let key: String
     let label: String
-    /// The request's verb, which is also the button's action key on the bus.
-    public let verb: LockRequest.Verb
     /// The article.
     public let article: String
-    /// The request's fields.
-    public let request: LockRequest
+    /// What a press does.
+    public let action: Action
+
+    /// The button that ends a conflict.
+    public static func resolving(_ article: String) -> Self {
+        Self(key: "resolve", label: "Mark as resolved", article: article, action: .resolve)
+    }
 
     /// Returns the buttons for an event's notification.
     static func all(for event: Event) -> [Self] {
         guard let article = event.article else { return [] }
-        if event.name == .lost, event.undoUntil != nil {
-            let request = LockRequest { $0.undo = true }
-            return [Self(label: "Take back", verb: .take, article: article, request: request)]
+        func button(_ label: String, _ verb: LockRequest.Verb, _ fill: (inout LockRequest) -> Void)
+            -> Self
+        {
+            var request = LockRequest()
+            fill(&request)
+            return Self(
+                key: request.answer?.rawValue ?? verb.rawValue, label: label, article: article,
+                action: .request(verb, request))
         }
-        guard event.name == .fileHeld, let session = event.session else { return [] }
-        let request = LockRequest { $0.session = session }
-        return [
-            Self(label: "Ask", verb: .ask, article: article, request: request),
-            Self(label: "Wait", verb: .wait, article: article, request: request),
-        ]
+        // The notification has named the holder, so the press is the confirmation.
+        let take = button("Take over", .take) {
+            ($0.confirmed, $0.from, $0.session) = (true, event.lock?.holder.member, event.session)
+        }
+        switch event.name {
+        case .lost where event.undoUntil != nil:
+            return [button("Take back", .take) { $0.undo = true }]
+        case .asked:
+            return [("Give", AnswerWord.give), ("Decline", .decline)].map { label, answer in
+                button(label, .answer) { ($0.answer, $0.to) = (answer, event.by?.member) }
+            }
+        case .blocked: return [take]
+        case .fileHeld where event.session != nil:
+            let ask = button("Ask", .ask) { $0.session = event.session }
+            return [
+                event.lock?.state == .orphaned ? take : ask,
+                button("Wait", .wait) { $0.session = event.session },
+            ]
+        case _ where event.conflict == true:
+            return [Self(key: "compare", label: "Compare", article: article, action: .compare)]
+        default: return []
+        }
     }
 }

@@ -8,6 +8,8 @@ public struct NotificationLimits: Sendable {
     /// The maximum number of notifications with active buttons, each of which uses a thread.
     /// Further notifications have no buttons.
     static let withButtons = 8
+    /// A notification can be replaced until this many others have been shown.
+    static let replaceable: UInt64 = 256
 
     /// How long buttons work. The notification is then withdrawn.
     public var buttons = Duration.seconds(600)

@@ -24,6 +24,8 @@ public final class Notifier: Sendable {
         /// The number of notifications whose buttons may still be pressed.
         var listeners = 0
         var waiting: [Waiting] = []
+        /// The last notification of each topic, with its number among all that were shown.
+        var topics: [String: (shown: ShownNotification, number: UInt64)] = [:]
         /// Whether the queue is being processed, or a retry is scheduled.
         var isBusy = false
         var isClosed = false
@@ -66,8 +68,11 @@ public final class Notifier: Sendable {
     }
 
     /// Shows a message about an article. Never blocks.
-    public func show(_ text: String, about article: String) {
-        enqueue(DesktopNotification(text, about: article))
+    public func show(_ text: String, about article: String, with buttons: [NotificationButton] = [])
+    {
+        var notification = DesktopNotification(text, about: article)
+        notification.buttons = buttons
+        enqueue(notification)
     }
 
     private func enqueue(_ notification: DesktopNotification) {
@@ -99,10 +104,16 @@ public final class Notifier: Sendable {
             if state.withLock({ $0.listeners >= NotificationLimits.withButtons }) {
                 notification.buttons = []
             }
-            let outcome = SessionBus(in: environment)?.show(notification, within: limits)
+            let topic = notification.topic
+            let (earlier, number) = state.withLock {
+                ($0.topics[topic ?? ""]?.shown, $0.counts.shown)
+            }
+            let outcome = SessionBus(in: environment)?.show(
+                notification, replacing: earlier, within: limits)
             switch outcome ?? .absent("there is no session bus") {
-            case .shown(let listener):
-                listener.map(listen)
+            case .shown(let shown, let listener):
+                if let topic, let shown { remember(shown, number: number, for: topic) }
+                if let listener { listen(with: listener, number: number, topic: topic) }
                 finish(next.notification) { $0.shown += 1 }
             case .unknown: finish(next.notification) { $0.dropped += 1 }
             case .absent(let problem):
@@ -116,10 +127,22 @@ public final class Notifier: Sendable {
         if updateIsBusy() { queue.async { self.work() } }
     }
 
-    private func listen(with listener: ButtonListener) {
+    private func remember(_ shown: ShownNotification, number: UInt64, for topic: String) {
+        state.withLock { state in
+            state.topics = state.topics.filter {
+                $0.value.number + NotificationLimits.replaceable > number
+            }
+            state.topics[topic] = (shown, number)
+        }
+    }
+
+    private func listen(with listener: ButtonListener, number: UInt64, topic: String?) {
         state.withLock { $0.listeners += 1 }
         DispatchQueue(label: "byline.buttons").async { [self] in
-            if let button = listener.awaitPress(within: limits.buttons) { pressed.yield(button) }
+            let button = listener.awaitPress(within: limits.buttons) {
+                state.withLock { $0.topics[topic ?? ""]?.number ?? number } != number
+            }
+            if let button { pressed.yield(button) }
             state.withLock { $0.listeners -= 1 }
         }
     }

@@ -30,7 +30,10 @@ struct SessionBus {
 
     /// Shows a notification. Blocks until the service replies, so never call it on a thread that
     /// serves requests.
-    func show(_ notification: DesktopNotification, within limits: NotificationLimits)
+    func show(
+        _ notification: DesktopNotification, replacing earlier: ShownNotification?,
+        within limits: NotificationLimits
+    )
         -> NotificationOutcome
     {
         var error = DBusError()
@@ -42,7 +45,9 @@ struct SessionBus {
         defer { withExtendedLifetime(bus) {} }
         let connection = bus.pointer
         // This call starts the service. Unlike `Notify`, it can be repeated after a timeout.
-        guard let capabilities = Self.capabilities(on: connection, within: limits.startup, &error)
+        guard
+            let (service, capabilities) = Self.capabilities(
+                on: connection, within: limits.startup, &error)
         else { return .absent(error.summary) }
         let hasMarkup = capabilities.contains("body-markup")
         let body = hasMarkup ? notification.escapedBody : notification.body
@@ -50,17 +55,21 @@ struct SessionBus {
         if !buttons.isEmpty {
             dbus_bus_add_match(connection, "type='signal',interface='\(Self.service)'", nil)
         }
-        let call = Self.notifyCall(summary: notification.summary, body: body, buttons: buttons)
+        // A service that has restarted gives its ids to other notifications.
+        let replaced = earlier.flatMap { $0.service == service ? $0.id : nil } ?? 0
+        let call = Self.notifyCall(
+            summary: notification.summary, body: body, buttons: buttons, replacing: replaced)
         guard let answer = Self.send(call, on: connection, within: limits.answer, &error) else {
             return NotificationOutcome(error)
         }
         defer { dbus_message_unref(answer) }
-        guard !buttons.isEmpty, let id = Self.number(in: answer),
+        guard let id = Self.number(in: answer),
             let sender = dbus_message_get_sender(answer)
-        else { return .shown(nil) }
+        else { return .shown(nil, nil) }
+        let shown = ShownNotification(id: id, service: String(cString: sender))
         return .shown(
-            ButtonListener(
-                connection: bus, id: id, service: String(cString: sender), buttons: buttons))
+            shown,
+            buttons.isEmpty ? nil : ButtonListener(connection: bus, shown: shown, buttons: buttons))
     }
 
     /// Removes a notification from the desktop.
@@ -84,19 +93,19 @@ struct SessionBus {
         return number
     }
 
-    /// Returns the service's optional capabilities, or nil if no service answers.
+    /// Returns the service's unique name and its capabilities, or nil if no service answers.
     private static func capabilities(
         on connection: OpaquePointer, within limit: Duration, _ error: inout DBusError
-    ) -> [String]? {
+    ) -> (String?, [String])? {
         guard let answer = send(call("GetCapabilities"), on: connection, within: limit, &error)
         else {
             guard dbus_error_has_name(&error, "org.freedesktop.DBus.Error.UnknownMethod") != 0
             else { return nil }
             dbus_error_free(&error)
-            return []
+            return (nil, [])
         }
         defer { dbus_message_unref(answer) }
-        guard dbus_message_has_signature(answer, "as") != 0 else { return [] }
+        guard dbus_message_has_signature(answer, "as") != 0 else { return (nil, []) }
         var (results, items) = (DBusMessageIter(), DBusMessageIter())
         dbus_message_iter_init(answer, &results)
         dbus_message_iter_recurse(&results, &items)
@@ -107,7 +116,7 @@ struct SessionBus {
             if let name { names.append(String(cString: name)) }
             dbus_message_iter_next(&items)
         }
-        return names
+        return (dbus_message_get_sender(answer).map { String(cString: $0) }, names)
     }
 
     /// Sends a call, releases it, and returns the reply.
@@ -126,17 +135,19 @@ struct SessionBus {
     }
 
     /// `Notify(app_name, replaces_id, app_icon, summary, body, actions, hints, expire_timeout)`.
-    private static func notifyCall(summary: String, body: String, buttons: [NotificationButton])
+    private static func notifyCall(
+        summary: String, body: String, buttons: [NotificationButton], replacing id: UInt32
+    )
         -> OpaquePointer?
     {
         guard let call = call("Notify") else { return nil }
         var arguments = DBusMessageIter()
         dbus_message_iter_init_append(call, &arguments)
-        var isWhole = append("Byline", to: &arguments) && append(0 as UInt32, "u", to: &arguments)
+        var isWhole = append("Byline", to: &arguments) && append(id, "u", to: &arguments)
         for text in ["", summary, body] {
             isWhole = isWhole && append(text, to: &arguments)
         }
-        let actions = buttons.flatMap { [$0.verb.rawValue, $0.label] }
+        let actions = buttons.flatMap { [$0.key, $0.label] }
         isWhole =
             isWhole && appendArray(of: "s", actions, to: &arguments)
             && appendArray(of: "{sv}", [], to: &arguments)
@@ -178,10 +189,17 @@ struct SessionBus {
     }
 }
 
+/// A notification on the desktop.
+struct ShownNotification: Sendable {
+    let id: UInt32
+    /// The unique bus name of the service that shows it.
+    let service: String
+}
+
 /// The result of trying to show a notification.
 enum NotificationOutcome {
     /// The notification was shown. It has a listener if it has buttons.
-    case shown(ButtonListener?)
+    case shown(ShownNotification?, ButtonListener?)
     /// The service did not reply. A retry could show the notification twice.
     case unknown
     case absent(String)

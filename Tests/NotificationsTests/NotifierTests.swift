@@ -42,12 +42,15 @@ import Testing
         service.press("other")
         service.press("take")
         let press = try #require(await presses.next())
-        #expect(press.verb == .take && press.article == "a" && press.request.undo == true)
+        #expect(
+            press.article == "a" && press.action == .request(.take, LockRequest { $0.undo = true }))
         notifier.take(Event(.fileHeld, "Ada holds b", of: "b") { $0.session = "s" })
         #expect(await eventually { notifier.counts.shown == 2 })
         service.press("ask")
         let second = try #require(await presses.next())
-        #expect(second.verb == .ask && second.article == "b" && second.request.session == "s")
+        #expect(
+            second.article == "b"
+                && second.action == .request(.ask, LockRequest { $0.session = "s" }))
         service.stop()
     }
 
@@ -179,5 +182,31 @@ import Testing
         let cut = DesktopNotification.truncated(long)
         #expect(cut.hasSuffix("é…") && cut.utf8.count <= NotificationLimits.textBytes + 3)
         #expect(DesktopNotification.truncated("short") == "short")
+    }
+
+    @Test func `each notification offers its next step`() {
+        let events = [
+            Event(.asked, "", of: "a"), Event(.blocked, "", of: "a"),
+            Event(.fileChanged, "", of: "a"),
+            Event(.revisionForked, "", of: "a") { $0.conflict = true },
+        ]
+        #expect(
+            events.map { NotificationButton.all(for: $0).map(\.key) } == [
+                ["give", "decline"], ["take"], [], ["compare"],
+            ])
+    }
+
+    @Test func `a later change of a file replaces the notification of the last one`() async throws {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address)
+        #expect(await eventually { service.isReady })
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        for article in ["a", "b", "a"] {
+            notifier.take(Event(.fileChanged, "changed", of: article))
+        }
+        notifier.take(lost("a"))
+        #expect(await eventually { notifier.counts.shown == 4 })
+        #expect(service.shown.map(\.isReplacement) == [false, false, true, false])
+        service.stop()
     }
 }

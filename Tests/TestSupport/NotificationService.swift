@@ -15,6 +15,8 @@ public final class NotificationService: Sendable {
         public var body: String
         /// The D-Bus types of the call's arguments.
         public var signature: String
+        /// Whether it names the id of an earlier notification.
+        public var isReplacement = false
 
         /// Creates a record of a call.
         public init(application: String, summary: String, body: String, signature: String) {
@@ -145,8 +147,11 @@ public final class NotificationService: Sendable {
         guard dbus_message_is_method_call(message, name, "Notify") != 0 else { return }
         var arguments = DBusMessageIter()
         dbus_message_iter_init(message, &arguments)
-        var texts: [String] = []
+        var (texts, replaced) = ([String](), UInt32(0))
         repeat {
+            if dbus_message_iter_get_arg_type(&arguments) == 0x75 {
+                dbus_message_iter_get_basic(&arguments, &replaced)
+            }
             if dbus_message_iter_get_arg_type(&arguments) == 0x61 { noteButtons(in: &arguments) }
             guard dbus_message_iter_get_arg_type(&arguments) == 0x73 else { continue }
             var text: UnsafePointer<CChar>?
@@ -154,10 +159,11 @@ public final class NotificationService: Sendable {
             texts.append(text.map { String(cString: $0) } ?? "")
         } while dbus_message_iter_next(&arguments) != 0
         guard texts.count == 4 else { return }
-        let shown = Shown(
+        var shown = Shown(
             application: texts[0], summary: texts[2], body: texts[3],
             signature: String(cString: dbus_message_get_signature(message)))
-        state.withLock { $0.shown.append(shown) }
+        shown.isReplacement = replaced == Self.id
+        state.withLock { [shown] in $0.shown.append(shown) }
         guard answers, let reply = dbus_message_new_method_return(message) else { return }
         var results = DBusMessageIter()
         dbus_message_iter_init_append(reply, &results)

@@ -42,6 +42,8 @@ extension Event {
         try write(actions, .actions)
         try write(gap, .gap)
         try write(undoUntil, .undoUntil)
+        try write(saves, .saves)
+        try write(conflict, .conflict)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

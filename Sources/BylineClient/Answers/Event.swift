@@ -70,13 +70,17 @@ public struct Event: Codable, Hashable, Sendable {
     public var gap: Bool?
     /// The deadline for taking a lost article back.
     public var undoUntil: Timestamp?
+    /// For `revisionForked`: this editor's save, and then the colleague's.
+    public var saves: [Revision]?
+    /// Whether it reports two competing texts of a file, which `byline compare` can show.
+    public var conflict: Bool?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
         case text, article, desk, lock, by, member, to, line, reason, why, since, answer, message
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
-        case locks, daemon, action, actions, gap, undoUntil
+        case locks, daemon, action, actions, gap, undoUntil, saves, conflict
     }
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.

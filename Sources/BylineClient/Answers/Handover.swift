@@ -56,7 +56,9 @@ public struct HandoverReport: Codable, Hashable, Sendable {
         self.note = note
         let result =
             switch state {
-            case .saved: "\(from) saved it" + (revision.map { " as revision \($0)" } ?? "")
+            case .saved:
+                "\(from) saved it"
+                    + (revision.map { $0.isFileRevision ? "" : " as revision \($0)" } ?? "")
             case .unchanged: "\(from) had nothing to save"
             case .unsaved: "unsaved changes by \(from.editor) remain on \(from.device)"
             case .possiblyUnsaved: "unsaved changes by \(from.editor) may remain on \(from.device)"

@@ -21,3 +21,8 @@ extension DaemonClient {
         try await fetch("/v1/locks/\(PathSegment.encode(article))/revisions")
     }
 }
+
+extension String {
+    /// Whether a revision is named like a file's hash, which tells a person nothing.
+    package var isFileRevision: Bool { utf8.count == 16 && allSatisfy(\.isHexDigit) }
+}

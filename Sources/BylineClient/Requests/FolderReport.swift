@@ -114,6 +114,8 @@ public struct FileAlert: Codable, Hashable, Sendable {
     /// The session in which the notification's buttons ask or wait for the article; nil for no
     /// buttons.
     public let session: String?
+    /// Whether the notification offers to compare two texts.
+    public var conflict: Bool?
 
     /// Creates an alert.
     public init(_ event: EventName, article: String, text: String, session: String? = nil) {

@@ -13,8 +13,11 @@ extension DocumentRunner {
             let text = alert.text(about: article, now: .now).withoutControls
             let session = if case .held = alert { link?.id } else { String?.none }
             services.log(text)
-            try? await client.alert(
-                FileAlert(alert.event, article: article, text: text, session: session))
+            var shown = FileAlert(alert.event, article: article, text: text, session: session)
+            if alert.event == .fileChanged, services.conflicts.isOpen(article) {
+                shown.conflict = true
+            }
+            try? await client.alert(shown)
         case .broadcast(let notice): _ = try? await client.emit(ChangeNotice.actionType, notice)
         case .reportActivity:
             if let link { try? await client.report(ActivityRequest(state: .active), in: link.id) }

@@ -11,6 +11,7 @@ package final class DocumentRunner {
     package struct Services {
         package let client: DaemonClient
         package let notes: DocumentNotes
+        package let conflicts: ConflictStore
         /// Nil to keep no versions.
         package var versions: VersionStore?
         /// Asks for a flush, because a session has news.
@@ -19,6 +20,7 @@ package final class DocumentRunner {
 
         package init(home: HomeLocation, client: DaemonClient, versions: VersionStore?) {
             (self.client, notes, self.versions) = (client, DocumentNotes(in: home.state), versions)
+            conflicts = ConflictStore(in: home.state)
         }
     }
 
@@ -90,6 +92,8 @@ package final class DocumentRunner {
         case .leaveSave(let save): store(save, isAbandoned: true)
         case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
         case .storeBase(let base, nil): services.notes.store(base, of: article, in: writer)
+        case .storeConflict(let texts):
+            _ = try? services.conflicts.update(article, at: file.path) { $0.add(texts) }
         case .askGit: return .askedGit(isCommitted: isCheckedOut)
         case .openSession: openSession()
         case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,

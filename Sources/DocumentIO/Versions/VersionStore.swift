@@ -175,8 +175,11 @@ public struct VersionStore: Sendable {
 
     /// Gives a renamed article the versions of its old name too.
     package func copyVersions(from old: String, to new: String) {
-        guard (try? Files.makeDirectory(directory(of: new))) != nil else { return }
-        for version in versions(of: old) {
+        let versions = versions(of: old)
+        guard !versions.isEmpty, (try? Files.makeDirectory(directory(of: new))) != nil else {
+            return
+        }
+        for version in versions {
             link(version.path, Path.join(directory(of: new), Path.split(version.path).name))
         }
     }

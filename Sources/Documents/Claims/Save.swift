@@ -87,6 +87,11 @@ extension Document {
                 !save.isAnnounced || self.age(of: $0) > DocumentLimits.catchUp
             }
         let isTold = isLockCurrent == true && isHeard
+        if isTold {
+            noteConflict(
+                text(save.revision, by: OpenConflict.Text.you),
+                text(lock.lastRevision?.revision ?? save.base))
+        }
         if isTold || !save.isAnnounced {
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: isTold, isKept: save.isKept))
         }

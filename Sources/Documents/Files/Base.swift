@@ -50,6 +50,7 @@ extension Document {
     mutating func reportStaleSave(over save: Revision?) {
         // A save without the lock has a message of its own.
         guard newsroom.obstacle == nil else { return }
+        noteConflict(text(revision, by: OpenConflict.Text.you), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }
         var notice = ChangeNotice(article: article, kind: .written, revision: revision)

@@ -96,6 +96,6 @@ extension RevisionList {
 extension Revision {
     /// Whether it is named like a file's hash. A name from a CMS cannot be compared with a file.
     var isOfFile: Bool {
-        revision.utf8.count == DocumentLimits.revisionDigits && revision.allSatisfy(\.isHexDigit)
+        revision.isFileRevision
     }
 }

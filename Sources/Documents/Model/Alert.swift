@@ -1,5 +1,4 @@
 package import BylineClient
-internal import PrivateFiles
 
 /// A message for the editor. It states only known facts as facts.
 package enum Alert: Hashable, Sendable {
@@ -51,7 +50,6 @@ package enum Alert: Hashable, Sendable {
 
     /// The message, without initial capital or final period.
     package func text(about article: String, now: Timestamp) -> String {
-        let versions = "`byline versions \(article.quotedForShell)`"
         switch self {
         case .held(let lock):
             let away = lock.away.map { " (away: \"\($0.note)\")" } ?? ""
@@ -87,14 +85,14 @@ package enum Alert: Hashable, Sendable {
             return source.describing(notice)
                 + (holder.isSelf && holder.agent == nil
                     ? " while you hold it" : " while \(holder) holds it")
-                + (hasRemedy ? "; \(versions) lists the text as it was" : "")
+                + (hasRemedy ? "; Byline has kept the text as it was" : "")
         case .savedWithoutLock(let holder, let isHolderTold, let isKept):
             let fact =
                 isHolderTold || holder.isSelf
                 ? "although it is held by \(holder); merge your texts"
                 : "without its lock, and \(holder) may still be editing it; Byline compares your "
                     + "saves when you are both connected"
-            return "you saved \(article) \(fact)" + (isKept ? "; \(versions) lists yours" : "")
+            return "you saved \(article) \(fact)" + (isKept ? "; Byline has kept yours" : "")
         case .savedUnderOldName(article):
             return
                 "\(article) was renamed to another encoding of its accents, and then saved under its "
@@ -106,7 +104,7 @@ package enum Alert: Hashable, Sendable {
             return
                 "\(article) has changed since you lost it, so LibreOffice will not save over it; "
                 + "use Save As for your text, then open the file again"
-        case .conflict(let conflict): return conflict.text(about: article)
+        case .conflict(let conflict): return conflict.text(about: article, now: now)
         case .yielding(let heir):
             return "\(article) is being handed over" + (heir.map { " to \($0)" } ?? "")
         case .lost(let cause): return cause

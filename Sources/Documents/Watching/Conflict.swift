@@ -5,6 +5,8 @@ package struct ConflictFile: Hashable, Sendable {
     package let name: String
     /// Nil if it cannot be read.
     package let revision: String?
+    /// When its text was written.
+    package var modified: Timestamp?
 
     package init(name: String, revision: String?) { (self.name, self.revision) = (name, revision) }
 }
@@ -17,11 +19,11 @@ package struct Conflict: Hashable, Sendable {
         case thisEditor, unknown
         case other(Holder)
 
-        fileprivate var text: String {
+        fileprivate var name: String? {
             switch self {
-            case .thisEditor: "your text"
-            case .other(let author): "the text of \(author)"
-            case .unknown: "another text"
+            case .thisEditor: OpenConflict.Text.you
+            case .other(let author): "\(author)"
+            case .unknown: nil
             }
         }
     }
@@ -30,11 +32,20 @@ package struct Conflict: Hashable, Sendable {
     /// The authors of the text in the conflict file, and of the one under the article's name.
     package let displaced: Author
     package let current: Author
+    /// The text under the article's name.
+    let revision: String?
+    let modified: Timestamp?
 
-    func text(about article: String) -> String {
-        let first = current == .unknown ? "one text" : current.text
-        return "\(article) has a sync conflict: it has \(first), and "
-            + "\(file.name) beside it has \(displaced.text); merge them, and delete that file"
+    var texts: [OpenConflict.Text] {
+        var second = OpenConflict.Text(file.revision, author: displaced.name, at: file.modified)
+        second.file = file.name
+        return [.init(revision, author: current.name, at: modified), second]
+    }
+
+    func text(about article: String, now: Timestamp) -> String {
+        let first = current == .unknown ? "one text" : texts[0].label(now: now)
+        return "\(article) has a sync conflict: it has \(first), and \(file.name) beside it has "
+            + "\(texts[1].label(now: now)); merge them, and delete that file"
     }
 }
 
@@ -49,9 +60,17 @@ extension Document {
         }
         guard watch.change == nil, newsroom.isLive else { return true }
         guard lookUp() else { return false }
+        let (earlier, written) = (
+            watch.conflicts, file.stamp.map { Timestamp(since1970: $0.modified) }
+        )
         watch.conflicts = files.filter { file.stamp != nil && ($0.revision ?? "") != revision }.map
         {
-            Conflict(file: $0, displaced: author(of: $0.revision), current: author(of: revision))
+            Conflict(
+                file: $0, displaced: author(of: $0.revision), current: author(of: revision),
+                revision: revision, modified: written)
+        }
+        for conflict in watch.conflicts where !earlier.contains(conflict) {
+            emit(.storeConflict(conflict.texts))
         }
         for conflict in watch.conflicts
         where [conflict.displaced, conflict.current].contains(.thisEditor)

@@ -37,6 +37,8 @@ extension Document {
         else { return }
         let isKept = keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
+        noteConflict(
+            text(revision), text(notice.revision, by: notice.byEditor == true ? "\(sender)" : nil))
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
@@ -47,6 +49,7 @@ extension Document {
         for (notice, sender) in exchange(&watch.staleSaves, with: []) {
             let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
             guard let own else { continue }
+            noteConflict(.init(own), text(notice.revision, by: "\(sender)"))
             alert(.replaced(revision: own.revision, by: sender))
         }
         return true

@@ -143,6 +143,13 @@ extension Document {
         case .overwrite:
             let isKept = keep(old, because: .replaced)
             keep(new, because: .conflicting)
+            // A change by another program of the holder competes with nobody.
+            if facts.holder == .me
+                ? facts.origin == .remote || facts.isReported
+                : facts.origin == .local || setup.isCopy
+            {
+                noteConflict(text(old?.revision), text(new.revision))
+            }
             let notice = ChangeNotice(article: article, kind: .written, revision: new.revision)
             raise(
                 notice, under: lock, from: facts.origin, isKept: isKept,

@@ -99,7 +99,7 @@ extension Document {
     /// What the folder's report must say about this file, a sentence each.
     package var warnings: [String] {
         let failure = watch.hasReportedFailure ? claim.problem.map(Alert.unprotected) : nil
-        return ([failure].compactMap(\.self) + watch.conflicts.map(Alert.conflict))
+        return [failure].compactMap(\.self)
             .map { $0.text(about: article, now: Timestamp(since1970: now.wall)) }
     }
 

@@ -49,6 +49,8 @@ final class FolderTree {
     private var changedMarkers: Set<String> = []
     private var activity: [String: Activity] = [:]
     private var download: UInt32?
+    private var lastMove: (cookie: UInt32, from: String)?
+    private var moves: [(old: String, new: String)] = []
     private var nextPoll = ContinuousClock.now
     private var nextCount = ContinuousClock.now
 
@@ -115,6 +117,16 @@ final class FolderTree {
         return (exchange(&changedMarkers, with: []), exchange(&activity, with: [:]))
     }
 
+    /// The files that this machine has moved since the last call, alone or with their directory.
+    func takeMoves() -> [(old: String, new: String)] {
+        func files(_ move: (old: String, new: String)) -> [(old: String, new: String)] {
+            guard has(directory: move.new) else { return [move] }
+            return Files.names(in: Path.join(root, move.new)).filter(FileName.isDocument)
+                .flatMap { files((Path.join(move.old, $0), Path.join(move.new, $0))) }
+        }
+        return exchange(&moves, with: []).flatMap(files)
+    }
+
     /// An existing document's path as the disk spells it, which may be in another normal form.
     func document(at path: String) -> String? {
         let (typed, name) = Path.split(path)
@@ -172,6 +184,12 @@ final class FolderTree {
         let isStructural = event.has(IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO)
         let path = Path.join(directory, event.name)
         if !event.has(IN_OPEN) { listings.invalidate(Path.join(root, directory)) }
+        if event.has(IN_MOVED_FROM) { lastMove = (event.cookie, path) }
+        if event.has(IN_MOVED_TO), let lastMove, lastMove.cookie == event.cookie,
+            FileName.isDocument(event.name), FileName.original(ofConflict: event.name) == nil
+        {
+            moves.append((lastMove.from, path))
+        }
         if event.has(IN_ISDIR) {
             // New permissions may make a directory readable.
             if event.has(IN_ATTRIB), troubled.contains(path) { return path }

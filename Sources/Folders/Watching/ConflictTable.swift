@@ -1,3 +1,4 @@
+internal import BylineClient
 internal import DocumentIO
 internal import Documents
 
@@ -40,9 +41,11 @@ struct ConflictTable {
                 continue
             }
             let revision = VersionStore.content(of: folder.absolute(path), isIdle: false)?.revision
+            var file = ConflictFile(name: name, revision: revision)
+            file.modified = Timestamp(since1970: stamp.modified)
             entries[path] = Entry(
                 document: Path.join(directory, original), stamp: stamp,
-                file: ConflictFile(name: name, revision: revision))
+                file: file)
         }
     }
 }

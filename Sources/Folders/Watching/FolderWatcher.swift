@@ -50,7 +50,8 @@ public final class FolderWatcher {
     public func run(until stop: AsyncStream<Void>) async {
         let (mirror, client, wake) = (NewsroomMirror(), context.client, context.services.wake)
         async let _: Void = mirror.follow(
-            client, keeping: { $0.action?.type == ChangeNotice.actionType }, wake: wake)
+            client, keeping: { $0.action?.type == ChangeNotice.actionType || $0.saves != nil },
+            wake: wake)
         let (stalls, endWakes) = (stalls, endWakes)
         async let _: Void = stalls.run(reportingTo: client)
         async let _: Void = {
@@ -99,6 +100,7 @@ public final class FolderWatcher {
     private func pass(_ mirror: NewsroomMirror, _ session: SessionLink) async {
         let (newsroom, events) = mirror.take()
         let reports = events.compactMap(\.action).compactMap(\.changeNotice)
+        for event in events { context.services.conflicts.note(event) }
         context.beginPass(newsroom)
         await reloadSettings()
         for entry in settings.folders {

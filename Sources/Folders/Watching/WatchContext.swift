@@ -12,6 +12,9 @@ final class WatchContext {
     var hasCopied = true
     /// How soon the next pass is needed.
     private(set) var pause = DocumentLimits.idlePause
+    private var readConflicts = (
+        stamp: FileStamp?.none, all: [(conflict: OpenConflict, path: String?)]()
+    )
 
     init(
         home: HomeLocation, versions: VersionStore, wake: @escaping @Sendable () -> Void,
@@ -24,6 +27,17 @@ final class WatchContext {
     }
 
     var client: DaemonClient { services.client }
+
+    /// The open conflicts, the newest first. They are read again only after a change.
+    var conflicts: [(conflict: OpenConflict, path: String?)] {
+        let stamp = services.conflicts.stamp
+        // Two changes in a row may leave the same stamp.
+        let isRecent = stamp.map { .wallClock - $0.changed < DocumentLimits.idlePause * 2 } == true
+        if stamp != readConflicts.stamp || isRecent {
+            readConflicts = (stamp, services.conflicts.all)
+        }
+        return readConflicts.all
+    }
 
     func log(_ text: String) { services.log(text) }
 

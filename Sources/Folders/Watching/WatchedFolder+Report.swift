@@ -60,9 +60,13 @@ extension WatchedFolder {
             all.append(problem)
         }
         all += files.values.compactMap(\.runner.problem)
-        // Many old conflict files must not hide the other warnings.
-        let ofDocuments = files.values.flatMap(\.document.warnings).map(\.withoutControls)
-        return Array((Set(all).sorted() + ofDocuments.sorted()).prefix(FolderLimits.warnings))
+        all += files.values.flatMap(\.document.warnings).map(\.withoutControls)
+        // Many old conflicts must not hide the other warnings.
+        let conflicts = context.conflicts.map(\.conflict).filter {
+            folder.remainder(of: $0.article) != nil
+        }
+        .prefix(FolderLimits.warnings).map { $0.text(now: .now).withoutControls }
+        return Array((Set(all).sorted() + conflicts).prefix(FolderLimits.warnings))
     }
 
     private var markerProblems: [String] {

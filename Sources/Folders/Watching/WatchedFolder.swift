@@ -119,6 +119,11 @@ final class WatchedFolder {
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
+        endConflicts(in: tree)
+        for (old, new) in tree.takeMoves() {
+            context.versions.copyVersions(
+                from: folder.article(of: old), to: folder.article(of: new))
+        }
         // Git may have discarded her last save.
         for (path, activity) in reported
         where isCarriedByGit && activity.changes.wasDownloaded == false {
@@ -136,6 +141,23 @@ final class WatchedFolder {
             for (_, new) in activity[folder.key(file.path)] ?? [] {
                 file.activity.add(new.changes)
                 file.wasOpened = file.wasOpened || new.wasOpened
+            }
+        }
+    }
+
+    /// Ends the conflicts whose conflict files have gone.
+    private func endConflicts(in tree: FolderTree) {
+        for (conflict, path) in context.conflicts {
+            guard let path, let relative = Path.relative(path, to: folder.root) else { continue }
+            // A directory that cannot be read lists nothing.
+            let exists = { (name: String) in
+                let path = Path.join(Path.split(relative).directory, name)
+                return tree.conflictFiles.contains(path)
+                    || !Files.isMissing(self.folder.absolute(path))
+            }
+            guard !conflict.texts.compactMap(\.file).allSatisfy(exists) else { continue }
+            _ = try? context.services.conflicts.update(conflict.article) {
+                $0.keepFiles(where: exists)
             }
         }
     }

@@ -50,7 +50,7 @@ extension LocalNewsroom {
             let views = Views(state: state)
             let event = Event(alert.event, "\(text)", of: "\(article)") {
                 $0.lock = views.lock(of: article)
-                $0.session = session?.description
+                ($0.session, $0.conflict) = (session?.description, alert.conflict)
                 $0.at = views.timestamp(state.now.wall)
             }
             folders.add(event)

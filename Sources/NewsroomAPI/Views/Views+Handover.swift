@@ -65,7 +65,8 @@ extension Views {
         if let last = state.lastRevision(of: mine.article), last.member != state.member,
             last != mine.revision
         {
-            saved = "\(holder(last.member)) has saved revision \(last.name) since"
+            let what = "\(last.name)".isFileRevision ? "it" : "revision \(last.name)"
+            saved = "\(holder(last.member)) has saved \(what) since"
         } else {
             // order-free: a maximum
             let last = contenders?.values.map(\.claim)

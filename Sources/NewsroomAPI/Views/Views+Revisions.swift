@@ -49,11 +49,17 @@ extension Views {
         let (article, own, other) = (fork.own.article, fork.own.revision, fork.other.revision)
         let colleague = holder(other.member)
         let base = own.base.map { "revision \($0.name)" } ?? "the same revision"
-        let text =
-            "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
-            + "both from \(base); compare the two, because one may lack the other's changes"
+        let saves = [own, other].map { revision($0, of: article) }
+        let times = saves.map { $0.at.minute(now: timestamp(state.now.wall)) }
+        let isFile = saves.allSatisfy(\.revision.isFileRevision)
+        let facts =
+            isFile
+            ? "you saved \(article) at \(times[0]) and \(colleague) at \(times[1]), both from the same text"
+            : "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
+                + "both from \(base)"
+        let text = facts + "; compare the two, because one may lack the other's changes"
         return Event(.revisionForked, text, of: "\(article)") {
-            $0.by = colleague
+            ($0.by, $0.saves, $0.conflict) = (colleague, saves, isFile ? true : nil)
             $0.lock = lock(of: article)
             $0.notice = "\(fork.own.id)"
             $0.at = timestamp(fork.at)

@@ -27,20 +27,26 @@ struct RestoreCommand: ParsableCommand {
         let location = try daemon.home.location()
         let (article, folder, given) = try file.resolved(in: location)
         let store = VersionStore(in: location.state)
-        let matches = store.versions(of: article).filter {
-            !version.isEmpty && $0.revision.hasPrefix(version.lowercased())
-        }
-        guard let found = matches.last, Set(matches.map(\.revision)).count == 1 else {
-            let cause = matches.isEmpty ? "no version" : "more than one version"
-            throw Failure(
-                .other,
-                "\(cause) of \(article) begins with \"\(version)\"; `byline versions` lists them")
-        }
+        let found = try store.versions(of: article).version(version, of: article)
         let document = folder?.isAvailable == true ? given ?? folder?.path(ofArticle: article) : nil
         let home = ProcessInfo.processInfo.environment["HOME"] ?? location.state
         let name = (given ?? article).split(separator: "/").last ?? ""
         let path = try store.restore(found, beside: document ?? "\(home)/\(name)")
         if daemon.json { return try Output.json(["path": path, "revision": found.revision]) }
         try Output.lines(["Wrote version \(found.revision) to \(path)"])
+    }
+}
+
+extension [VersionStore.Version] {
+    /// The version whose id begins with `prefix`.
+    func version(_ prefix: String, of article: String) throws -> Element {
+        let matches = filter { !prefix.isEmpty && $0.revision.hasPrefix(prefix.lowercased()) }
+        guard let found = matches.last, Set(matches.map(\.revision)).count == 1 else {
+            let cause = matches.isEmpty ? "no version" : "more than one version"
+            throw Failure(
+                .other,
+                "\(cause) of \(article) begins with \"\(prefix)\"; `byline versions` lists them")
+        }
+        return found
     }
 }

@@ -7,7 +7,7 @@ enum Hints {
         .asked: "`byline answer`", .cloned: "`byline invite`",
         .forked: "`byline rekey`", .inviteOverused: "`byline members`",
         .revisionForked: "`byline history`", .blocked: "`byline take`",
-        .fileHeld: "`byline ask`, `byline claim --wait`",
+        .fileHeld: "`byline ask`, `byline claim --wait`", .fileChanged: "`byline versions`",
     ]
 
     private static let refusals: [RefusalWord: String] = [
@@ -26,6 +26,7 @@ enum Hints {
     ]
 
     static func text(_ event: Event) -> String {
+        if event.conflict == true { return add("`byline conflicts`", to: event.localText) }
         if event.undoUntil != nil { return add("`byline undo`", to: event.localText) }
         guard let payload = event.action?.verbatimContent.payload,
             let json = try? Output.compact(payload)

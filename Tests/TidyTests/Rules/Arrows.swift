@@ -28,6 +28,7 @@ enum Arrows {
         "JSONRPC": ["BylineClient"],
         "LanguageServer": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
         "Agents": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
+        "Comparison": [],
         "Logind": ["CDBus"],
         "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
         "DocumentSimulator": [
@@ -54,7 +55,7 @@ enum Arrows {
         ],
         // The daemon's core would make each command start a third slower.
         "byline": [
-            "Agents", "BylineClient", "DocumentIO", "Documents", "Folders", "JSONRPC",
+            "Agents", "BylineClient", "Comparison", "DocumentIO", "Documents", "Folders", "JSONRPC",
             "LanguageServer", "StandardStreams",
             "Vocabulary",
         ],

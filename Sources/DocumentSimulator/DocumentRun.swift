@@ -9,6 +9,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     case noFalseAlarm = "D4"
     case noGhostLock = "D5"
     case oneWriter = "D6"
+    case unsavedIsKept = "D7"
 
     /// A seed that has found this invariant's planted bug. The search begins there.
     package var plantedSeed: UInt64 {
@@ -19,6 +20,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noFalseAlarm: 23
         case .noGhostLock: 2
         case .oneWriter: 102
+        case .unsavedIsKept: 1
         }
     }
 
@@ -31,6 +33,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noFalseAlarm: "git is never asked who has changed a file"
         case .noGhostLock: "a session is not ended with its document"
         case .oneWriter: "an agent's copy is not compared with the file"
+        case .unsavedIsKept: "the language server asks again whether a text is unsaved"
         }
     }
 }
@@ -49,6 +52,8 @@ package struct DocumentRun: Sendable {
         package var permissions: [Permission] = []
         /// Whether each machine's program would refuse to save.
         package var isBlocked: [Bool] = []
+        /// The text in each machine's program, and whether that is read-only.
+        package var windows: [(text: Int, isReadOnly: Bool)?] = []
         /// The operations in the first machine's directory, as inotify would report them.
         package var fileEvents: [String] = []
     }

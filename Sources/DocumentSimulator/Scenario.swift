@@ -11,6 +11,8 @@ package struct Scenario: Hashable, Sendable {
 
     package enum Program: String, CaseIterable, Sendable {
         case vim, nano, emacs, libreOffice, neovim
+        /// LibreOffice with Byline's extension.
+        case window
     }
 
     /// What an editor does. An act that is impossible at its time does nothing.
@@ -20,15 +22,21 @@ package struct Scenario: Hashable, Sendable {
         case saveAnyway
         /// Neovim's `:w OTHER`.
         case writeOther
+        /// Changes the text, but not its size.
+        case typeOver
+        /// Saves another document over the free article.
+        case saveAs
         case sed, move, template
-        case take, release, undo
+        case take, release, undo, ask, wait, give
         case agentClaims, agentWrites, agentReleases
-        case pull, checkOut
+        /// The agent reads the file and joins the line, and its call ends before the lock comes.
+        case agentWaits
+        case pull, checkOut, restore
         /// Somebody opens or closes the file in Word, on a machine without Byline.
         case word
         /// Each of these changes its state, and the next one changes it back.
         case lid, home, power
-        case restartDaemon, restartWatcher
+        case restartDaemon, restartWatcher, restartServer
     }
 
     package struct Step: Hashable, Sendable {

@@ -93,6 +93,9 @@ import Testing
             ("a.b (draft) (conflicted copy 2027-01-15 080102).odt", "a.b (draft).odt"),
             ("lead (Ada's conflicted copy 2027-01-15).md", "lead.md"),
             ("how to read a .sync-conflict-file.md", nil),
+            ("lead (In Konflikt stehende Kopie von Ada 2027-01-15).md", "lead.md"),
+            ("lead (Copie en conflit de Ada 2027-01-15).md", "lead.md"),
+            ("the border (conflict of 2027-01-15).md", nil),
             ("on the conflicted copy of a contract.md", nil),
         ] as [(String, String?)])
     func `a conflict file names its document`(name: String, original: String?) {

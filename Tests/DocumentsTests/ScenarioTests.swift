@@ -4,31 +4,8 @@ import Documents
 import Foundation
 import Testing
 
-/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D6.
+/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D7.
 @Suite struct ScenarioTests {
-    typealias Step = Scenario.Step
-
-    private func play(
-        _ storage: Scenario.Storage, _ programs: [Scenario.Program], _ parts: [Step]...,
-        at location: SourceLocation = #_sourceLocation
-    ) -> DocumentRun.Result {
-        let run = DocumentRun(Scenario(storage, programs, parts.flatMap(\.self)))
-        #expect(run.violation?.text == nil, sourceLocation: location)
-        return run.result
-    }
-
-    /// The first act comes after a pause in which the sync tool and the daemons catch up.
-    private func ada(_ acts: Scenario.Act..., after pause: Int = 25_000) -> [Step] {
-        steps(0, acts, pause)
-    }
-    private func grace(_ acts: Scenario.Act..., after pause: Int = 25_000) -> [Step] {
-        steps(1, acts, pause)
-    }
-
-    private func steps(_ machine: Int, _ acts: [Scenario.Act], _ pause: Int) -> [Step] {
-        acts.enumerated().map { Step(machine, $1, after: $0 == 0 ? pause : 3_000) }
-    }
-
     @Test(arguments: Scenario.Storage.allCases, Scenario.Program.allCases)
     func `editors who take turns are never alarmed`(
         storage: Scenario.Storage, program: Scenario.Program
@@ -194,7 +171,7 @@ import Testing
         {
             DocumentRun(Scenario(storage, [program, .vim], parts.flatMap(\.self))).result.fileEvents
         }
-        var simulated = Scenario.Program.allCases.map {
+        var simulated = Scenario.Program.allCases.filter { $0 != .window }.map {
             ($0.rawValue, events(.git, $0, steps(0, work, 1)))
         }
         simulated += [
@@ -228,11 +205,5 @@ import Testing
         let steps = ada(.open, .type, .save) + grace(.open, .close, .checkOut) + ada(.close)
         let shortest = DocumentRun.shrink(Scenario(.git, [.vim, .vim], steps), bug: .noFalseAlarm)
         #expect(shortest.steps.map(\.act) == [.open, .checkOut])
-    }
-}
-
-extension DocumentRun.Result {
-    fileprivate func texts(of machine: Int) -> [String] {
-        alerts[machine].map { $0.text(about: "story.md", now: Timestamp(milliseconds: 0)) }
     }
 }

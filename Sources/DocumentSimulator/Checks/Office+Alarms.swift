@@ -22,8 +22,30 @@ extension Office {
                     conflict.displaced, of: Texts.text(of: conflict.file.revision), for: machine)
                     && isAuthor(
                         conflict.current, of: machine.directory.text(of: name), for: machine)
-            // These repeat what the daemon says, or follow from a blocked save.
-            case .held, .unprotected, .note, .yielding, .lost, .released, .saveBlocked: true
+            case .outdated(let save):
+                machine.program.map { $0.loaded != machine.directory.text(of: name) } ?? true
+                    || machine.acts.contains(.reload) && isByOther(save?.revision, than: machine)
+            case .savedOverNewer(let save): hasReplaced(save?.revision, on: machine)
+            case .replaced(let revision, let author):
+                self.machine(of: author).map { hasReplaced(revision, on: $0) } == true
+            case .held(let lock):
+                !lock.holder.isSelf
+                    && (machine.state == nil || machine.seenClaims.contains(lock.claim))
+                    && !machine.acts.isDisjoint(with: [.open, .saveAs])
+            case .unprotected:
+                machine.lock(of: name).map { !$0.isEditorsOwn || $0.state != .held } ?? true
+            case .note(let handover): self.machine(of: handover.from)?.acts.contains(.give) == true
+            case .yielding(let heir): heir.flatMap(self.machine)?.hasTaken == true
+            case .lost: machine.lastLoss != nil || machine.lastDisturbance != nil
+            case .released:
+                !machine.acts.isDisjoint(with: [.release, .give]) || machine.hasTaken
+                    || record.hasMoved
+            case .saveBlocked:
+                record.hasMoved
+                    || record.writes.contains {
+                        !texts.leads($0.text, to: machine.program?.loaded ?? 0)
+                    }
+                    || machine.acts.contains(.reload)
             }
         guard !hasCause else { return }
         let text = alert.text(about: name, now: Timestamp(since1970: clock.wall))
@@ -34,7 +56,7 @@ extension Office {
     }
 
     /// Whether a write was made under the rules, at a time when everybody could learn of that.
-    private func isInnocent(_ write: Record.Write) -> Bool {
+    func isInnocent(_ write: Record.Write) -> Bool {
         guard write.author != .git else { return true }
         let wasDisturbed =
             record.lastDisturbance.map { $0 > write.at - .seconds(15) } == true || !isUndisturbed
@@ -63,10 +85,31 @@ extension Office {
         return causes.contains { $0.machine == self.machine(of: author)?.index }
     }
 
+    private func isByOther(_ revision: String?, than machine: Machine) -> Bool {
+        record.writes.contains {
+            Texts.text(of: revision) ?? $0.text == $0.text
+                && ($0.machine != machine.index || $0.author != .program)
+        }
+    }
+
+    /// Whether a save has replaced a text that it lacks. The watcher cannot see every reload.
+    private func hasReplaced(_ revision: String?, on machine: Machine) -> Bool {
+        record.writes.contains { write in
+            guard write.machine == machine.index,
+                let old = Texts.text(of: revision) ?? write.replaced
+            else { return false }
+            return !texts.leads(old, to: write.text)
+                && (revision == nil || texts.leads(old, to: write.replaced ?? old))
+        }
+            || machine.acts.contains(.reload)
+                && (scenario.storage == .smb || scenario.programs[machine.index] == .libreOffice)
+    }
+
     private func lacks(_ revision: String, _ name: String, on machine: Machine) -> Bool {
         guard let saved = Texts.text(of: revision), let text = machine.directory.text(of: name)
         else { return true }
         return texts.edition(of: saved) == texts.edition && !texts.leads(saved, to: text)
+            && !record.withdrawn.contains(saved)
     }
 
     /// Whether the saved text has lost against a concurrent one, which has arrived in its place.
@@ -84,12 +127,12 @@ extension Office {
         return record.writes.contains { $0.text == text && $0.machine == named?.index }
     }
 
-    func checkFork(_ own: String, _ other: String) {
+    func checkFork(_ own: Int, _ other: Int) {
         record.forks += 1
-        guard let own = Texts.text(of: own), let other = Texts.text(of: other) else { return }
         guard
             texts.leads(own, to: other) || texts.leads(other, to: own)
                 || texts.edition(of: own) != texts.edition(of: other)
+                || !record.withdrawn.isDisjoint(with: [own, other])
         else { return }
         fail(.noFalseAlarm, "the texts \(own) and \(other) are called a fork")
     }

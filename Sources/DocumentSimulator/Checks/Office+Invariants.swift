@@ -35,6 +35,8 @@ extension Office {
             let write = record.writes.last(where: { $0.text == text })
         else { return }
         let machine = client.machine
+        // A revert names the text that git has put back.
+        if record.discarded.contains(Texts.text(of: save.base) ?? 0), client.isCheckedOut { return }
         if record.writes.contains(where: {
             $0.text == text && $0.machine == machine.index
                 && [.program, .agent].contains($0.author)
@@ -55,45 +57,6 @@ extension Office {
             .savedIsTrue,
             "\(machine.index) reports the text \(text) as a save of its program"
         )
-    }
-
-    // MARK: D2 and D6, twice a second
-
-    func checkWriters() {
-        for machine in machines {
-            let (index, lock) = (machine.index, machine.lock(of: Directory.article))
-            let program =
-                isUndisturbed && !record.hasMoved
-                ? machine.program.flatMap { $0.isDirty ? $0 : nil } : nil
-            let isHidden =
-                program != nil && lock?.isEditorsOwn == true
-                && lock?.changes?.state.isUnsaved == false
-            let isUnwarned =
-                program.map { lock?.isEditorsOwn == false && !isWarned($0, on: machine) } == true
-            record.hiddenSince[index] = isHidden ? record.hiddenSince[index] ?? now : nil
-            record.unwarnedSince[index] = isUnwarned ? record.unwarnedSince[index] ?? now : nil
-            if now - (record.hiddenSince[index] ?? now) > .seconds(3) {
-                fail(
-                    .savedIsTrue,
-                    "the lock of \(index) hides unsaved changes"
-                )
-            }
-            if now - (record.unwarnedSince[index] ?? now) > .seconds(8) {
-                fail(
-                    .oneWriter,
-                    "\(index) is editing without a warning, although another has the lock")
-            }
-        }
-    }
-
-    private func isWarned(_ program: SimulatedProgram, on machine: Machine) -> Bool {
-        if let document = program.server?.document {
-            return document.newsroom.obstacle != nil || document.claim.isLost
-        }
-        // A warning that was shown a moment before the program was opened again is not repeated.
-        let since = program.opened - .seconds(20)
-        return machine.lastLoss ?? .zero > program.opened || program.isBlocked
-            || machine.alerts.contains { $0.at > max(since, .zero) && $0.alert.event == .fileHeld }
     }
 
     // MARK: D5
@@ -148,9 +111,7 @@ extension Office {
                 }),
                 !isBeyondByline(write)
             else { continue }
-            let isTold =
-                machine.lastFork != nil
-                || machine.alerts.contains { $0.at >= write.at && $0.alert.event == .fileChanged }
+            let isTold = isTold(of: write)
             let isKept =
                 scenario.storage == .smb || machines.contains { $0.versions.contains(write.text) }
                 || machine.directory.documents.contains {
@@ -166,12 +127,41 @@ extension Office {
         }
     }
 
+    /// Whether its author has had a notice of this text, or of the one that has taken its place.
+    private func isTold(of write: Record.Write) -> Bool {
+        let machine = machines[write.machine]
+        let successors =
+            record.writes.filter { $0.replaced == write.text }.map(\.text)
+            + [machine.directory.text(of: write.name)].compactMap(\.self)
+        func isRival(_ text: Int?) -> Bool {
+            guard let text, !texts.leads(text, to: write.text) else { return false }
+            return successors.contains { texts.leads(text, to: $0) }
+        }
+        if machine.forks.contains(where: {
+            texts.leads($0.own, to: write.text) && isRival($0.other)
+        }) {
+            return true
+        }
+        return machine.alerts.contains { alert, time in
+            switch alert {
+            case .replaced(let revision, _): Texts.text(of: revision) == write.text
+            case .conflict(let conflict): Texts.text(of: conflict.file.revision) == write.text
+            case .changed(let notice, _, _, _): isRival(Texts.text(of: notice.revision))
+            case .savedWithoutLock, .savedOverNewer, .savedUnderOldName:
+                record.writes.last {
+                    $0.machine == write.machine && $0.author == .program && $0.at <= time
+                }?.text == write.text
+            default: false
+            }
+        }
+    }
+
     /// The losses that the manual lists as limits.
     private func isBeyondByline(_ write: Record.Write) -> Bool {
         let rivals = record.writes.filter {
             $0.replaced == write.text && !texts.leads(write.text, to: $0.text)
         }
-        return !write.isObserved
+        return !write.isObserved || record.discarded.contains(write.text)
             || rivals.contains {
                 // She has confirmed it herself, no watcher ran, or no hash shows what was replaced.
                 $0.machine == write.machine || !$0.isObserved || scenario.storage == .smb

@@ -26,9 +26,11 @@ struct Record {
     var hasMoved = false
     /// When a machine last slept, travelled or restarted something.
     var lastDisturbance: Duration?
-    /// Since when each machine's program has gone ahead without the lock, or hidden its changes.
-    var unwarnedSince: [Int: Duration] = [:]
-    var hiddenSince: [Int: Duration] = [:]
+    /// The saves that git has discarded, and those of them that nobody could have opened meanwhile.
+    var discarded: Set<Int> = []
+    var withdrawn: Set<Int> = []
+    /// Since when each state has lasted that must not last.
+    var faults: [String: Duration] = [:]
 
     /// The texts that a machine's editor has saved.
     func saves(on machine: Machine) -> [Int] {
@@ -49,6 +51,18 @@ extension Office {
         let claims = Set(machines.map { $0.lock(of: Directory.article)?.claim })
         return isUndisturbed && files.count == 1 && claims.count == 1
             && record.writes.last.map { now - $0.at > .seconds(2) } ?? true
+    }
+
+    /// Whether nobody has the article open, or holds it.
+    var isIdle: Bool {
+        machines.allSatisfy {
+            $0.program == nil && $0.agent == nil && $0.lock(of: Directory.article) == nil
+        }
+    }
+
+    /// On SMB, a text of the same size may be taken for the server's late change of the time.
+    func lookAlike(_ one: Int?, _ other: Int?) -> Bool {
+        scenario.storage == .smb && one.map(texts.size) == other.map(texts.size)
     }
 
     func noteWrite(of text: Int, to name: String, on machine: Machine, by author: Record.Author) {

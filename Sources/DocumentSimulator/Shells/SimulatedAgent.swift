@@ -13,7 +13,7 @@ final class SimulatedAgent {
     private var text: Int?
     private var isWorking = true
 
-    init?(on machine: Machine) {
+    init?(on machine: Machine, waits: Bool) {
         guard let article = try? ArticleID(Directory.article), machine.state != nil else {
             return nil
         }
@@ -22,6 +22,11 @@ final class SimulatedAgent {
             Document(Directory.article, .init(.writer, access: machine.access)), on: machine)
         let name = SimulatedClient.text("agent")
         machine.send(.openSession(client.session, agent: name, isExclusive: true))
+        guard !waits else {
+            (text, isWorking) = (machine.directory.text(of: client.name), false)
+            machine.send(.wait(article, ClaimDetails(session: client.session), isLasting: false))
+            return
+        }
         machine.send(.claim(article, ClaimDetails(session: client.session), offline: false)) {
             [self] _, answer in
             claim = answer?.lock.flatMap {
@@ -45,6 +50,9 @@ final class SimulatedAgent {
     }
 
     func write() {
+        if let lock = machine.lock(of: client.name), lock.holder.isSelf, lock.holder.agent != nil {
+            claim = claim ?? lock.claim
+        }
         guard let claim, let old = text, !exchange(&isWorking, with: true) else { return }
         let (office, seen) = (machine.office, machine.directory.text(of: client.name))
         let wasOpenInWord = office.isOpenInWord
@@ -52,7 +60,8 @@ final class SimulatedAgent {
             isWorking = false
             guard permission == .granted || permission == .changed && office.bug == .oneWriter
             else { return }
-            if seen != old || wasOpenInWord {
+            office.checkAgent(on: machine)
+            if seen != old && !office.lookAlike(seen, old) || wasOpenInWord {
                 office.fail(
                     .oneWriter,
                     "an agent may write over a text that it has not read, or that is open in Word")

@@ -46,6 +46,11 @@ extension SimulatedClient {
             if isCheckedOut, records?.arrived != records?.revisions.last?.revision {
                 records?.checkout = machine.directory.files[name]?.stamp
             }
+            if let last = records?.revisions.last, last.by.isSelf, isCheckedOut,
+                office.record.discarded.contains(Texts.text(of: last.revision) ?? 0)
+            {
+                records?.revert = machine.directory.files[name]?.stamp
+            }
             reply(.lookedUp(records))
         case .check(let claim, _):
             guard case .current = machine.state?.check(article, ProgramView.claimID(claim)) else {

@@ -14,6 +14,8 @@ final class SimulatedClient {
     var shell: (Documents.Effect) -> Documents.Observation? = { _ in nil }
     var wake: () -> Void = {}
     var bufferText: () -> Int? = { nil }
+    /// The program whose base it stores.
+    var writer = 0
 
     let session: SessionID
     private var wantsSession = false
@@ -81,6 +83,10 @@ final class SimulatedClient {
     private func perform(_ effect: Documents.Effect) -> Documents.Observation? {
         switch effect {
         case .read: return .read(read())
+        case .keep(.buffer, .unsaved)
+        where office.bug == .unsavedIsKept && document.buffer?.isDirty != true: break
+        case .storeBase(let base, let program): machine.bases[program ?? writer] = base
+        case .storeConflict: break
         case .keep(let kept, _):
             let text =
                 if case .content(let content) = kept { Texts.text(of: content.revision) } else {
@@ -98,7 +104,8 @@ final class SimulatedClient {
             if office.bug == .noTextIsLost, alert.event == .fileChanged { break }
             machine.show(alert, about: name)
         case .send, .broadcast, .reportActivity, .moveClaim: queue.append(effect)
-        case .findName, .transfer, .blockSave, .unblockSave, .permit: return shell(effect)
+        case .findName, .transfer, .blockSave, .unblockSave, .permit, .permitSave, .yield:
+            return shell(effect)
         }
         return nil
     }

@@ -82,14 +82,22 @@ final class SimulatedWatcher {
     private func findFiles() {
         if let program = machine.program, !programs.contains(where: { $0.program === program }),
             let marker = directory.files[program.markerName]?.marker, marker.program == program.id,
-            marker.state != .other
+            marker.state != .other, program.kind != .window,
+            !program.isSavingAs || directory.busy == 0
         {
             programs.append((program, program.name))
             watch(program.name)
         }
         for name in [Directory.article, Directory.moved] {
             let wasMissing = unresolved.remove(name) != nil
-            if !conflictFiles(of: name).isEmpty { watch(name) }
+            let isNamed = reports.contains {
+                $0.notice.article == name && $0.notice.replaced != nil
+            }
+            if !conflictFiles(of: name).isEmpty || isNamed
+                || machine.storage == .git && activity[name] != nil
+            {
+                watch(name)
+            }
             guard files[name] == nil, machine.lock(of: name) != nil else { continue }
             if directory.files[name] == nil {
                 unresolved.insert(name)
@@ -147,6 +155,8 @@ final class SimulatedWatcher {
         (signs.bytesWritten, signs.readsMarker) = (
             program.isRunning ? program.output : nil, machine.access == .always
         )
+        signs.storedBase = machine.bases[program.id]?.revision
+        signs.hasWritten = exchange(&program.isSavingAs, with: false)
         if let file = directory.files[program.markerName] {
             signs.markerStamp = file.stamp
             signs.marker = file.marker?.program == program.id ? file.marker?.state : .other

@@ -41,7 +41,7 @@ final class Directory {
     func text(of name: String) -> Int? { files[name]?.text }
 
     /// - Parameter text: what a write puts into a document or a temporary file.
-    func apply(_ operation: FileOperation, text: Int?, at now: Duration) {
+    func apply(_ operation: FileOperation, text: Int?, of texts: Texts, at now: Duration) {
         switch operation {
         case .create(let name):
             inodes += 1
@@ -50,7 +50,7 @@ final class Directory {
                 stamp: FileStamp(identity: identity, size: 0, modified: now, changed: now))
         case .write(let name):
             guard var file = files[name] else { return }
-            (file.text, file.stamp.size) = (text, text.map(Texts.size) ?? 1_024)
+            (file.text, file.stamp.size) = (text, text.map(texts.size) ?? 1_024)
             (file.stamp.modified, file.stamp.changed) = (now, now)
             files[name] = file
         case .rename(let old, let new):

@@ -1,6 +1,7 @@
 internal import BylineClient
 internal import Documents
 internal import Newsroom
+internal import Replication
 internal import Simulator
 
 /// What an editor does at her machine.
@@ -11,9 +12,12 @@ extension Machine {
             return later(.milliseconds(20)) { [unowned self] in perform(act) }
         }
         office.note(index, "ACT \(act)")
+        acts.insert(act)
         switch act {
         case .lid, .home, .power, .restartDaemon, .restartWatcher: disturb(act)
         case .take, .undo, .release: command(act)
+        case .ask, .wait: joinLine(isAsking: act == .ask)
+        case .give: give()
         case .word: office.isOpenInWord = !storage.isCopy && !office.isOpenInWord
         case .close, .kill:
             program?.close(isKilled: act == .kill)
@@ -21,11 +25,15 @@ extension Machine {
         case .agentReleases: agent.take()?.release()
         case _ where !hasFolder || isOnOtherBranch: break
         case .open: program = program ?? SimulatedProgram(office.scenario.programs[index], on: self)
-        case .type: program?.type()
+        case .saveAs: saveAs()
+        case .restartServer: program?.restartServer()
+        case .restore: restore()
+        case .type, .typeOver: program?.type(keepsSize: act == .typeOver)
         case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)
         case .reload: program?.reload()
         case .writeOther: program?.writeOther()
-        case .agentClaims: agent = agent ?? SimulatedAgent(on: self)
+        case .agentClaims, .agentWaits:
+            agent = agent ?? SimulatedAgent(on: self, waits: act == .agentWaits)
         case .agentWrites: agent?.write()
         case .sed: runSed()
         case .move: move()
@@ -49,8 +57,33 @@ extension Machine {
         send(.take(article, details, offline: false, .confirmed))
     }
 
+    private func joinLine(isAsking: Bool) {
+        guard let article = try? ArticleID(Directory.article),
+            lock(of: Directory.article)?.holder.isSelf == false
+        else { return }
+        hasTaken = true
+        send(.wait(article, ClaimDetails(), isLasting: true))
+        if isAsking {
+            send(.ask(article, AskParameters(message: nil, within: .seconds(30), session: nil)))
+        }
+    }
+
+    func leaveLine() {
+        if let article = try? ArticleID(Directory.article) { send(.unwait(article)) }
+    }
+
+    private func give() {
+        let heir = office.machines[(index + 1) % office.machines.count]
+        guard let article = try? ArticleID(Directory.article), let member = heir.state?.member,
+            lock(of: Directory.article)?.isEditorsOwn == true
+        else { return }
+        heir.hasTaken = true
+        program?.isUnprotectedByChoice = true
+        send(.give(article, member, note: SimulatedClient.text("check the quotes")))
+    }
+
     private func disturb(_ act: Scenario.Act) {
-        office.record.lastDisturbance = office.now
+        (office.record.lastDisturbance, lastDisturbance) = (office.now, office.now)
         switch act {
         case .lid:
             isAsleep.toggle()
@@ -116,14 +149,33 @@ extension Machine {
 
     /// Archives the article, and copies the template to its name.
     private func beginAgain() {
-        guard storage != .git, office.isSettled,
-            office.machines.allSatisfy({
-                $0.program == nil && $0.agent == nil && $0.lock(of: Directory.article) == nil
-            })
+        guard storage != .git, office.isSettled, office.isIdle
         else { return }
         office.texts.edition += 1
         office.noteWrite(of: Texts.template, to: Directory.article, on: self, by: .script)
         replace(Directory.article, with: Texts.template)
+    }
+
+    private func saveAs() {
+        let kind = office.scenario.programs[index]
+        guard [.vim, .libreOffice].contains(kind), office.isSettled, office.isIdle else { return }
+        program = SimulatedProgram(kind, on: self, isSavingAs: true)
+    }
+
+    /// Discards the saves that she has not committed.
+    private func restore() {
+        guard storage == .git, office.isUndisturbed, office.isIdle,
+            let own = directory.text(of: Directory.article), own != head
+        else { return }
+        let discarded = office.record.writes.map(\.text).filter {
+            office.texts.leads($0, to: own) && !office.texts.leads($0, to: head)
+        }
+        office.record.discarded.formUnion(discarded)
+        office.noteWrite(of: head, to: Directory.article, on: self, by: .git)
+        replace(Directory.article, with: head)
+        later(.seconds(2)) { [unowned self] in
+            if office.isUndisturbed, office.isIdle { office.record.withdrawn.formUnion(discarded) }
+        }
     }
 
     /// Replaces a file as git does.

@@ -23,6 +23,8 @@ final class Machine {
     var clients: [SimulatedClient] = []
 
     var versions: Set<Int> = []
+    /// By program.
+    var bases: [Int: Base] = [:]
     var arrivals: [String: String] = [:]
     var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]
     /// What Syncthing has last scanned, by name.
@@ -32,9 +34,14 @@ final class Machine {
     var isOnOtherBranch = false
 
     var alerts: [(alert: Alert, at: Duration)] = []
-    /// When the daemon last told her of a lost lock, and of a fork.
+    /// When the daemon last told her of a lost lock.
     var lastLoss: Duration?
-    var lastFork: Duration?
+    /// The forks of which the daemon has told her.
+    var forks: [(own: Int, other: Int)] = []
+    private(set) var seenClaims: Set<String> = []
+    var lastDisturbance: Duration?
+    /// What she has done so far.
+    var acts: Set<Scenario.Act> = []
     private(set) var fileEvents: [String] = []
 
     init(_ index: Int, in office: Office, directory: Directory) {
@@ -42,7 +49,8 @@ final class Machine {
         member = office.newsroom.state(of: index).map { "\($0.member)" } ?? ""
         for operation in [FileOperation.create(Directory.article), .write(Directory.article)] {
             directory.apply(
-                operation, text: Texts.template, at: office.clock.wall - .seconds(3_600))
+                operation, text: Texts.template, of: office.texts,
+                at: office.clock.wall - .seconds(3_600))
         }
         watcher = SimulatedWatcher(on: self)
     }
@@ -68,7 +76,7 @@ final class Machine {
     }
 
     func apply(_ operation: FileOperation, text: Int? = nil) {
-        directory.apply(operation, text: text, at: office.clock.wall)
+        directory.apply(operation, text: text, of: office.texts, at: office.clock.wall)
         office.note(index, "\(operation) \(text.map(String.init) ?? "")")
         if fileEvents.last != "\(operation)" { fileEvents.append("\(operation)") }
         watcher?.note(operation)
@@ -85,6 +93,7 @@ final class Machine {
         var view = ArticleView()
         guard let state, let article = try? ArticleID(name) else { return view }
         (view.lock, view.absence) = (ProgramView(state).lock(of: article), nil)
+        if let lock = view.lock { seenClaims.insert(lock.claim) }
         view.isConnected = state.connectivity == .connected
         guard let holder = state.lock(of: article)?.claim.member else { return view }
         view.isHolderHere = state.presence(of: holder, editing: [])?.status == .here
@@ -124,12 +133,16 @@ final class Machine {
         switch announcement {
         case .lost, .yield, .moved:
             guard let event = view.event(announcement) else { return }
-            if event.name == .lost { lastLoss = office.now }
+            if event.name == .lost {
+                lastLoss = office.now
+                office.expectUnsavedText(on: self)
+            }
             for client in clients { client.hear(event) }
         case .revisionForked(let fork):
-            lastFork = office.now
-            office.checkFork(
-                fork.own.revision.name.description, fork.other.revision.name.description)
+            let texts = [fork.own, fork.other].map { Texts.text(of: "\($0.revision.name)") }
+            guard let own = texts[0], let other = texts[1] else { break }
+            forks.append((own, other))
+            office.checkFork(own, other)
         case .action(let action) where "\(action.id.member)" != member:
             let notice = office.record.notices[
                 Int(String(decoding: action.payload, as: UTF8.self)) ?? 0]
@@ -137,7 +150,7 @@ final class Machine {
         default: break
         }
         watcher?.wake()
-        program?.wakeServer(hasNews: true)
+        program?.server?.wake(hasNews: true)
     }
 
     func show(_ alert: Alert, about name: String) {

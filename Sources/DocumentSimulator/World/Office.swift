@@ -86,6 +86,7 @@ final class Office {
             isUnsaved: lock?.changes?.state.isUnsaved == true, forks: record.forks,
             permissions: record.permissions,
             isBlocked: machines.map { $0.program?.isBlocked == true },
+            windows: machines.map { $0.program.map { ($0.text, $0.isReadOnly) } },
             fileEvents: machines[0].fileEvents)
     }
 
@@ -100,6 +101,8 @@ final class Office {
                 run(.seconds(1))
             }
         }
+        for machine in machines { machine.leaveLine() }
+        run(.seconds(6))
         for machine in machines where machine.hasTaken { machine.perform(.release) }
         for machine in machines + machines where scenario.storage == .git {
             machine.perform(.pull)

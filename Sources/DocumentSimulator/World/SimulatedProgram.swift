@@ -14,7 +14,7 @@ final class SimulatedProgram {
     private(set) var output: Int64 = 0
     /// The buffer, and the text that it last read or wrote.
     private(set) var text: Int
-    private var loaded: Int
+    private(set) var loaded: Int
     private var loadedTime: Duration
     private var hasEverChanged = false
     private var hasBackup = false
@@ -23,18 +23,21 @@ final class SimulatedProgram {
     var isViewer: Bool
     /// Whether the editor has released the article herself since her last change.
     var isUnprotectedByChoice = false
-    /// The language server of Neovim.
-    private(set) var server: SimulatedClient?
-    private var hasNews = true
+    /// The language server of Neovim, or of a window.
+    private(set) var server: SimulatedServer?
+    private(set) var isReadOnly = false
+    /// Whether it has come to the article by saving over it, and the watcher has not found it yet.
+    var isSavingAs = false
 
     /// Nil if there is no file, or the program refuses because of another's marker.
-    init?(_ kind: Scenario.Program, on machine: Machine) {
+    init?(_ kind: Scenario.Program, on machine: Machine, isSavingAs: Bool = false) {
         guard let file = machine.directory.files[name], let text = file.text else { return nil }
         let usual = MarkerName(
-            kind == .libreOffice ? .libreOffice : kind == .emacs ? .emacs : .swap, of: name
+            kind == .libreOffice || kind == .window
+                ? .libreOffice : kind == .emacs ? .emacs : .swap, of: name
         ).fileName
         let isMarked = Self.isTaken(usual, on: machine)
-        guard !isMarked || [.vim, .emacs, .neovim].contains(kind) else { return nil }
+        guard !isMarked || [.vim, .emacs, .neovim, .window].contains(kind) else { return nil }
         markerName =
             isMarked && kind == .vim ? ".\(name).sw\(["o", "n", "m"][machine.index])" : usual
         (self.kind, self.machine, id, opened) = (
@@ -46,17 +49,25 @@ final class SimulatedProgram {
         let marker = [FileOperation.create(markerName), .write(markerName)]
         let probe = ".\(name).swx"
         switch kind {
+        case _ where isSavingAs:
+            (self.isSavingAs, self.text) = (true, machine.office.texts.make(from: text))
+            run(marker) { [self] in write {} }
         case .vim:
             run(
                 [.create(markerName), .create(probe), .delete(probe), .delete(markerName)] + marker)
         case .nano, .libreOffice: run(marker)
         case .emacs: break
-        case .neovim: startServer()
+        case .neovim:
+            server = SimulatedServer(for: self, on: machine)
+            report(.opened)
+        case .window:
+            (server, isReadOnly) = (SimulatedServer(for: self, on: machine), true)
+            reportLoading(from: nil)
         }
     }
 
     /// Whether a running program or the watcher has put a marker there.
-    private static func isTaken(_ marker: String, on machine: Machine) -> Bool {
+    static func isTaken(_ marker: String, on machine: Machine) -> Bool {
         let owner = machine.directory.files[marker]?.marker?.program
         return machine.watcher?.hasPlanted == true
             || owner != nil && machine.office.machines.contains { $0.program?.id == owner }
@@ -72,12 +83,14 @@ final class SimulatedProgram {
         }
     }
 
-    func type() {
+    func type(keepsSize: Bool) {
+        guard !isReadOnly else { return }
         guard kind != .emacs || isDirty || !Self.isTaken(markerName, on: machine) else { return }
         // Emacs asks before the first change of a buffer whose file has changed.
         if kind == .emacs, !isDirty { reload() }
         let (wasDirty, wasChanged) = (isDirty, exchange(&hasEverChanged, with: true))
-        text = machine.office.texts.make(from: text)
+        text =
+            keepsSize ? machine.office.texts.overtype(text) : machine.office.texts.make(from: text)
         (isViewer, lastTyped) = (false, machine.office.now)
         isUnprotectedByChoice =
             isUnprotectedByChoice
@@ -88,6 +101,7 @@ final class SimulatedProgram {
             run([.delete(markerName), .create(markerName), .write(markerName)])
         case .emacs where !wasDirty: run([.create(markerName)])
         case .neovim: report(.changed)
+        case .window: report(.window(.modified(true)))
         default: break
         }
     }
@@ -95,6 +109,15 @@ final class SimulatedProgram {
     func save(isForced: Bool) {
         let onDisk = machine.directory.text(of: name)
         guard isDirty, !isBlocked, isForced || onDisk ?? loaded == loaded else { return }
+        if kind == .window {
+            report(.window(.willSave))
+        } else {
+            write { [self] in report(.saved) }
+        }
+    }
+
+    private func write(then done: @escaping () -> Void) {
+        let onDisk = machine.directory.text(of: name)
         machine.office.noteWrite(of: text, to: name, on: machine, by: .program)
         let backup = name + "~"
         let recreate = [FileOperation.create(name), .write(name)]
@@ -112,7 +135,7 @@ final class SimulatedProgram {
                 (hasBackup && onDisk != nil ? [.write(name)] : moveToBackup + recreate) + [
                     .delete(markerName)
                 ]
-            case .libreOffice:
+            case .libreOffice, .window:
                 [
                     .delete(markerName), .create("luN.tmp"), .create(markerName),
                     .write(markerName), .write("luN.tmp"),
@@ -120,7 +143,7 @@ final class SimulatedProgram {
                     + (onDisk == nil ? recreate + [.delete("luN.tmp")] : [.rename("luN.tmp", name)])
             }
         hasBackup = true
-        run(operations) { [self] in report(.saved) }
+        run(operations, then: done)
     }
 
     func reload() {
@@ -133,14 +156,16 @@ final class SimulatedProgram {
         case .vim: run([.write(markerName)])
         case .libreOffice: run([.delete(markerName), .create(markerName), .write(markerName)])
         case .emacs where wasDirty: run([.delete(markerName)])
+        case .window: loadWindow()
         default: report(.changed)
         }
     }
 
-    func writeOther() { report(.saved) }
+    func writeOther() { if kind == .neovim { report(.saved) } }
 
     func close(isKilled: Bool) {
         report(.ended(hasDied: isKilled))
+        if kind == .neovim, isDirty { machine.office.checkKept(text, on: machine) }
         let hasMarker = machine.directory.files[markerName]?.marker?.program == id
         if !isKilled, hasMarker, machine.hasFolder { machine.apply(.delete(markerName)) }
         isRunning = false
@@ -154,7 +179,9 @@ final class SimulatedProgram {
             let isMarker = ["create", "write"].contains { "\(operation)" == "\($0) \(markerName)" }
             machine.apply(operation, text: isMarker ? nil : text)
             if machine.directory.text(of: name) == text { loaded = text }
-            if case .write = operation { output += isMarker ? 1_024 : Texts.size(of: text) }
+            if case .write = operation {
+                output += isMarker ? 1_024 : machine.office.texts.size(of: text)
+            }
             if let file = machine.directory.files[name], file.text == loaded {
                 loadedTime = file.stamp.modified
             }
@@ -174,49 +201,60 @@ final class SimulatedProgram {
 
     // MARK: The language server
 
-    private func startServer() {
-        let server = SimulatedClient(
-            Document(name, .init(.buffer, access: machine.access)), on: machine)
-        self.server = server
-        server.bufferText = { [self] in text }
-        server.wake = { [self] in wakeServer(hasNews: false) }
-        report(.opened)
-        poll()
-    }
-
-    private func poll() {
-        guard let server else { return }
-        guard server.isRunning, server.document.buffer != nil || server.isBusy else {
-            server.end()
-            return self.server = nil
-        }
-        look()
-        machine.later(.milliseconds(isRunning ? 400 : 10)) { [self] in poll() }
-    }
-
-    func wakeServer(hasNews: Bool) {
+    func restartServer() {
         guard server != nil else { return }
-        self.hasNews = self.hasNews || hasNews
-        machine.later(machine.office.latency()) { [self] in look() }
+        let base = server?.document.buffer?.base
+        report(.ended(hasDied: false))
+        server = SimulatedServer(for: self, on: machine)
+        if kind == .window { reportLoading(from: base) } else { report(.opened) }
     }
 
-    private func look() {
-        guard let server, !server.isBusy else { return }
-        var look = Look(server.view(), server.signs())
-        look.hasNews = exchange(&hasNews, with: false)
-        server.observe(.look(look))
+    private func report(_ event: Buffer.Event) { server?.report(event) }
+
+    // MARK: The extension
+
+    /// Loads the file, read-only or not, as the model advises.
+    func loadWindow() {
+        guard isRunning, !isDirty, machine.directory.busy == 0, machine.hasFolder,
+            let new = machine.directory.text(of: name)
+        else { return }
+        report(.window(.willLoad(isViewOnly: false)))
+        let wasReadOnly = exchange(&isReadOnly, with: server?.document.shouldBeReadOnly == true)
+        (text, loaded) = (new, new)
+        if isReadOnly != wasReadOnly {
+            run(isReadOnly ? [.delete(markerName)] : [.create(markerName), .write(markerName)])
+        }
+        reportLoading(from: server?.document.currentBase)
     }
 
-    private func report(_ event: Buffer.Event) {
-        guard let server else { return }
-        let signs = server.signs()
-        var reported = BufferText(TextID(UInt64(text) + 1))
-        if case .saved = event, machine.office.bug == .savedIsTrue {
-            reported.id = machine.directory.text(of: name).map { TextID(UInt64($0) + 1) }
+    private func reportLoading(from base: Base?) {
+        let source = base.map(WindowEvent.Source.base) ?? .file
+        report(
+            .window(.loaded(source, isReadOnly: isReadOnly, isModified: isDirty, isViewOnly: false))
+        )
+    }
+
+    /// Does what the model asks of a window.
+    func perform(_ effect: Effect) {
+        guard isRunning else { return }
+        guard machine.directory.busy == 0 else {
+            return machine.later(.milliseconds(5)) { [self] in perform(effect) }
         }
-        if machine.access != .always, signs?.stamp?.size == Texts.size(of: text) {
-            reported.revision = Texts.revision(of: text)
+        let canSave =
+            isDirty && machine.hasFolder && machine.directory.text(of: name) ?? loaded == loaded
+        switch effect {
+        case .permitSave(nil) where canSave:
+            write { [self] in report(.window(.saved(isWritten: true))) }
+        case .permitSave: report(.window(.saved(isWritten: false)))
+        case .yield(true) where canSave:
+            write { [self] in
+                report(.window(.saved(isWritten: true)))
+                report(.window(.yielded(.saved)))
+            }
+        case .yield:
+            machine.versions.insert(text)
+            report(.window(.yielded(.copied)))
+        default: break
         }
-        server.observe(.buffer(event, reported, signs))
     }
 }

@@ -5,6 +5,7 @@ struct Texts {
 
     private var parents: [[Int]] = [[]]
     private var editions = [0]
+    private var sizes: [Int: Int64] = [:]
     /// Rises when the article is archived, and begins again from the template.
     var edition = 0
 
@@ -12,6 +13,13 @@ struct Texts {
         self.parents.append(parents)
         editions.append(edition)
         return self.parents.count - 1
+    }
+
+    /// Makes another text of the same size.
+    mutating func overtype(_ parent: Int) -> Int {
+        let text = make(from: parent)
+        sizes[text] = size(of: parent)
+        return text
     }
 
     func edition(of text: Int) -> Int { editions[text] }
@@ -31,5 +39,5 @@ struct Texts {
         revision.flatMap { Int($0) }.map { $0 - 1_000_000_000_000_000 }
     }
 
-    static func size(of text: Int) -> Int64 { Int64(2_000 + text) }
+    func size(of text: Int) -> Int64 { sizes[text] ?? Int64(2_000 + text) }
 }

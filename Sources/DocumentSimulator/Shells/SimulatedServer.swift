@@ -1,0 +1,71 @@
+internal import BylineClient
+internal import Documents
+
+/// The shell of `byline lsp`, for one program.
+final class SimulatedServer {
+    private unowned let machine: Machine
+    private weak var program: SimulatedProgram?
+    private let client: SimulatedClient
+    private var hasNews = true
+
+    init(for program: SimulatedProgram, on machine: Machine) {
+        (self.machine, self.program) = (machine, program)
+        client = SimulatedClient(
+            Document(program.name, .init(.buffer, access: machine.access)), on: machine)
+        (client.bufferText, client.writer) = ({ program.text }, program.id)
+        client.wake = { [self] in wake(hasNews: false) }
+        client.shell = { effect in
+            machine.later(machine.office.latency()) { program.perform(effect) }
+            return nil
+        }
+        machine.later(.zero) { [self] in poll() }
+    }
+
+    var document: Document { client.document }
+
+    func wake(hasNews: Bool) {
+        self.hasNews = self.hasNews || hasNews
+        machine.later(machine.office.latency()) { [self] in look() }
+    }
+
+    func report(_ event: Buffer.Event) {
+        guard let program else { return }
+        let (signs, text) = (signs(), program.text)
+        var reported = BufferText(TextID(UInt64(text) + 1))
+        reported.storedBase = machine.bases[program.id]
+        if case .saved = event, machine.office.bug == .savedIsTrue {
+            reported.id = machine.directory.text(of: client.name).map { TextID(UInt64($0) + 1) }
+        }
+        if machine.access != .always, signs?.stamp?.size == machine.office.texts.size(of: text) {
+            reported.revision = Texts.revision(of: text)
+        }
+        client.observe(.buffer(event, program.kind == .window ? BufferText(nil) : reported, signs))
+    }
+
+    private func poll() {
+        guard client.isRunning, document.buffer != nil || client.isBusy else { return client.end() }
+        look()
+        machine.later(.milliseconds(document.buffer?.isClosed == false ? 400 : 10)) { [self] in
+            poll()
+        }
+    }
+
+    private func look() {
+        guard client.isRunning, !client.isBusy else { return }
+        var look = Look(client.view(), signs())
+        look.hasNews = exchange(&hasNews, with: false)
+        let viewers = machine.office.machines.filter {
+            $0 !== machine && $0.isReachable && $0.program?.server != nil
+        }
+        if !machine.storage.isCopy { look.newsroom.viewers = Set(viewers.map(\.member)) }
+        client.observe(.look(look))
+        if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
+    }
+
+    private func signs() -> FileSigns? {
+        var signs = client.signs()
+        signs?.hasWindowMarker =
+            program.map { SimulatedProgram.isTaken($0.markerName, on: machine) } == true
+        return signs
+    }
+}

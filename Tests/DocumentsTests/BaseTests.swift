@@ -1,0 +1,60 @@
+import BylineClient
+import DocumentSimulator
+import Documents
+import Testing
+
+/// Every writer has a base, and no text is dropped without a word.
+@Suite struct BaseTests {
+    @Test(arguments: [Scenario.Act.close, .kill], [false, true])
+    func `unsaved text is kept when its program ends`(end: Scenario.Act, isHeld: Bool) {
+        let steps = (isHeld ? grace(.open) : []) + ada(.open, .type, end)
+        #expect(play(.syncthing, [.neovim, .vim], steps).holder == (isHeld ? 1 : nil))
+    }
+
+    @Test(arguments: [Scenario.Program.nano, .vim], [false, true])
+    func `a waiting window is told to reload, and its save is reported to both`(
+        program: Scenario.Program, restarts: Bool
+    ) {
+        let result = play(
+            .syncthing, [.vim, program], grace(.open), ada(.take, .open), grace(.wait),
+            ada(.type, .save, .type, .save), restarts ? grace(.restartWatcher) : [], ada(.close),
+            grace(.type, .saveAnyway))
+        #expect(result.texts(of: 1).contains { $0.contains("reload the file") })
+        #expect(result.texts(of: 1).last?.contains("over the version that") == true)
+        #expect(
+            result.texts(of: 0).last?.contains("over your version") == true && result.forks == 2)
+    }
+
+    @Test(arguments: [Scenario.Storage.syncthing, .smb])
+    func `a reader's buffer stays stale when its server restarts`(storage: Scenario.Storage) {
+        let steps = grace(.open) + ada(.open, .type, .save, .close) + grace(.restartServer)
+        #expect(play(storage, [.vim, .neovim], steps).holder == nil)
+        #expect(play(storage, [.vim, .neovim], steps, grace(.type)).holder == 1)
+        #expect(play(.syncthing, [.vim, .neovim], steps, grace(.type, .saveAnyway)).forks == 2)
+    }
+
+    @Test func `a lock that comes after an agent's wait does not permit its write`() {
+        let result = play(
+            .nfs, [.vim, .vim], ada(.open), grace(.agentWaits), ada(.type, .save, .close),
+            grace(.agentWrites))
+        #expect(result.permissions == [.changed])
+    }
+
+    @Test(arguments: [Scenario.Program.vim, .libreOffice])
+    func `saving another document over the article is a save`(program: Scenario.Program) {
+        let result = play(.git, [program, .vim], ada(.saveAs, .close), grace(.open, .type))
+        #expect(result.alerts.map { $0.map(\.event) } == [[], [.fileStale]])
+    }
+
+    @Test func `a save that git has discarded alarms nobody`() {
+        let result = play(
+            .git, [.vim, .vim], ada(.open, .type, .save, .close, .restore),
+            grace(.open, .type, .save))
+        #expect(result.alerts == [[], []] && result.forks == 0)
+    }
+
+    @Test func `a program that keeps saving is reported before it stops`() {
+        let saves = (0..<6).flatMap { _ in grace(.sed, after: 1_800) }
+        #expect(play(.git, [.vim, .vim], ada(.open), saves).alerts.map(\.count) == [3, 3])
+    }
+}

@@ -1,0 +1,39 @@
+import BylineClient
+import DocumentSimulator
+import Documents
+import Testing
+
+/// LibreOffice with the extension.
+@Suite struct WindowTests {
+    private static let storages = [Scenario.Storage.syncthing, .nfs, .smb]
+
+    @Test(arguments: storages)
+    func `reading locks nothing`(storage: Scenario.Storage) {
+        let result = play(storage, [.window, .window], ada(.open), grace(.open))
+        #expect(result.holder == nil)
+        #expect(result.windows.map { $0?.isReadOnly } == [storage != .syncthing, false])
+    }
+
+    @Test(arguments: storages)
+    func `a take-over moves the unsaved text into the other window`(storage: Scenario.Storage) {
+        let result = play(storage, [.window, .window], ada(.open, .type), grace(.open, .take))
+        #expect(result.holder == 1 && result.windows.map { $0?.text } == [1, 1])
+        #expect(result.windows.map { $0?.isReadOnly } == [true, false])
+    }
+
+    @Test(arguments: storages)
+    func `a reader follows the holder's saves, except on SMB`(storage: Scenario.Storage) {
+        let result = play(storage, [.window, .window], grace(.open), ada(.open, .type, .save))
+        #expect(
+            result.windows[1]?.isReadOnly == true
+                && result.windows[1]?.text == (storage == .smb ? 0 : 1))
+    }
+
+    @Test func `a changed window that has lost the lock neither saves nor reloads`() {
+        let result = play(
+            .syncthing, [.window, .window, .vim], ada(.open, .type, .lid), grace(.take, .open),
+            ada(.lid), ada(.save))
+        #expect(result.holder == 1 && result.windows.map { $0?.text } == [1, 0, nil])
+        #expect(result.windows[0]?.isReadOnly == false)
+    }
+}

@@ -1,0 +1,53 @@
+import Testing
+
+@testable import DocumentIO
+
+/// Whether git or an editor has written `a.md`.
+@Suite struct GitTests {
+    private let scratch: Scratch
+    private var git: Git { Git(directory: scratch.root) }
+    private var path: String { scratch.root + "/a.md" }
+
+    init() throws {
+        scratch = try Scratch()
+        try scratch.sh(
+            """
+            export GIT_COMMITTER_DATE='2020-01-01 00:00'
+            git init -qb main; git config user.name a; git config user.email a@b
+            echo 1 > a.md; echo 1 > b.md; git add .; git commit -qm first
+            git checkout -qb other; echo 2 > a.md; echo 2 > b.md; git commit -qam other
+            git checkout -q main
+            """)
+    }
+
+    @Test(arguments: [
+        ("git merge -q other", true), ("git checkout -q other", true),
+        ("echo 3 > b.md; git commit -qam b; ! git merge other", true),
+        (
+            "git checkout -q --orphan new; git commit -qm new; ! git merge --allow-unrelated-histories other",
+            true
+        ),
+        ("echo 3 > a.md; git commit -qam a; git checkout -q other", true),
+        ("echo 3 > a.md", false), ("echo 3 > a.md; git add a.md", false),
+        ("echo 3 > a.md; git commit -qam a", false),
+    ])
+    func `a checkout or a merge is told from an edit`(script: String, isByGit: Bool) throws {
+        try scratch.sh(script)
+        #expect(git.hasWritten(path) == isByGit)
+    }
+
+    @Test(arguments: [
+        ("git restore a.md", true), ("git add a.md; git reset -q --hard", true),
+        ("git stash -q", false),
+        ("git commit -qam a; git checkout -q other", false),
+    ])
+    func `a save is discarded only if no commit has it`(script: String, isDiscarded: Bool) throws {
+        try scratch.sh("echo 3 > a.md; cp a.md kept; " + script)
+        #expect(git.lacks(scratch.root + "/kept", at: path) == isDiscarded)
+    }
+
+    @Test func `a git that hangs gives no answer`() throws {
+        try scratch.sh("mkfifo pipe")
+        #expect(git.run(["hash-object", "pipe"], within: .milliseconds(100)) == nil)
+    }
+}

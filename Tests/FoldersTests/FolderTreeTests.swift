@@ -62,4 +62,16 @@ import Testing
         #expect(
             newest.prefix(200).map(\.path) == (1_301...1_500).reversed().map { "\($0 % 7)/\($0)" })
     }
+
+    @Test func `many old conflict files do not hide the newest`() throws {
+        let scratch = try Scratch()
+        let suffix = ".sync-conflict-20270115-080102-ABCDEFG.md"
+        try scratch.sh(
+            "for n in $(seq 40); do touch -d 2020-01-01 z$n\(suffix); done; touch a\(suffix)")
+        let tree = FolderTree(root: scratch.root, pollsOnly: true) {}
+        var table = ConflictTable()
+        table.update(
+            tree.conflictFiles, in: Folder(root: scratch.root, name: "A"), listings: tree.listings)
+        #expect(table.files(of: "a.md").map(\.name) == ["a" + suffix])
+    }
 }

@@ -7,7 +7,7 @@ extension LabSuite {
     @Suite struct LanguageServer {
         @Test(arguments: [
             "lifecycle", "handover", "takeover", "death", "restart", "garbage", "false_saves",
-            "cut_off",
+            "cut_off", "stale_reader",
         ])
         func `the language server follows its editor`(scenario: String) async throws {
             try await Lab.play(scenario, of: "language_server")

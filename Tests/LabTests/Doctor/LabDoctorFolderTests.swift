@@ -23,5 +23,18 @@ extension LabSuite {
                 #expect(found.findings.allSatisfy { $0.machines == ["Grace on host-2"] })
             }
         }
+
+        @Test func `another Python is a problem once the extension is installed`() async throws {
+            try await Lab.withFolder("--share") { ada, _ in
+                try ada.sh(#"ln -s /usr/bin/python3 "$HOME""#)
+                ada.host.environment += ["sh", "-c", #"PATH=$HOME:$PATH; exec "$@""#, "-"]
+                try await ada.host.awaitFindings()
+                try ada.host.sh(
+                    "cd /usr/lib/libreoffice/share", "mount -t tmpfs none .",
+                    #"mkdir -p "$PWD/extensions/byline""#)
+                #expect(
+                    try await ada.host.awaitFinding("libreoffice-python").cause.hasPrefix(ada.home))
+            }
+        }
     }
 }

@@ -12,6 +12,7 @@ extension LabSuite {
             try await office("type", "First draft.")
             try await office("save-as", station.path("story.odt"))
             try await station.sees("Ada", holding: "story.odt")
+            try await station.seesSave(of: "story.odt", on: station)
             try await office("close")
             try await station.seesFree("story.odt")
         }
@@ -35,6 +36,12 @@ extension LabSuite {
                 first.kill()
                 try await grace.seesFree("story.odt")
                 #expect(ada.markers == [".~lock.story.odt#"])
+                // LibreOffice uses that marker again, without writing it.
+                try await steadily("it is free", for: .seconds(6)) { try ada.host.locks().isEmpty }
+                let third = try Office(ada)
+                defer { third.kill() }
+                #expect(try await third("open", ada.path("story.odt")) == "editable")
+                try await grace.sees("Ada", holding: "story.odt")
                 #expect(try ada.listing().alerts.map(\.text) + grace.alerts("fileChanged") == [])
             }
         }

@@ -344,6 +344,15 @@ async def hooks(ada, grace):
         await call(agent, "claim", "held", "own.md")
         assert run({"file_path": "own.md"}).returncode == 0
 
+    # The watcher does not keep an agent out of a file that it has renamed.
+    ada.watch_folder()
+    (ada.folder / "draft.md").write_text("Draft.\n")
+    assert run({"file_path": "draft.md"}).returncode == 0
+    eventually("it is watched", lambda: ada.byline("versions", "draft.md"))
+    (ada.folder / "draft.md").rename(ada.folder / "final.md")
+    steadily("the new name is free", lambda: not ada.lock("Articles/final.md"), 2.5)
+    assert run({"file_path": "final.md"}).returncode == 0
+
 
 def running(scenario, *arguments):
     return lambda ada, grace: asyncio.run(scenario(ada, grace, *arguments))

@@ -271,6 +271,24 @@ def death(ada, grace):
     grace.sees_free()
 
 
+def stale_reader(ada, grace):
+    reader = Editor(ada).open()
+    grace.sees_viewing("Ada", [STORY])
+    grace.byline("claim", STORY, "--wait")
+    grace.save_and_release("Grace's text.\n")
+    grace.sync_to(ada)
+    reader.quit()
+    reader = Editor(ada)
+    reader.document("didOpen", {"text": "First draft.\n"})
+    reader.shows("stale", "Grace on host-2 saved")
+    steadily("reading claims nothing", lambda: not ada.lock(), 1)
+    reader.type("Mine. ")
+    grace.sees("Ada", "unsaved")
+    reader.save("Mine. First draft.\n")
+    eventually("she is told", lambda: reader.messages("over the version that Grace"))
+    assert grace.revision() in [one["revision"] for one in ada.byline("versions", ada.story)]
+
+
 def restart(ada, grace):
     editor = Editor(ada).open()
     editor.type("New ")
@@ -316,5 +334,6 @@ def garbage(ada, grace):
 
 main({
     scenario.__name__: scenario
-    for scenario in (lifecycle, handover, takeover, false_saves, cut_off, death, restart, garbage)
+    for scenario in (
+        lifecycle, handover, takeover, false_saves, cut_off, death, stale_reader, restart, garbage)
 })

@@ -55,10 +55,12 @@ let package = Package(
             name: "CAvahi", providers: [.apt(["libavahi-client-dev", "libavahi-core-dev"])]),
         .systemLibrary(
             name: "CDBus", pkgConfig: "dbus-1", providers: [.apt(["libdbus-1-dev"])]),
+        .systemLibrary(name: "CQREncode", providers: [.apt(["libqrencode-dev"])]),
         .systemLibrary(name: "CSpawn"),
         .target(name: "CStartup", publicHeadersPath: "."),
         .target(name: "StandardStreams", swiftSettings: strict),
         .target(name: "PrivateFiles", swiftSettings: strict),
+        .target(name: "QRCodes", dependencies: ["CQREncode"], swiftSettings: strict),
         .target(name: "Redux", exclude: ["Redux.docc"], swiftSettings: strict),
         .target(name: "Replication", swiftSettings: strict),
         .target(name: "Vocabulary", swiftSettings: strict),
@@ -192,8 +194,7 @@ let package = Package(
             dependencies: [
                 "Agents", "BylineClient", "CStartup", "Comparison", "DocumentIO", "Documents",
                 "Folders",
-                "JSONRPC", "LanguageServer",
-                "StandardStreams",
+                "JSONRPC", "LanguageServer", "QRCodes", "StandardStreams",
                 "Vocabulary", argumentParser,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ],
@@ -224,7 +225,8 @@ let package = Package(
             path: "Tests/TestSupport", swiftSettings: strict),
         .testTarget(name: "ReduxTests", dependencies: ["Redux"], swiftSettings: tests),
         .testTarget(
-            name: "VocabularyTests", dependencies: ["TestSupport", "Vocabulary", crypto],
+            name: "VocabularyTests",
+            dependencies: ["BylineClient", "QRCodes", "TestSupport", "Vocabulary"],
             swiftSettings: tests),
         .testTarget(
             name: "ReplicationTests", dependencies: ["Newsroom", "Replication"],

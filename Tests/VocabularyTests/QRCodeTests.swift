@@ -1,5 +1,5 @@
-import Crypto
 import Foundation
+import QRCodes
 import TestSupport
 import Testing
 
@@ -9,8 +9,6 @@ import Testing
 struct QRCodeTests {
     private static let reader = "/usr/bin/zbarimg"
 
-    private let letters = "20071RAHR8SA64W3YHJDAHDP4TBGEXZ8B34KKAGTHBXPQQ2CQMPSVV8Z"
-
     /// Returns the modules row by row, enlarged by `scale` and with a light margin.
     private func picture(of text: String, scale: Int, margin: Int) throws -> [[Bool]] {
         let code = try #require(QRCode(text))
@@ -19,15 +17,6 @@ struct QRCodeTests {
                 code.isDark(row: row / scale - margin, column: column / scale - margin)
             }
         }
-    }
-
-    @Test("A QR code matches the reference image that zbar decoded")
-    func drawing() throws {
-        let marks = try picture(of: letters, scale: 1, margin: 0).joined().map { $0 ? "1" : "0" }
-        let digest = SHA256.hash(data: Data(marks.joined().utf8))
-        #expect(
-            digest.map { String(format: "%02x", $0) }.joined()
-                == "56e037cc090163f4a5608bff2b0fca8fdd10a6a4461266b20cc91a4b17b587be")
     }
 
     @Test(
@@ -59,11 +48,14 @@ struct QRCodeTests {
                 == [165, 36, 212, 193, 237, 54, 199, 135, 44, 85])
     }
 
-    @Test("Only capital letters and digits are encoded, up to the capacity")
+    @Test("A text is encoded up to the capacity")
     func limits() {
         #expect(QRCode(String(repeating: "Z", count: 61)) != nil)
-        for text in [String(repeating: "Z", count: 62), "a", "A-B", "É"] {
-            #expect(QRCode(text) == nil)
+        #expect(QRCode(String(repeating: "Z", count: 62)) == nil)
+        // The library encodes long runs of digits in another mode.
+        for digits in 1...56 {
+            let code = String(repeating: String(repeating: "7", count: digits) + "Z", count: 28)
+            #expect(QRCode(String(code.prefix(56))) != nil, "\(digits)")
         }
     }
 }

@@ -1,4 +1,4 @@
-internal import Vocabulary
+internal import QRCodes
 
 /// Renders a QR code on a terminal, with two vertically adjacent modules per character.
 enum TerminalQRCode {

@@ -7,6 +7,8 @@ enum Arrows {
     static let allowed: [String: Set<String>] = [
         "CAvahi": [],
         "CDBus": [],
+        "CQREncode": [],
+        "QRCodes": ["CQREncode"],
         "CSpawn": [],
         "StandardStreams": [],
         "PrivateFiles": [],
@@ -56,7 +58,7 @@ enum Arrows {
         // The daemon's core would make each command start a third slower.
         "byline": [
             "Agents", "BylineClient", "Comparison", "DocumentIO", "Documents", "Folders", "JSONRPC",
-            "LanguageServer", "StandardStreams",
+            "LanguageServer", "QRCodes", "StandardStreams",
             "Vocabulary",
         ],
     ]

@@ -13,8 +13,10 @@ struct InitCommand: AsyncParsableCommand {
             The policy cannot be changed later. Under `advisory`, a claim never waits, even on a \
             machine that is cut off. If two editors then hold the same article, one of them loses \
             it when their machines reconnect. Under `quorum`, a claim waits until a majority of \
-            all members has acknowledged it. Two editors never hold the same article, and a \
-            minority cannot claim anything.
+            all members has acknowledged it, so a minority cannot claim anything. An article then \
+            has one holder, unless a member's key was copied, its disk was restored or it is \
+            dishonest, or `byline recover` replaced machines that still run. A holder who is cut \
+            off during a take-over can still save for a few seconds.
 
             EXAMPLES
               byline init Gazette --name Ada

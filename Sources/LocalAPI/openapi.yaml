@@ -338,7 +338,7 @@ paths:
   /v1/locks/{article}/check:
     parameters: [{ $ref: '#/components/parameters/article' }]
     post:
-      summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see Fencing.md.
+      summary: Checks whether the article may be saved under a token or a claim. Only 200 permits the save; see integrator/Fencing.md.
       requestBody: { required: true, content: { application/json: { schema: { type: object, description: 'A `claim`, a `token`, both if they belong together, or neither', properties: { revision: { $ref: '#/components/schemas/LockRequest/properties/revision' } }, anyOf: [{ properties: { claim: { $ref: '#/components/schemas/LockRequest/properties/claim' } } }, { properties: { token: { $ref: '#/components/schemas/LockRequest/properties/token' } } }] } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }

@@ -12,7 +12,7 @@ import Testing
         func text(_ path: String) throws -> String {
             try String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)
         }
-        let entries = try text("Sources/Documentation/Doctor.md").split(separator: "\n")
+        let entries = try text("Sources/Documentation/reference/Doctor.md").split(separator: "\n")
             .filter { $0.hasPrefix("### ") }.map { String($0.dropFirst(4)) }
         #expect(entries.sorted() == Code.allCases.map(\.rawValue).sorted())
         let directory = "Tests/LabTests/Doctor"

@@ -35,7 +35,8 @@ extension Lab {
 extension Host {
     /// Returns the page's only code block that contains `text`.
     static func documentedBlock(with text: String) throws -> String {
-        let page = Command.root.appendingPathComponent("Sources/Documentation/Networks.md")
+        let page = Command.root.appendingPathComponent(
+            "Sources/Documentation/administrator/Networks.md")
         let blocks = try Command.text(of: page).components(separatedBy: "```\n").enumerated()
             .filter { !$0.offset.isMultiple(of: 2) && $0.element.contains(text) }
         guard blocks.count == 1 else {

@@ -15,7 +15,8 @@ extension LabSuite {
 
         private func manual() throws -> String {
             try Command.text(
-                of: Command.root.appendingPathComponent("Sources/Documentation/AlwaysOn.md"))
+                of: Command.root.appendingPathComponent(
+                    "Sources/Documentation/reference/Metrics.md"))
         }
 
         /// Makes a request as another user of the host.

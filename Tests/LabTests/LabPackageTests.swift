@@ -96,9 +96,10 @@ extension LabSuite {
                     + "--suppress-tags \(expected.joined(separator: ",")) .build/byline_*.deb")
             // Minimal images tell dpkg to skip documentation, so look into the package itself.
             let files = try machine.administer("dpkg-deb --contents .build/byline_*.deb")
-            for page in ["README.md", "manual/Folders.md", "manual/images/speed.png"] {
+            for page in ["README.md", "manual/editor/README.md", "manual/images/board.png"] {
                 #expect(files.contains("usr/share/doc/byline/\(page)"))
             }
+            #expect(!files.contains("manual/contributor"))
             let unit = try machine.login(
                 "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")

@@ -4,10 +4,11 @@ import Testing
 
 extension LabSuite {
     @Suite struct Readme {
-        @Test("the README's tour runs as written")
+        @Test("the manual's tour runs as written")
         func tour() async throws {
-            let readme = try Command.text(of: Command.root.appendingPathComponent("README.md"))
-            let steps = TourStep.all(in: readme)
+            let path = "Sources/Documentation/contributor/Tour.md"
+            let page = try Command.text(of: Command.root.appendingPathComponent(path))
+            let steps = TourStep.all(in: page)
             var editors: [String] = []
             for step in steps where !editors.contains(step.editor) { editors.append(step.editor) }
             try #require(editors.count > 1)

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// One command of the README's tour, and what the README shows of its output.
+/// One command of the manual's tour, and what the page shows of its output.
 struct TourStep: CustomStringConvertible {
     /// The editor who types the command.
     let editor: String
@@ -16,14 +16,11 @@ struct TourStep: CustomStringConvertible {
     /// Whether the command keeps running without output: in the background, or as an editor.
     var isSilent: Bool { command.hasSuffix(" &") || command.hasPrefix("vim ") }
 
-    /// The steps in the fenced blocks below the heading "A tour of five minutes".
-    static func all(in readme: String) -> [TourStep] {
-        let lines = readme.split(separator: "\n", omittingEmptySubsequences: true)
-        let section = lines.drop { !$0.hasPrefix("## A tour") }.dropFirst()
-            .prefix { !$0.hasPrefix("## ") }
+    /// The steps in the fenced blocks of the page.
+    static func all(in page: String) -> [TourStep] {
         var steps: [TourStep] = []
         var isFenced = false
-        for line in section {
+        for line in page.split(separator: "\n", omittingEmptySubsequences: true) {
             if line.hasPrefix("```") {
                 isFenced.toggle()
             } else if isFenced, let typed = line.wholeMatch(of: /([A-Z][a-z]+)\$ (.+)/) {
@@ -35,7 +32,7 @@ struct TourStep: CustomStringConvertible {
         return steps
     }
 
-    /// Returns whether the output, or its first `count` lines, matches the README. Times, dates and
+    /// Returns whether the output, or its first `count` lines, matches the page. Times, dates and
     /// tokens may differ.
     func isShown(_ output: String, lines count: Int = .max) throws -> Bool {
         let said = output.split(separator: "\n", omittingEmptySubsequences: true)
@@ -70,7 +67,7 @@ struct TypedCommand {
             lab: host.lab.name, output: output, errors: output)
     }
 
-    /// Waits for all the output in the README, or for its first line if the command keeps running.
+    /// Waits for all the output in the page, or for its first line if the command keeps running.
     func expectBeginning() async throws {
         try await expect(lines: step.waits ? 1 : .max) { step.waits || !process.isRunning }
     }
@@ -99,7 +96,7 @@ struct TypedCommand {
     }
 
     private func expect(lines: Int, and condition: () -> Bool) async throws {
-        try await eventually("\(step) answers as the README shows", within: .seconds(10)) {
+        try await eventually("\(step) answers as the page shows", within: .seconds(10)) {
             let said = try Command.text(of: output)
             guard try condition() && step.isShown(said, lines: lines) else {
                 throw NotAsExpected(description: "it said: \(said)")

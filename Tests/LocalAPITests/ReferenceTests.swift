@@ -7,7 +7,7 @@ import Testing
 @Suite struct ReferenceTests {
     private func page(_ name: String) throws -> [String] {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/Documentation/\(name).md")
+            .appendingPathComponent("../../Sources/Documentation/reference/\(name).md")
         return try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
     }
 

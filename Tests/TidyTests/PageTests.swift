@@ -32,16 +32,19 @@ import Testing
         }
     }
 
-    @Test("the README lists every page of the manual")
+    @Test("the README links to each folder's first page, which links to the folder's other pages")
     func contents() throws {
-        let listed = Self.links(in: try page("README.md")).map(\.path)
-        for page in pages where page.path.hasPrefix(Self.manual) {
-            #expect(listed.contains(page.path), "add \(page.path) to the README's table")
+        for path in pages.map(\.path) where path.hasPrefix(Self.manual) {
+            let name = URL(fileURLWithPath: path).lastPathComponent
+            let isFirst = name == "README.md"
+            let index = isFirst ? name : "\(path.dropLast(name.count))README.md"
+            let listed = Self.links(in: try page(index)).map(\.path)
+            #expect(listed.contains(isFirst ? path : name), "link to \(path) from \(index)")
         }
     }
 
     /// A lab test compares `openapi.yaml` with the routes of a running daemon.
-    @Test("the API page lists exactly the routes of openapi.yaml")
+    @Test("the Routes page lists exactly the routes of openapi.yaml")
     func routes() throws {
         let description = try #require(
             try Repository.files().first { $0.path == "Sources/LocalAPI/openapi.yaml" })
@@ -52,7 +55,7 @@ import Testing
                 routes.insert("\(match.1.uppercased()) \(path)")
             }
         }
-        let documented = try page(Self.manual + "API.md").lines.compactMap { line in
+        let documented = try page(Self.manual + "reference/Routes.md").lines.compactMap { line in
             line.prefixMatch(of: /\| `((?:GET|POST|DELETE) [^`]+)`/).map { String($0.1) }
         }
         #expect(routes.count > 40)

@@ -5,7 +5,7 @@ import Testing
 @testable import Newsroom
 @testable import Wire
 
-/// Verifies the test vectors of Sources/Documentation/Protocol.md.
+/// Verifies the test vectors of Sources/Documentation/contributor/Protocol.md.
 struct ProtocolVectorTests {
     let vectors: ProtocolVectors
     let newsroom: ProtocolVectorNewsroom

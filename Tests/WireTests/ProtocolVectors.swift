@@ -22,7 +22,7 @@ struct ProtocolVectors {
     /// previous value.
     init() throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/Documentation/Protocol.md")
+            .appendingPathComponent("../../Sources/Documentation/contributor/Protocol.md")
         let text = try String(contentsOf: file, encoding: .utf8)
         let section = try #require(text.components(separatedBy: "## Test vectors").last)
         var page: [String: String] = [:]

@@ -8,7 +8,7 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// The protocol between Byline's daemons. Sources/Documentation/Architecture.md has its rules.
+/// The protocol between Byline's daemons. The manual's contributor/Protocol.md has its rules.
 ///
 /// Everything that a member signs is a Statement. The signature covers the exact encoded bytes,
 /// which nodes store and relay unchanged, so fields of later versions are preserved.

@@ -119,7 +119,7 @@ struct AlwaysOnInstaller {
             """
             byline: warning: under the policy quorum, this machine is a voter. While it is off, \
             a claim still needs \(status.members / 2 + 1) of the \(status.members) members; \
-            see AlwaysOn.md in the manual
+            see administrator/AlwaysOn.md in the manual
             """)
     }
 }

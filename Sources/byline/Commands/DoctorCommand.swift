@@ -8,7 +8,7 @@ struct DoctorCommand: AsyncParsableCommand {
         discussion: """
             Examines the daemon, the firewall, the network, the clocks, the disk and your folders. \
             For each fault it prints a code, the cause, and the command or setting that fixes it. \
-            The manual's page Doctor.md has an entry for each code.
+            The manual's page reference/Doctor.md has an entry for each code.
 
             It takes less than 10 seconds, changes nothing and needs no root. It works before you \
             join and without a daemon, and contacts only the router and the newsroom's members.

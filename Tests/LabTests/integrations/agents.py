@@ -247,7 +247,7 @@ def garbage(ada, grace):
 
 def hook(machine, path, conversation="first"):
     """Runs the manual's hook as a coding agent does."""
-    page = (ROOT / "Sources/Documentation/Agents.md").read_text()
+    page = (ROOT / "Sources/Documentation/integrator/Agents.md").read_text()
     settings = json.loads(re.search(r'```json\n(\{"hooks".*?)```', page, re.S)[1])
     event = {"session_id": conversation, "cwd": str(machine.folder), "tool_input": {"file_path": str(path)}}
     return subprocess.run(

@@ -8,7 +8,7 @@ from harness import ROOT, STORY, eventually, main, start, steadily
 
 class Terminal:
     def __init__(self, machine, language, settings, command):
-        page = (ROOT / "Sources/Documentation/CodeEditors.md").read_text()
+        page = (ROOT / "Sources/Documentation/editor/CodeEditors.md").read_text()
         file = machine.scratch / settings
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(re.search(f"```{language}\n(.*?)```", page, re.S)[1])

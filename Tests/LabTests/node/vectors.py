@@ -13,7 +13,7 @@ INPUTS = {"founder_seed", "member_seed", "invite_seed", "secret", "genesis", "ke
 
 
 def _read_page():
-    section = (SOURCES / "Documentation/Protocol.md").read_text().split("## Test vectors")[1]
+    section = (SOURCES / "Documentation/contributor/Protocol.md").read_text().split("## Test vectors")[1]
     return dict(re.findall(r"^(\w+) = (.*)$", re.sub(r"\n +", "", section), re.MULTILINE))
 
 

@@ -1,0 +1,102 @@
+"""Shows Byline's locks in GNOME Files: an emblem, a column with the holder, and a context menu.
+
+This code runs on the file manager's main thread, so it only displays what it has been told. All that can
+block is in a child process, byline/lock_feed.py, which also describes the messages.
+"""
+
+import json
+import os
+from pathlib import Path
+from typing import Any
+
+from gi.repository import Gio, GLib, GObject, Nautilus  # type: ignore[import-not-found]
+
+FEED = Path(__file__).parent / "byline" / "lock_feed.py"
+ATTRIBUTE = "byline_holder"
+ACTION_LABELS = {"ask": "Ask for This Article", "wait": "Wait for This Article", "unwait": "Stop Waiting"}
+# Files that are listed within this time share one message.
+BATCH_MILLISECONDS = 100
+RESTART_SECONDS = 5
+
+
+class BylineExtension(
+    GObject.GObject, Nautilus.ColumnProvider, Nautilus.InfoProvider, Nautilus.MenuProvider,  # type: ignore[misc]
+):
+    def __init__(self) -> None:
+        super().__init__()
+        self.badges: dict[str, dict[str, Any]] = {}
+        self.outbox: list[tuple[str, str]] = []
+        self.unwritten = b""
+        self.start_feed()
+
+    def get_columns(self) -> list[Nautilus.Column]:
+        return [Nautilus.Column(
+            name="Byline::holder", attribute=ATTRIBUTE, label="Held By", description="Who holds the article")]
+
+    def update_file_info(self, file: Nautilus.FileInfo) -> None:
+        uri = file.get_uri()
+        badge = self.badges.get(uri)
+        file.add_string_attribute(ATTRIBUTE, badge["text"] if badge else "")
+        if badge:
+            file.add_emblem(badge["emblem"])
+        if uri.startswith("file:///") and not file.is_directory():
+            self.send("follow", uri)
+
+    def get_file_items(self, files: list[Nautilus.FileInfo]) -> list[Nautilus.MenuItem]:
+        if len(files) != 1 or (uri := files[0].get_uri()) not in self.badges:
+            return []
+        items = []
+        for verb in self.badges[uri]["actions"]:
+            items.append(Nautilus.MenuItem(name=f"Byline::{verb}", label=ACTION_LABELS[verb]))
+            items[-1].connect("activate", lambda _, chosen: self.send(chosen, uri), verb)
+        return items
+
+    def start_feed(self) -> None:
+        pipes = Gio.SubprocessFlags.STDIN_PIPE | Gio.SubprocessFlags.STDOUT_PIPE
+        self.feed = Gio.Subprocess.new(["/usr/bin/python3", "-I", str(FEED)], pipes)
+        os.set_blocking(self.feed.get_stdin_pipe().get_fd(), False)
+        self.read(Gio.DataInputStream.new(self.feed.get_stdout_pipe()))
+
+    def send(self, verb: str, uri: str) -> None:
+        if not self.outbox and not self.unwritten:
+            GLib.timeout_add(BATCH_MILLISECONDS, self.flush)
+        self.outbox.append((verb, uri))
+
+    def flush(self) -> bool:
+        """Writes as much as the pipe takes, and returns whether anything is left."""
+        if self.outbox:
+            self.unwritten += json.dumps(self.outbox).encode() + b"\n"
+            self.outbox = []
+        try:
+            written = os.write(self.feed.get_stdin_pipe().get_fd(), self.unwritten)
+            self.unwritten = self.unwritten[written:]
+        except BlockingIOError:
+            pass
+        except BrokenPipeError:
+            self.unwritten = b""
+        return bool(self.unwritten)
+
+    def read(self, stream: Gio.DataInputStream) -> None:
+        stream.read_line_async(GLib.PRIORITY_DEFAULT, None, self.receive)
+
+    def receive(self, stream: Gio.DataInputStream, result: Gio.AsyncResult) -> None:
+        line, _ = stream.read_line_finish_utf8(result)
+        if not line:
+            self.show({})
+            GLib.timeout_add_seconds(RESTART_SECONDS, self.start_feed)
+            return
+        self.read(stream)
+        message = json.loads(line)
+        if "badges" in message:
+            self.show(message["badges"])
+        else:
+            notification = Gio.Notification.new("Byline")
+            notification.set_body(message["answer"])
+            Gio.Application.get_default().send_notification("byline", notification)
+
+    def show(self, badges: dict[str, dict[str, Any]]) -> None:
+        previous, self.badges = self.badges, badges
+        for uri in previous.keys() | badges.keys():
+            if previous.get(uri) != badges.get(uri) and (file := Nautilus.FileInfo.lookup_for_uri(uri)):
+                file.invalidate_extension_info()
+        self.emit_items_updated_signal()

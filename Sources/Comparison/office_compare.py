@@ -223,9 +223,13 @@ def open_comparison(services: UnoObject, file: Copy, other: Copy) -> None:
     document = load(desktop, file, hidden=False)
     document.DocumentProperties.TemplateURL = document.DocumentProperties.TemplateName = ""
     # Do not add OnMainThread to these calls: it crashes LibreOffice 7.4.
-    services.createInstance("com.sun.star.frame.DispatchHelper").executeDispatch(
-        document.CurrentController.Frame, ".uno:CompareDocuments", "", 0,
-        properties(URL=converted, FilterName=native))
+    dispatch = services.createInstance("com.sun.star.frame.DispatchHelper").executeDispatch
+    frame = document.CurrentController.Frame
+    dispatch(frame, ".uno:CompareDocuments", "", 0, properties(URL=converted, FilterName=native))
+    if file.format.program == "Calc":
+        # If Manage Changes was left open last time, its list is empty until it is closed and reopened.
+        for _ in range(2):
+            dispatch(frame, ".uno:AcceptChanges", "", 0, ())
     # An editor who came from a notification sees no terminal.
     document.CurrentController.appendInfobar(
         "byline-compare", "Comparison", explanation(file, other),

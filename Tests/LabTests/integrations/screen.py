@@ -47,7 +47,7 @@ class Screen:
             self.environment["DISPLAY"] = f":{number}"
             bus = self.write("bus.conf", BUS.format(directory=self.home))
             address = self.first_line("dbus-daemon", "--print-address", f"--config-file={bus}")
-            self.environment["DBUS_SESSION_BUS_ADDRESS"] = address
+            self.environment.update(DBUS_SESSION_BUS_ADDRESS=address, DBUS_SYSTEM_BUS_ADDRESS=address)
             self.first_line("openbox", "--startup", "echo ready")
             cleanup.pop_all()
         return self

@@ -100,6 +100,8 @@ extension LabSuite {
                 #expect(files.contains("usr/share/doc/byline/\(page)"))
             }
             #expect(!files.contains("manual/contributor"))
+            #expect(files.contains("usr/share/applications/byline.desktop"))
+            #expect(files.contains("usr/share/nautilus-python/extensions/byline/lock_feed.py"))
             let unit = try machine.login(
                 "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")
@@ -110,10 +112,12 @@ extension LabSuite {
             let pid = "systemctl --user show --property MainPID --value bylined"
             let old = try machine.login("ada", pid).lastWord
             try machine.administer("kill -SEGV \(old)")
+            try machine.administer(
+                "apt-get install ./.build/byline-dbgsym_$(byline --version)+2_*.deb")
             // The commands of Troubleshooting.md.
             let symbolicate = #"""
                 journalctl _COMM=bylined | grep -oP 'bylined\(\+\K0x\w+' \
-                    | addr2line --functions --exe /usr/bin/bylined
+                    | addr2line --functions --exe /usr/lib/debug/usr/bin/bylined.debug
                 """#
             try await eventually("the backtrace leads from the signal handler to main") {
                 let functions = try machine.administer(symbolicate).split(separator: "\n")

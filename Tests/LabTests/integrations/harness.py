@@ -55,9 +55,10 @@ class Machine:
         }
         self.daemon = None
 
-    def start_daemon(self):
+    def start_daemon(self, environment=()):
+        variables = [f"{name}={value}" for name, value in dict(environment).items()]
         with open(self.home.parent / "bylined.log", "a") as log:
-            command = [f"{ROOT}/scripts/lab", "exec", str(self.number), "bylined"]
+            command = [f"{ROOT}/scripts/lab", "exec", str(self.number), "env", *variables, "bylined"]
             self.daemon = start(command, stdout=log, stderr=log)
         eventually("the daemon answers", lambda: self.run("status").returncode == 0)
 

@@ -45,7 +45,7 @@ extension NewsroomState {
                 proveAlive(beacon.member, beacon.instance, at: moment, &out)
             }
             if beacon.member == member {
-                noteDuplicate(beacon, from: endpoint, &out)
+                noteDuplicate(beacon, from: endpoint, on: source, &out)
             } else if !roster.includes(beacon.member) {
                 drop(.notAMember)
             } else if hear(beacon, from: endpoint, on: source, ago: ago, &out) {

@@ -82,10 +82,13 @@ extension NewsroomState {
     /// Assigns this daemon's rank among the machines with this key, now that peers can hear it.
     mutating func takeRank() { cloneWatch.takeRank(instance, &clock) }
 
-    mutating func noteDuplicate(_ beacon: Beacon, from endpoint: Endpoint?, _ out: inout Outbox) {
+    mutating func noteDuplicate(
+        _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, _ out: inout Outbox
+    ) {
         guard !isStopping, !cloneWatch.isOwn(beacon.instance) else { return }
         advanceClock(beacon.lamport, from: member, under: out.common)
         takeRank()
+        let isUnseen = !detector.echoes.holds(beacon.mark)
         let date = detector.logDuplicateBeacon(
             beacon, since: max(started, moment - roster.goneAfter))
         noteDuplicate(beacon.instance, &out)
@@ -95,6 +98,10 @@ extension NewsroomState {
         if isNews {
             sendBeacon(&out)
             noteClone(of: member, &out)
+        }
+        // A colleague that is linked only to this machine ignores its older instance.
+        if isUnseen, date != nil, source != nil, cloneWatch.isYielding {
+            out.send(.beacons([beacon]), to: linkTable.greeted(except: source))
         }
         if isCloned(member) { supersedeDuplicate(&out) }
     }

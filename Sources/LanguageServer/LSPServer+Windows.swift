@@ -11,7 +11,6 @@ extension LSPServer {
         switch call.method {
         case "byline/didLoad":
             guard let file = window(at: fields.uri) else { return }
-            // After a crash, the last stored base is that of the recovered text.
             let base = fields.base.flatMap {
                 $0 == "unknown" ? file.runner.storedBase : Base.decoding($0)
             }
@@ -99,7 +98,7 @@ extension LSPServer {
             return nil
         }
         ignored.remove(uri)
-        // A recovered document has a new process.
+        // A recovered document has a new process, and the base of the last changed window.
         (documents[uri], file.runner.writer) = (file, "window")
         file.yield = { [connection] in
             connection.request("byline/yield", YieldParameters(uri: uri, save: $0), id: .text(uri))

@@ -135,9 +135,11 @@ final class OpenFile {
             let withKeptText = [message, keptText.take()].compactMap(\.self).joined(
                 separator: "; ")
             switch alert {
+            case .lost where !document.claim.isLost:
+                show("\(message); all your changes are saved", .information)
             case .lost:
                 loss = withKeptText
-                show(loss, document.claim.isLost ? .error : .information)
+                if !document.isWindow { show(loss, .error) }
             case .yielding, .released: show(withKeptText, .warning)
             case .note(let handover):
                 note = handover.text

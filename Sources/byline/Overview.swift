@@ -33,7 +33,11 @@ struct Overview {
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + warning
         }
-        try Output.lines(lines + ["", "Run `byline help` to list all commands."])
+        let names = ((try? await ConflictListing.all(in: location)) ?? []).map(\.article)
+        let conflicts =
+            names.isEmpty
+            ? [] : ["Two texts compete in \(Phrases.list(names)): see `byline conflicts`."]
+        try Output.lines(lines + conflicts + ["", "Run `byline help` to list all commands."])
     }
 
     /// Waits until a newly started daemon has synced with its peers, or times out if it finds none.

@@ -24,7 +24,8 @@ import Testing
         ("git merge -q other", true), ("git checkout -q other", true),
         ("echo 3 > b.md; git commit -qam b; ! git merge other", true),
         (
-            "git checkout -q --orphan new; git commit -qm new; ! git merge --allow-unrelated-histories other",
+            "git checkout -q --orphan new; git commit -qm new; ! git merge "
+                + "--allow-unrelated-histories other",
             true
         ),
         ("echo 3 > a.md; git commit -qam a; git checkout -q other", true),

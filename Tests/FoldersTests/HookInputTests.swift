@@ -19,7 +19,8 @@ import Testing
         -> [String]
     {
         let json =
-            #"{"tool_name": "\#(tool)", "cwd": "\#(scratch.root)/\#(directory)", "tool_input": {\#(input)}}"#
+            #"{"tool_name": "\#(tool)", "cwd": "\#(scratch.root)/\#(directory)", "#
+            + #""tool_input": {\#(input)}}"#
         let hook = try HookInput(json: Data(json.utf8))
         try hook.refuseSearch(in: nil)
         return try hook.paths.compactMap { try FolderFile.hooked(at: $0, in: nil)?.article }
@@ -53,7 +54,8 @@ import Testing
     @Test(arguments: ["side", "main/.trees/side"])
     func `a git worktree has the articles of its folder`(tree: String) throws {
         try scratch.sh(
-            "cd main; git init -q; git add sports; git -c user.name=a -c user.email=a@b commit -qm a; "
+            "cd main; git init -q; git add sports; git -c user.name=a -c user.email=a@b "
+                + "commit -qm a; "
                 + "git worktree add -q ../\(tree)")
         #expect(
             try articles("Edit", #""file_path": "sports/match.md""#, in: tree) == [

@@ -66,7 +66,7 @@ extension Lab {
         ].allSatisfy(FileManager.default.fileExists)
 
     /// Runs a scenario of a script in `integrations` for Ada and Grace. It starts their daemons.
-    fileprivate static func play(
+    static func play(
         _ scenario: String, of script: String, policy: String = "advisory",
         python: String = "/usr/bin/python3"
     ) async throws {

@@ -69,7 +69,8 @@ extension Diagnosis {
                     "\(python) comes before /usr/bin/python3 on PATH. With that PATH, LibreOffice "
                     + "may crash at start, or run without Byline's extension.",
                 fix:
-                    "Take that directory out of the PATH of your desktop session, or start LibreOffice like this:",
+                    "Take that directory out of the PATH of your desktop session, or "
+                    + "start LibreOffice like this:",
                 commands: ["PATH=/usr/bin:$PATH libreoffice"])
         ]
     }

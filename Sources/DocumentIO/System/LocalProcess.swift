@@ -136,6 +136,13 @@ public struct LocalProcess: Hashable, Sendable {
         return hasOpen(path, in: folder, forWriting: forWriting, known: &identity)
     }
 
+    /// Whether it has a temporary file open in a directory, as LibreOffice has during a save.
+    package func hasTemporaryFile(in directory: String) -> Bool {
+        descriptors.contains {
+            Path.split($0.path).directory == directory && $0.path.hasSuffix(".tmp")
+        }
+    }
+
     /// Whether it has reached a directory of a folder in another letter case.
     package func misspells(_ directory: String, in folder: Folder) -> Bool {
         let own = folder.absolute(directory)

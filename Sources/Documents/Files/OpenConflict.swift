@@ -45,7 +45,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             texts.contains { $0.file != nil }
             ? "delete the conflict file" : "run `byline conflicts --resolved`"
         return
-            "\(article) has a conflict between \(labels.joined(separator: " and ")); merge them, and \(end)"
+            "\(article) has a conflict between \(labels.joined(separator: " and ")); "
+            + "merge them, and \(end)"
     }
 
     /// Adds texts that compete. Of each author, only the last one counts.

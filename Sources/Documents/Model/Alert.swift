@@ -70,10 +70,12 @@ package enum Alert: Hashable, Sendable {
                 save.map { "\($0.by) saved \(article) at \($0.at.minute(now: now))" }
                 ?? "\(article) has changed"
             return
-                "\(change), and your window may have the older text; reload the file before you edit it"
+                "\(change), and your window may have the older text; reload the file "
+                + "before you edit it"
         case .savedOverNewer(let save?):
             return "you saved \(article) over the version that \(save.by) saved at "
-                + "\(save.at.minute(now: now)), and your text may lack those changes; compare the two"
+                + "\(save.at.minute(now: now)), and your text may lack those changes; "
+                + "compare the two"
         case .savedOverNewer(nil):
             return "\(article) had changed since you opened it, so your save may have replaced a "
                 + "colleague's text; ask who has worked on it"
@@ -95,8 +97,10 @@ package enum Alert: Hashable, Sendable {
             return "you saved \(article) \(fact)" + (isKept ? "; Byline has kept yours" : "")
         case .savedUnderOldName(article):
             return
-                "\(article) was renamed to another encoding of its accents, and then saved under its "
-                + "old name, which may not be synced; use Save As to replace the other file of that name"
+                "\(article) was renamed to another encoding of its accents, and then "
+                + "saved under its "
+                + "old name, which may not be synced; use Save As to replace the other "
+                + "file of that name"
         case .savedUnderOldName(let new):
             return "\(article) was saved under its old name, so \(new) lacks that change; move the "
                 + "file again, or save it under the new name"

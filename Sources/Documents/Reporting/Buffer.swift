@@ -145,7 +145,7 @@ extension Document {
         }
         guard report(demand.changes), claim.session == .none || endSession() else { return }
         leaveSave()
-        if buffer?.hasEnded == false { emit(.storeBase(nil)) }
+        if buffer?.hasEnded == false, !isWindow { emit(.storeBase(nil)) }
         buffer = nil
     }
 
@@ -187,7 +187,8 @@ extension Document {
     /// Stores the base, and keeps a text that the next save would replace without a trace.
     private mutating func secureBase() {
         guard let known = buffer else { return }
-        if case .opening? = window?.mode { return }
+        // Only unsaved changes of a window come back, in a recovery.
+        if isWindow, !known.isDirty { return }
         if !known.isBaseGuessed, known.storedBase != known.base {
             buffer?.storedBase = known.base
             emit(.storeBase(known.base))

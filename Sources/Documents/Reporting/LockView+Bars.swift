@@ -65,7 +65,8 @@ extension LockView {
         } else if let save = document.missingSave, reason != .held {
             bar = Message(
                 .stale, .warning,
-                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which has not reached this machine yet."
+                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which "
+                    + "has not reached this machine yet."
             )
         } else {
             return nil

@@ -76,6 +76,10 @@ extension Document {
             return false
         }
         if case .opening = window.mode { return false }
+        // The last holder's marker is about to go, and one reload will do.
+        if isMine, window.markedSince.map({ age(of: $0) < DocumentLimits.reopening }) == true {
+            return false
+        }
         // A save takes several steps.
         let isSettled = file.written.map { age(of: $0) >= DocumentLimits.settle } ?? true
         guard !isBehindFile || isSettled || revision != nil && revision == lastSave?.revision else {
@@ -155,6 +159,9 @@ extension Document {
             if case .answered? = window?.yield, claim.isHeld { window?.yield = .none }
         } else {
             claim.isLost = false
+            if case .answered(let result, _)? = window?.yield, result != .saved {
+                window?.yield = .none
+            }
         }
         buffer?.isDirty = isModified
         claim.isRequested = isModified || claim.save != nil
@@ -212,6 +219,8 @@ extension Document {
             emit(.permitSave(refusal: refusal))
         }
         self.window = window
+        // It may have been changed as the lock moved, or while no server was running.
+        if newsroom.obstacle != nil, !claim.isHeld, window.yield == .none { yieldWindow() }
         if case .opening(let since) = window.mode, age(of: since) > DocumentLimits.opening {
             closeBuffer(isDiscarded: true)
         }

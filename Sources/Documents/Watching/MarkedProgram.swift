@@ -38,9 +38,10 @@ package struct ProgramSigns: Hashable, Sendable {
     package var bytesWritten: Int64?
     /// Whether the kernel reports none of its saves, as it spells the directory differently.
     package var bypassesWatch = false
-    /// Whether the document was written on this machine after the marker had appeared, and before
-    /// the program was found, as by "save as".
+    /// Whether the document was written on this machine after the marker had appeared.
     package var hasWritten = false
+    /// Whether LibreOffice was in the middle of a save when it was found.
+    package var wasSaving = false
     /// The base that an earlier watcher has stored for it.
     package var storedBase: String?
     /// The name under which the program saves, if the file has been renamed since it was opened.
@@ -77,7 +78,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private var isDirty = false
     private var hasSaved = false
     /// Whether the next change of the file is the save with which it was opened.
-    private var isSavingAs: Bool
+    var isSavingAs: Bool
     /// When it last lost its unsaved changes, since 1970.
     private var becameClean: Duration?
     /// When the marker last changed, unless that has been taken as the sign of a save.
@@ -92,6 +93,7 @@ package struct MarkedProgram: Hashable, Sendable {
     init(_ signs: ProgramSigns, at now: Duration) {
         (self.signs, lastSeenOpen, isSavingAs) = (signs, now, signs.hasWritten)
         (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
+        if signs.wasSaving { markerChanged = now }
         if case .own(let isDirty, _) = signs.marker { self.isDirty = isDirty }
         if case .replaced(let revision) = signs.marker { base = revision }
     }

@@ -16,6 +16,17 @@ extension Document {
         }
     }
 
+    /// Has the file judged as a save if her program wrote it before the first look, as "save as"
+    /// does. The kernel's report of that may come a look later.
+    mutating func noteSaveAs() {
+        guard let first = watch.firstStamp, first == file.stamp, first == file.signs?.stamp,
+            let index = watch.programs.firstIndex(where: \.signs.hasWritten)
+        else { return }
+        (watch.firstStamp, file.stamp, file.content, watch.activity) = (nil, nil, nil, .written)
+        watch.programs[index].base = nil
+        watch.programs[index].isSavingAs = true
+    }
+
     mutating func storeBases() {
         for (index, program) in watch.programs.enumerated() {
             // The marker of Emacs and Kate begins with a change of the current text.

@@ -41,7 +41,8 @@ extension Document {
         accept(nil)
         let isKept = lock != nil && found == nil && keep(old, because: .replaced)
         if let found { follow(to: found, stamp: stamp) }
-        // Syncthing gives a name its normal form. The article stays, but her program's file has gone.
+        // Syncthing gives a name its normal form. The article stays, but her program's file has
+        // gone.
         guard found?.article != article else {
             watch.movedTo = (article, stamp)
             return true

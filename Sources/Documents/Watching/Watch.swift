@@ -12,6 +12,8 @@ struct Watch: Sendable {
     /// The looks since she closed it. Her program's last write is reported by the second one.
     var looksSinceClosing = 0
 
+    /// The file at the first look, unless that has turned out to be a save.
+    var firstStamp: FileStamp?
     var change: PendingChange?
     /// What the kernel has reported since the last verdict.
     var activity = FileActivity()
@@ -142,15 +144,12 @@ extension Document {
         guard !watch.isAbandoned else { return abandon() }
         if file.signs != nil, !exchange(&watch.hasLooked, with: true) {
             (watch.lastTouched, watch.activity) = (now.monotonic, FileActivity())
-            if watch.programs.contains(where: \.signs.hasWritten) {
-                // What the file holds is a save, and is judged like any other.
-                watch.activity = .written
-            } else {
-                guard readIfChanged() else { return }
-            }
+            watch.firstStamp = file.signs?.stamp
+            guard readIfChanged() else { return }
         }
         if exchange(&watch.isLookNew, with: false) {
             returnToOldNames()
+            noteSaveAs()
             takePrograms()
             takeHolder()
             if file.signs != nil { compareWithLastLook() }

@@ -13,7 +13,7 @@ final class ProgramProbe {
     /// To the cifs client, another spelling of a directory is another directory.
     private let bypassesWatch: Bool
     private var openFile: FileStamp.Identity?
-    private var hasWritten = false
+    private var wasSaving = false
     private var storedBase: String?
 
     /// Nil unless a running program of this user on this machine has made the marker.
@@ -37,10 +37,9 @@ final class ProgramProbe {
         storedBase =
             watched.context.services.notes.base(
                 of: folder.article(of: originalPath), in: process.key)?.revision
-        // After a crash, the marker is older than the process.
-        hasWritten =
-            [.libreOffice, .vim].contains(program)
-            && watched.tree?.writes[markerPath].map { $0 > process.started } == true
+        wasSaving =
+            program == .libreOffice
+            && process.hasTemporaryFile(in: Path.split(folder.absolute(originalPath)).directory)
     }
 
     /// - Parameter path: where the document is now.
@@ -48,7 +47,11 @@ final class ProgramProbe {
         var signs = ProgramSigns(id: id, program)
         (signs.readsMarker, signs.bypassesWatch) = (readsMarker, bypassesWatch)
         (signs.isRunning, signs.bytesWritten) = (process.isRunning, process.bytesWritten)
-        (signs.hasWritten, signs.storedBase) = (hasWritten, storedBase)
+        (signs.wasSaving, signs.storedBase) = (wasSaving, storedBase)
+        // After a crash, the marker is older than the process.
+        signs.hasWritten =
+            [.libreOffice, .vim].contains(program) && path == originalPath
+            && watched.tree?.writes[markerPath].map { $0 > process.started } == true
         guard watched.isAvailable else { return signs }
         // The marker of a program that has just ended may have gone since the kernel's last report.
         if !signs.isRunning { watched.table.refresh(own: markerPath) }

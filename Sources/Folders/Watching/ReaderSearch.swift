@@ -30,7 +30,7 @@ struct ReaderSearch {
         if due.map({ $0 <= .now }) == true { (due, candidates) = (nil, LocalProcess.all) }
         let found = candidates.filter { process in
             guard !Self.backgroundPrograms.contains(where: process.executable.contains),
-                !notes.isRegistered(process)
+                !Self.reportsItself(process, notes)
             else {
                 return false
             }
@@ -40,5 +40,14 @@ struct ReaderSearch {
         }
         defer { readers.formUnion(found) }
         return !readers.isSuperset(of: found)
+    }
+
+    /// LibreOffice's launchers name the file too, and at a start it has not registered yet.
+    private static func reportsItself(_ process: LocalProcess, _ notes: DocumentNotes) -> Bool {
+        notes.isRegistered(process)
+            || ["soffice", "oosplash", "libreoffice"].contains(
+                where: (process.name ?? "").hasPrefix)
+                && (OfficeExtension.isInstalled
+                    || LocalProcess.all.contains(where: notes.isRegistered))
     }
 }

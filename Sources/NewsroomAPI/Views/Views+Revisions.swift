@@ -54,7 +54,8 @@ extension Views {
         let isFile = saves.allSatisfy(\.revision.isFileRevision)
         let facts =
             isFile
-            ? "you saved \(article) at \(times[0]) and \(colleague) at \(times[1]), both from the same text"
+            ? "you saved \(article) at \(times[0]) and \(colleague) at \(times[1]), "
+                + "both from the same text"
             : "you saved revision \(own.name) of \(article) and \(colleague) saved \(other.name), "
                 + "both from \(base)"
         let text = facts + "; compare the two, because one may lack the other's changes"

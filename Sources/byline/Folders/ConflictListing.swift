@@ -27,6 +27,7 @@ struct ConflictListing: Encodable {
         for notice in (try? await DaemonClient(socketPath: home.socket).notices()) ?? [] {
             store.note(notice)
         }
+        guard !store.all.isEmpty else { return [] }
         let folders = try FolderSettings.load(from: home).folders.compactMap(\.folder)
         let away = folders.filter { !$0.isAvailable }
         return try store.all.filter { article ?? $0.conflict.article == $0.conflict.article }

@@ -26,7 +26,8 @@ struct TextPair: ParsableArguments {
         else {
             throw Failure(
                 .other,
-                "the folder of \(article) is unavailable; `byline restore` can still write its versions"
+                "the folder of \(article) is unavailable; `byline restore` can still "
+                    + "write its versions"
             )
         }
         let (name, versions) = (
@@ -45,7 +46,8 @@ struct TextPair: ParsableArguments {
             guard let rival, let found = rival.path else {
                 throw Failure(
                     .other,
-                    "\(rival?.label ?? "the other text") of \(article) is not on this machine; wait until "
+                    "\(rival?.label ?? "the other text") of \(article) is not on this "
+                        + "machine; wait until "
                         + "it has been synced, or ask its author for a copy")
             }
             return ((path, texts.first { $0.place == .file }?.label ?? name), (found, rival.label))
@@ -54,7 +56,8 @@ struct TextPair: ParsableArguments {
         guard let version = versions.last(where: { $0.revision != current }) else {
             throw Failure(
                 .other,
-                "\(article) has no conflict and no other kept version; name a file to compare it with"
+                "\(article) has no conflict and no other kept version; name a file to "
+                    + "compare it with"
             )
         }
         return ((path, name), side(version))

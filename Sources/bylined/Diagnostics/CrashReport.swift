@@ -2,7 +2,7 @@ internal import CSpawn
 internal import Glibc
 
 /// Writes the crashing thread's backtrace to standard error: one address a line, which `addr2line`
-/// resolves with the installed program's symbol table.
+/// resolves with the symbols of the package byline-dbgsym.
 ///
 /// Swift's own backtracer does not suit the shipped daemon. It is a separate program, which cannot
 /// inspect a process that is not dumpable, and it prints memory that may hold keys.

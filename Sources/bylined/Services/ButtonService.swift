@@ -31,7 +31,7 @@ struct ButtonService: Service {
             let failure = await runCommand("compare", "--", article)
             notifier.show(
                 failure ?? "merge the two texts in LibreOffice, and save the result as the article",
-                about: article, with: [.resolving(article)])
+                about: article, with: [failure == nil ? .resolving(article) : press])
         case .resolve:
             guard let failure = await runCommand("conflicts", "--resolved=" + article) else {
                 return

@@ -48,7 +48,8 @@ extension Host {
         -> Diagnosis
     {
         let diagnosis = try doctor()
-        #expect(diagnosis.codes == codes, "\(self): \(diagnosis.findings)", sourceLocation: location)
+        #expect(
+            diagnosis.codes == codes, "\(self): \(diagnosis.findings)", sourceLocation: location)
         return diagnosis
     }
 

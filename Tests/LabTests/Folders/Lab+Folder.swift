@@ -23,7 +23,8 @@ extension Lab {
     ///   - source: what the mount table names as the source of those mounts.
     ///   - prepare: runs on each workstation before its folder is added.
     static func withFolder(
-        _ options: String..., policy: String = "advisory", isMounted: Bool = false, source: String? = nil,
+        _ options: String..., policy: String = "advisory", isMounted: Bool = false,
+        source: String? = nil,
         prepare: (Workstation) throws -> Void = { _ in },
         _ body: (_ ada: Workstation, _ grace: Workstation) async throws -> Void
     ) async throws {
@@ -36,7 +37,9 @@ extension Lab {
                         host, folder: "\(scratch)/\(place)/Articles", in: scratch)
                 }
                 for station in stations {
-                    if isMounted { try await station.mount("\(scratch)/server", as: source) }
+                    // Unless its directory has a comma, bindfs names that as the source.
+                    let server = "\(scratch)/" + (source == nil ? "server" : "file,server")
+                    if isMounted { try await station.mount(server, as: source) }
                     try station.host.launch()
                 }
                 try await lab.meet()

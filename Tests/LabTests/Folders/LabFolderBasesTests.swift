@@ -33,6 +33,7 @@ extension LabSuite {
                 try await ada.isTold("fileChanged", "over your version")
                 try await ada.isWarned("has a conflict between")
                 #expect(try ada.sh("byline conflicts").contains("only on a colleague's machine"))
+                #expect(try ada.sh("byline").contains("Two texts compete in Articles/story.md"))
                 let differences = try grace.sh("byline diff story.md")
                 #expect(
                     differences.contains("{+Mine.") && differences.contains("By Ada.-]"),
@@ -70,7 +71,7 @@ extension LabSuite {
         }
 
         @Test(
-            "a save after a change of the name's normal form is reported, and versions follow a move"
+            "a save under a name's old normal form is reported, and versions follow a move"
         )
         func names() async throws {
             try await Lab.withFolder("--copy") { ada, grace in

@@ -42,7 +42,9 @@ extension LabSuite {
             }
         }
 
-        @Test("the watcher opens no document on a file system that may be SMB", arguments: [nil, "//server/news"])
+        @Test(
+            "the watcher opens no document on a file system that may be SMB",
+            arguments: [nil, "//server/news"])
         func opening(source: String?) async throws {
             try await Lab.withFolder("--share", isMounted: true, source: source) { ada, grace in
                 for station in [ada, grace] {

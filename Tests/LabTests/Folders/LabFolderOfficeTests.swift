@@ -42,6 +42,8 @@ extension LabSuite {
                 defer { third.kill() }
                 #expect(try await third("open", ada.path("story.odt")) == "editable")
                 try await grace.sees("Ada", holding: "story.odt")
+                try await third("save-as", ada.path("story.md"))
+                try await grace.seesSave(of: "story.md", on: ada)
                 #expect(try ada.listing().alerts.map(\.text) + grace.alerts("fileChanged") == [])
             }
         }

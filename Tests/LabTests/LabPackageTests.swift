@@ -102,6 +102,9 @@ extension LabSuite {
             #expect(!files.contains("manual/contributor"))
             #expect(files.contains("usr/share/applications/byline.desktop"))
             #expect(files.contains("usr/share/nautilus-python/extensions/byline/lock_feed.py"))
+            let office = try machine.administer(
+                "dpkg-deb --contents .build/byline-libreoffice_$(byline --version)_all.deb")
+            #expect(office.contains("libreoffice/share/extensions/byline/META-INF/manifest.xml"))
             let unit = try machine.login(
                 "ada", "systemd-analyze security --user --threshold=20 --no-pager bylined.service")
             #expect(unit.status == 0, "\(unit)")

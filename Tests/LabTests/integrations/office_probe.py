@@ -1,0 +1,188 @@
+"""A second extension, through which the tests look into LibreOffice.
+
+It answers on the main thread. A remote UNO client would run on another one, and race with reloads.
+"""
+
+import json
+import os
+import socket
+import sys
+import threading
+import time
+import traceback
+
+import uno
+import unohelper
+from com.sun.star.accessibility.AccessibleRole import FILLER, PANEL, PUSH_BUTTON, STATIC
+from com.sun.star.awt import XCallback
+from com.sun.star.beans import NamedValue, PropertyValue
+from com.sun.star.document import XDocumentEventListener
+from com.sun.star.lang import IllegalArgumentException
+from com.sun.star.task import XJob
+
+FORMATS = {
+    "odt": ("swriter", "writer8"), "docx": ("swriter", "MS Word 2007 XML"),
+    "ods": ("scalc", "calc8"), "xlsx": ("scalc", "Calc MS Excel 2007 XML"),
+    "odp": ("simpress", "impress8"), "pptx": ("simpress", "Impress MS PowerPoint 2007 XML"),
+}
+
+
+def service(name):
+    return uno.getComponentContext().ServiceManager.createInstance(f"com.sun.star.{name}")
+
+
+def properties(**values):
+    return tuple(PropertyValue(Name=name, Value=value) for name, value in values.items() if value)
+
+
+def text_in(model):
+    """The body of a text, the first cell of a spreadsheet, or the first title of a presentation."""
+    if hasattr(model, "Sheets"):
+        return model.Sheets[0].getCellByPosition(0, 0)
+    return model.Text if hasattr(model, "Text") else model.DrawPages[0][0]
+
+
+def controls_in(context):
+    """The accessible controls of a window, apart from its menus, toolbars, sidebar and document."""
+    for index in range(context.AccessibleChildCount):
+        child = context.getAccessibleChild(index)
+        if part := child and child.AccessibleContext:
+            yield from controls_in(part) if part.AccessibleRole in (PANEL, FILLER) else [part]
+
+
+def bars_in(frame):
+    """The messages of the bars, and the centre of each button on the screen."""
+    messages, buttons = [], {}
+    for control in controls_in(frame.ComponentWindow.AccessibleContext):
+        if control.AccessibleRole == PUSH_BUTTON:
+            corner, size = control.LocationOnScreen, control.Size
+            buttons[control.AccessibleName] = [corner.X + size.Width // 2, corner.Y + size.Height // 2]
+        elif control.AccessibleRole == STATIC:
+            messages.append(control.AccessibleName)
+    return {"bars": " ".join(messages), "buttons": buttons}
+
+
+class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
+    def __init__(self, context):
+        self.desktop, self.dialogs, self.clients = service("frame.Desktop"), 0, {}
+
+    def execute(self, arguments):
+        if path := os.environ.get("PROBE_SOCKET"):
+            service("frame.GlobalEventBroadcaster").addDocumentEventListener(self)
+            listener = socket.create_server(path, family=socket.AF_UNIX)
+            callbacks = service("awt.AsyncCallback")
+            threading.Thread(target=self.serve, args=[listener, callbacks], daemon=True).start()
+
+    def serve(self, listener, callbacks):
+        while True:
+            client = listener.accept()[0]
+            self.clients[client.fileno()] = client
+            callbacks.addCallback(self, client.fileno())
+
+    def notify(self, number):
+        with self.clients.pop(number) as client, client.makefile() as lines:
+            verb, *arguments = json.loads(lines.readline())
+            try:
+                answer = {"result": getattr(self, verb)(*arguments)}
+            except Exception:
+                answer = {"error": traceback.format_exc()}
+            client.sendall(json.dumps(answer).encode())
+
+    def documentEventOccured(self, event):
+        self.dialogs += event.EventName == "DialogExecute"
+
+    def disposing(self, event):
+        pass
+
+    def trace(self):
+        """Logs the messages between the extension and its server."""
+        def log(arrow, message):
+            print(f"{time.time() % 1000:.2f} {arrow} {json.dumps(message)}", file=sys.stderr, flush=True)
+
+        connection = sys.modules["byline_office.connection"].Connection
+        send, receive = connection.send, connection._receive
+        connection.send = lambda self, **fields: (log(">", fields), send(self, **fields))
+        connection._receive = lambda self, message: (log("<", message), receive(self, message))
+
+    def finish_layout(self):
+        service("awt.Toolkit").processEventsToIdle()
+
+    def is_dialog_open(self):
+        return sys.modules["byline_office.dialogs"].is_dialog_open()
+
+    def dialog_buttons(self):
+        dialog = service("awt.Toolkit").ActiveTopWindow
+        controls = controls_in(dialog.AccessibleContext) if dialog else []
+        return [one.AccessibleName for one in controls if one.AccessibleRole == PUSH_BUTTON]
+
+    def count_dialogs(self):
+        return self.dialogs
+
+    def look(self, name):
+        """What the window of a file shows. None without one, and during a load or a save."""
+        if sys.modules["byline_office.extension"].extension()._is_busy():
+            return None
+        for frame in self.desktop.Frames:
+            model = frame.Controller and frame.Controller.Model
+            if model and model.URL and uno.fileUrlToSystemPath(model.URL).endswith(f"/{name}"):
+                return {
+                    "text": text_in(model).String, "editable": not model.isReadonly(),
+                    "modified": model.isModified(), "input": frame.Controller.ComponentWindow.isEnabled(),
+                    **bars_in(frame),
+                }
+        return None
+
+    def create(self, path, text, password):
+        factory, name = FORMATS[path.rpartition(".")[2]]
+        url = f"private:factory/{factory}"
+        model = self.desktop.loadComponentFromURL(url, "_blank", 0, properties(Hidden=True))
+        if factory == "simpress":
+            model.DrawPages[0].Layout = 0
+        text_in(model).String = text
+        options = properties(FilterName=name, Password=password)
+        if password and path.endswith("x"):
+            data = (NamedValue("CryptoType", "Standard"), NamedValue("OOXPassword", password))
+            options += properties(EncryptionData=uno.Any("[]com.sun.star.beans.NamedValue", data))
+        model.storeToURL(uno.systemPathToFileUrl(path), options)
+        model.close(True)
+
+    def read(self, path, password):
+        options = properties(Hidden=True, ReadOnly=True, Password=password)
+        try:
+            model = self.desktop.loadComponentFromURL(uno.systemPathToFileUrl(path), "_blank", 0, options)
+        except IllegalArgumentException:
+            return None
+        text = model and text_in(model).String
+        if model:
+            model.close(True)
+        return text
+
+    def time_opening(self, path):
+        """Opens a file as File > Open does, closes it, and returns the seconds that opening took."""
+        url = uno.createUnoStruct("com.sun.star.util.URL")
+        url.Complete = uno.systemPathToFileUrl(path)
+        start = time.monotonic()
+        model = self.desktop.queryDispatch(url, "_blank", 0).dispatchWithReturnValue(url, ())
+        seconds = time.monotonic() - start
+        model.close(True)
+        return seconds
+
+    def command(self, command):
+        service("frame.DispatchHelper").executeDispatch(self.desktop.CurrentFrame, command, "", 0, ())
+
+    def configure(self, path, name, value):
+        settings = sys.modules["byline_office.office"].configuration(path)
+        settings.setPropertyValue(name, value)
+        settings.commitChanges()
+
+    def write_recovery_files(self):
+        url = uno.createUnoStruct("com.sun.star.util.URL")
+        url.Protocol, url.Path = "vnd.sun.star.autorecovery:", "/doSessionSave"
+        service("frame.AutoRecovery").dispatch(url, ())
+        # Unlike the save in a crash handler, this one leaves the marker, as the timer's does.
+        self.configure("/org.openoffice.Office.Recovery/RecoveryInfo", "SessionData", False)
+        service("configuration.ConfigurationProvider").flush()
+
+
+g_ImplementationHelper = unohelper.ImplementationHelper()
+g_ImplementationHelper.addImplementation(Probe, "org.byline.probe.Start", ("com.sun.star.task.Job",))

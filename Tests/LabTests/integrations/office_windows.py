@@ -1,0 +1,316 @@
+"""Ada and Grace edit one document in two real LibreOffice windows, with the extension."""
+
+import os
+import signal
+
+from harness import eventually, main, steadily
+from office_desktop import desktops, wait
+from office_folders import share, sync
+
+DRAFT = "The council met on Monday."
+HALF = " After three hours, the mayor said that"
+REST = " the bridge stays open."
+
+
+def begin(ada, grace, name="story.odt", password=None):
+    """Ada stops in mid-sentence, and Grace opens the document."""
+    ada.create(name, DRAFT, password)
+    wait("Grace has the file", (grace.machine.folder / name).exists)
+    ada.open(name, password)
+    ada.sees(DRAFT, editable=True)
+    assert not ada.machine.lock(ada.article)
+    ada.append(HALF)
+    if name.endswith(".odt"):
+        ada.sees(HALF)
+    grace.machine.sees("Ada", "unsaved", article=ada.article)
+    grace.open(name, password)
+    assert "Ada on host-1" in grace.sees(DRAFT, editable=False, bar="unsaved changes")["bars"]
+
+
+def take_over(ada, grace):
+    grace.press("Take over")
+    grace.sees(DRAFT + HALF, editable=True)
+    ada.sees(DRAFT + HALF, editable=False, bar="Grace on host-2", button="Take over")
+
+
+def finish_sentence(grace):
+    grace.append(REST)
+    grace.keys("ctrl+s")
+    grace.sees(REST, modified=False)
+
+
+def hand_over(*machines):
+    with desktops(*machines) as (ada, grace):
+        begin(ada, grace)
+        ada.picture("typing")
+        grace.picture("held")
+        take_over(ada, grace)
+        ada.picture("yielded")
+        grace.picture("taken")
+        finish_sentence(grace)
+        ada.sees(DRAFT + HALF + REST, editable=False)
+        for desktop in (ada, grace):
+            assert desktop.ask("count_dialogs") == 0
+            alerts = desktop.machine.byline("folder", "list")["alerts"]
+            assert not {"fileChanged", "fileHeld"} & {alert["event"] for alert in alerts}, alerts
+            desktop.quit()
+        ada.machine.sees_free(ada.article)
+
+
+def on_share(*machines):
+    share(*machines)
+    hand_over(*machines)
+
+
+def with_syncthing(*machines):
+    sync(*machines)
+    hand_over(*machines)
+
+
+def kills(*machines):
+    """Ada's server dies with a yield unanswered, and her LibreOffice before Grace has the file."""
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        begin(ada, grace)
+        ada.keys("ctrl+s")
+        wait("Grace sees the save", lambda: grace.shows(HALF) and "unsaved" not in grace.window["bars"])
+        ada.append(" nobody")
+        ada.sees("nobody")
+        grace.sees(bar="unsaved changes")
+        ada.signal_server(signal.SIGSTOP)
+        grace.press("Take over")
+        ada.sees_holder("Grace")
+        ada.signal_server(signal.SIGKILL)
+        ada.sees("nobody", modified=True, button="Save a copy")
+        assert ada.kept_text() == DRAFT + HALF + " nobody"
+
+        ada.ask("write_recovery_files")
+        ada.kill()
+        grace.sees(button="Edit anyway")
+        grace.picture("marker")
+        grace.press("Edit anyway")
+        grace.answer("Document in Use", "alt+o")
+        grace.sees(DRAFT + HALF, editable=True)
+        finish_sentence(grace)
+        grace.quit()
+        ada.machine.sees_free(ada.article)
+
+        ada.recover()
+        ada.sees("nobody", button="Save a copy")
+        ada.picture("stale")
+        ada.keys("ctrl+s")
+        ada.sees("nobody", modified=True, bar="was not saved")
+        assert ada.read(ada.file) == DRAFT + HALF + REST
+
+
+def formats(*machines):
+    """In Calc and Impress, Ada is still typing in the cell or the title."""
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        for suffix in ("docx", "ods", "xlsx", "odp", "pptx"):
+            begin(ada, grace, f"Brücke (100%) #{suffix}.{suffix}")
+            # A new time alone must not stop the save: an SMB server sets it late.
+            os.utime(ada.file, (1e9, 1e9))
+            take_over(ada, grace)
+            for desktop in (ada, grace):
+                assert desktop.ask("count_dialogs") == 0
+                desktop.close()
+
+
+def asking(*machines):
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        begin(ada, grace)
+        # Starting LibreOffice with the file shows no "Document in Use" either.
+        grace.quit()
+        grace.launch(grace.file)
+        grace.press("Wait")
+        grace.press("Leave the line")
+        grace.sees(button="Wait")
+        grace.press("Ask")
+        ada.sees(bar="Grace on host-2 asks", button="In 10 min")
+        ada.picture("asked")
+        grace.picture("asking")
+        ada.press("Give")
+        grace.sees(DRAFT + HALF, editable=True)
+        grace.append(" the")
+        ada.sees(editable=False, bar="unsaved changes")
+        ada.press("Ask")
+        grace.press("Decline")
+        grace.sees(buttons={})
+        ada.picture("declined")
+        # After a click, keys go to the text again.
+        grace.type(" bridge")
+        grace.sees(HALF + " the bridge")
+
+
+def readers(*machines):
+    """An unchanged window blocks nobody, and one that its editor made read-only stays so."""
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        ada.create("story.odt", DRAFT)
+        ada.open("story.odt")
+        ada.sees(editable=True)
+        grace.machine.sees_viewing("Ada", [ada.article])
+        # If both opened it within a few seconds, each would give way to the other.
+        steadily("reading locks nothing", lambda: not grace.machine.lock(ada.article), 6)
+        grace.open("story.odt")
+        grace.sees(editable=True)
+        ada.sees(editable=False, button="Edit")
+        ada.picture("reader")
+        ada.press("Edit")
+        ada.sees(editable=True)
+        grace.sees(editable=False, button="Take over")
+        ada.close()
+        grace.sees(editable=True)
+        grace.keys("ctrl+shift+m")
+        grace.sees(editable=False)
+        steadily("it stays read-only", lambda: grace.shows(editable=False), 3)
+        assert ada.ask("count_dialogs") == grace.ask("count_dialogs") == 0
+
+
+def refusals(*machines):
+    """With the save at a hand-over turned off, Ada's text is kept, and she cannot save over Grace's."""
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        def is_refused(times):
+            wait("the save is refused", lambda: ada.log.read_text().count('"allowed": false') >= times)
+            ada.sees(HALF, modified=True, bar="was not saved")
+            assert ada.file.read_bytes() == original
+
+        begin(ada, grace)
+        ada.ask("configure", "/org.byline.Settings/Handover", "Save", False)
+        original = ada.file.read_bytes()
+        grace.press("Take over")
+        ada.sees(HALF, modified=True, bar="kept your text", button="Save a copy")
+        ada.picture("lost")
+        assert ada.kept_text() == DRAFT + HALF
+        ada.keys("ctrl+s")
+        is_refused(1)
+        ada.picture("refused")
+        ada.ask("command", ".uno:SaveAll")
+        is_refused(2)
+        ada.keys("ctrl+w")
+        ada.answer("Save Document?", "alt+s")
+        is_refused(3)
+        ada.keys("ctrl+shift+s")
+        ada.save_as(ada.file)
+        ada.answer("Confirm", "alt+y")
+        is_refused(4)
+
+        ada.press("Save a copy")
+        ada.save_as(copy := ada.machine.scratch / "copy.odt", "Save")
+        wait("the copy is written", lambda: copy.exists() and ada.shows(HALF))
+        assert ada.read(copy) == DRAFT + HALF
+        ada.sees_title(ada.name)
+        ada.keys("ctrl+shift+s")
+        ada.name = "mine.odt"
+        ada.save_as(ada.file)
+        ada.sees(HALF, modified=False, buttons={})
+        grace.sees(DRAFT, editable=True)
+
+
+def autosave(*machines):
+    """LibreOffice's timer, which cannot be set below a minute, does not save without the lock."""
+    share(*machines)
+    with desktops(machines[0]) as (ada,):
+        ada.ask("configure", "/org.openoffice.Office.Common/Save/Document", "AutoSave", True)
+        ada.ask("configure", "/org.openoffice.Office.Common/Save/Document", "AutoSaveTimeIntervall", 1)
+        ada.ask("configure", "/org.openoffice.Office.Recovery/AutoSave", "UserAutoSaveEnabled", True)
+        ada.name = "story.odt"
+        ada.create(ada.name, DRAFT)
+        ada.quit()
+        ada.launch(ada.file)
+        ada.sees_title(ada.name)
+        ada.append(HALF)
+        ada.sees(HALF)
+        machines[1].sees("Ada", "unsaved", article=ada.article)
+        machines[1].byline("take", ada.article, "--yes", "--now")
+        eventually("the timer tries to save", lambda: '"allowed": false' in ada.log.read_text(), 180)
+        ada.sees(HALF, modified=True, bar="was not saved")
+        assert ada.read(ada.file) == DRAFT
+
+
+def passwords(*machines):
+    """A save at a hand-over and a kept version stay encrypted, and a reload does not ask again."""
+    share(*machines)
+    with desktops(*machines) as (ada, grace):
+        for name in ("story.odt", "other.docx"):
+            begin(ada, grace, name, "secret")
+            take_over(ada, grace)
+            assert ada.read(ada.file) is None
+            grace.append(REST)
+            grace.sees(REST)
+            ada.sees_holder("Grace", "unsaved")
+            ada.machine.byline("take", ada.article, "--yes", "--now")
+            assert grace.kept_text() is None
+            assert grace.kept_text("secret") == DRAFT + HALF + REST
+
+
+def under_dialogs(*machines, toolkit="gen"):
+    """Ada's text is saved at once, and her window switches when her dialog or menu has closed."""
+    share(*machines)
+    with desktops(machines[0], toolkit=toolkit) as (ada,):
+        for name, key in (("dialog.odt", "alt+shift+p"), ("menu.odt", "shift+F10")):
+            ada.create(name, DRAFT)
+            ada.open(name)
+            ada.append(HALF)
+            ada.keys(key)
+            wait("it is open", lambda: ada.ask("is_dialog_open"))
+            machines[1].sees("Ada", "unsaved", article=ada.article)
+            machines[1].byline("take", ada.article, "--yes")
+            ada.sees(HALF, modified=False)
+            steadily("the window waits", lambda: ada.shows(editable=True), 2)
+            ada.keys("Escape")
+            ada.sees(HALF, editable=False)
+            ada.picture(f"held-{toolkit}")
+        ada.quit()
+
+
+def under_gtk_dialogs(*machines):
+    under_dialogs(*machines, toolkit="gtk3")
+
+
+def no_handle(*machines):
+    """On SMB, a read-only window neither keeps the file open nor follows the holder's saves."""
+    share(*machines, is_smb=True)
+    with desktops(*machines) as (ada, grace):
+        begin(ada, grace, "story.docx")
+        assert ada.has_handle() and not grace.has_handle()
+        take_over(ada, grace)
+        assert not ada.has_handle()
+        finish_sentence(grace)
+        steadily("Ada's window does not reload", lambda: not ada.shows(REST), 5)
+        grace.close()
+        ada.sees(REST, editable=True)
+
+
+def outages(*machines):
+    """Ada can save while her server hangs or her daemon is away. Other files are never reported."""
+    share(*machines)
+    with desktops(machines[0]) as (ada,):
+        for name in ("../private.odt", "story.odt"):
+            ada.create(name, DRAFT)
+            ada.open(name)
+        assert "private" not in ada.log.read_text()
+        ada.signal_server(signal.SIGSTOP)
+        ada.append(HALF)
+        ada.keys("ctrl+s")
+        ada.sees(HALF, modified=False, bar="not answering")
+        ada.picture("no-server")
+        ada.signal_server(signal.SIGKILL)
+        ada.sees(bars="")
+        ada.machine.stop_daemon()
+        ada.sees(bar="daemon")
+        finish_sentence(ada)
+        ada.picture("no-daemon")
+        assert ada.read(ada.file) == DRAFT + HALF + REST
+
+
+SCENARIOS = (
+    on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, under_dialogs,
+    under_gtk_dialogs, no_handle, outages, autosave,
+)
+
+if __name__ == "__main__":
+    main({scenario.__name__: scenario for scenario in SCENARIOS})

@@ -39,7 +39,9 @@ extension LSPServer {
         switch action {
         case .take:
             // The action's title named the holder, so choosing it is the confirmation.
-            (request.confirmed, request.from) = (true, member)
+            (request.confirmed, request.from, request.context) = (
+                true, member, Lock.reporterContext
+            )
             let claim = mirror.view.lock(of: article)?.claim
             request.offline = claim != nil && claim == file.unreachableClaim
             let answer = try await client.perform(.take, article, request)

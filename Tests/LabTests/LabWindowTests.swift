@@ -15,7 +15,7 @@ extension LabSuite {
     struct OfficeVariants {
         @Test(arguments: [
             "formats", "asking", "readers", "refusals", "passwords", "under_dialogs",
-            "under_gtk_dialogs", "outages", "no_handle",
+            "under_gtk_dialogs", "outages", "no_handle", "autosave",
         ])
         func `a window follows its lock`(scenario: String) async throws {
             try await Lab.play(scenario, of: "office_windows")

@@ -157,10 +157,10 @@ def who_seconds(daemon):
 
 
 def installed_megabytes():
-    """Both programs, stripped as scripts/install does."""
+    """Both programs, stripped as scripts/package does."""
     with tempfile.TemporaryDirectory() as directory:
         for name in ("byline", "bylined"):
-            subprocess.run(["strip", "--strip-debug", "-o", os.path.join(directory, name),
+            subprocess.run(["strip", "--strip-all", "-o", os.path.join(directory, name),
                             os.path.join(os.environ["BYLINE_BIN"], name)], check=True)
         return sum(entry.stat().st_size for entry in os.scandir(directory)) / 1e6
 

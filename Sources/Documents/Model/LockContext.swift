@@ -3,7 +3,7 @@ package import BylineClient
 /// What documents say about themselves in the context of their claims, and read from locks.
 extension Lock {
     /// The context of a claim by a program that reports its text.
-    static let reporterContext = JSONValue.object([
+    package static let reporterContext = JSONValue.object([
         "program": .string("byline lsp"), "reports": .bool(true),
     ])
 

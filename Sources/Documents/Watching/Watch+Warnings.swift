@@ -39,7 +39,8 @@ extension Document {
             $0.save.revision == save.revision && age(of: $0.since) < DocumentLimits.failingClaim
         }
         watch.awaitedSave = (save, now.monotonic)
-        if isKnown != true { alert(.stale(save)) }
+        // A program that reports on the document shows this itself.
+        if isKnown != true, !newsroom.hasReporter { alert(.stale(save)) }
         return true
     }
 

@@ -183,7 +183,7 @@ extension Document {
             return
         }
         watch.awaitedSave = nil
-        guard facts.isLastRevision || facts.origin == .remote else { return }
+        guard facts.isLastRevision || facts.origin == .remote, !newsroom.hasReporter else { return }
         alert(.arrived(awaited))
         noteAnnouncement()
     }

@@ -85,7 +85,7 @@ class Desktop:
         (user / "registrymodifications.xcu").write_text(
             f'<oor:items xmlns:oor="http://openoffice.org/2001/registry">{items}</oor:items>')
 
-    def _soffice(self, *arguments, **variables):
+    def soffice(self, *arguments, **variables):
         scratch = self.machine.scratch.as_uri()
         command = on_host(
             self.machine, SOFFICE, f"-env:UserInstallation={scratch}/profile",
@@ -101,7 +101,7 @@ class Desktop:
             # Like the script soffice, obey the request for a restart after extensions were registered.
             if not self.process or self.process.poll() == RESTART_STATUS:
                 self.socket.unlink(missing_ok=True)
-                self.process = self._soffice(*arguments, PROBE_SOCKET=self.socket)
+                self.process = self.soffice(*arguments, PROBE_SOCKET=self.socket)
             return self.socket.exists() and self.title()
 
         self.process = None
@@ -199,7 +199,7 @@ class Desktop:
     def open(self, name, password=None):
         """Opens a file as a file manager does."""
         self.name = name
-        opener = self._soffice(self.file.resolve())
+        opener = self.soffice(self.file.resolve())
         if password:
             self.sees_title("Enter Password")
             self.type(f"{password}\n")

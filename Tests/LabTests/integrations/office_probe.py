@@ -157,14 +157,25 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
             model.close(True)
         return text
 
-    def time_opening(self, path):
-        """Opens a file as File > Open does, closes it, and returns the seconds that opening took."""
+    def open(self, path):
+        """Opens a file as File > Open does."""
         url = uno.createUnoStruct("com.sun.star.util.URL")
         url.Complete = uno.systemPathToFileUrl(path)
-        start = time.monotonic()
         model = self.desktop.queryDispatch(url, "_blank", 0).dispatchWithReturnValue(url, ())
+        self.opened = model.CurrentController.Frame
+
+    def append(self, text):
+        self.opened.Controller.Model.Text.End.String = text
+
+    def save_anyway(self):
+        """Saves as an editor who confirms "changed by others", which cifs causes without a reason."""
+        return sys.modules["byline_office.saving"].save(self.opened.Controller.Model)
+
+    def time_opening(self, path):
+        start = time.monotonic()
+        self.open(path)
         seconds = time.monotonic() - start
-        model.close(True)
+        self.opened.Controller.Model.close(True)
         return seconds
 
     def command(self, command):

@@ -91,5 +91,30 @@ extension LabSuite {
                     ])
             }
         }
+
+        @Test("the buttons give an article, and take it from a holder who has gone")
+        func buttons() async throws {
+            try await desktops { lab, ada, grace in
+                try lab[2].succeed("ask", Self.article)
+                try await eventually("Ada is asked") { ada.buttons.contains("Give") }
+                ada.press("give")
+                try await eventually("Grace has it") {
+                    try lab[2].lock(Self.article)?.holder.isSelf == true
+                }
+                try lab[2].succeed("unsaved", Self.article)
+                let waiting = try Background(lab[1], "claim", Self.article, "--wait", "90s")
+                try await eventually("Ada waits") {
+                    try lab[1].lock(Self.article).map {
+                        $0.line.count == 1 && $0.changes?.state == "unsaved"
+                    } == true
+                }
+                lab[2].crash()
+                try await eventually("Ada is blocked", within: .seconds(40)) {
+                    ada.buttons == ["take", "Take over"]
+                }
+                ada.press("take")
+                #expect(try await waiting.end(within: .seconds(25)).status == 0, "\(ada.shown)")
+            }
+        }
     }
 }

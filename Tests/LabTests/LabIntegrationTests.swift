@@ -68,13 +68,14 @@ extension Lab {
     /// Runs a scenario of a script in `integrations` for Ada and Grace. It starts their daemons.
     static func play(
         _ scenario: String, of script: String, policy: String = "advisory",
-        python: String = "/usr/bin/python3"
+        python: String = "/usr/bin/python3", seconds: Int = 300
     ) async throws {
         try await with(hosts: 2) { lab in
             try await lab.found(["Ada", "Grace"], policy: policy)
             let path = "Tests/LabTests/integrations/\(script).py"
             let outcome = try await Command(
-                ["timeout", "300", python, "-B", path, scenario] + lab.hosts.map(\.home.path),
+                ["timeout", "\(seconds)", python, "-B", path, scenario]
+                    + lab.hosts.map(\.home.path),
                 in: Command.root, environment: Command.environment(lab: lab.name)
             ).result()
             guard outcome.status == 0 else { throw NotAsExpected(description: "\(outcome)") }

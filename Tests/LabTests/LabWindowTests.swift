@@ -34,6 +34,14 @@ extension LabSuite {
     }
 }
 
+extension GuestSuite {
+    @Suite struct OfficeOnSMB {
+        @Test func `a reader holds no handle, and a take-over carries the text`() async throws {
+            try await Lab.play("on_cifs", of: "office_cifs", seconds: 900)
+        }
+    }
+}
+
 extension Lab {
     fileprivate static let hasDesktop =
         hasEditors

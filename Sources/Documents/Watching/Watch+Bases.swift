@@ -16,7 +16,7 @@ extension Document {
         }
     }
 
-    /// Has the file judged as a save if her program wrote it before the first look, as "save as"
+    /// Has the file judged as a save if her program wrote it before it was found, as "save as"
     /// does. The kernel's report of that may come a look later.
     mutating func noteSaveAs() {
         guard let first = watch.firstStamp, first == file.stamp, first == file.signs?.stamp,

@@ -170,7 +170,12 @@ extension Document {
     }
 
     private mutating func noteExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
-        if facts.isReported || !facts.holderRecordsSaves { keep(old, because: .replaced) }
+        if watch.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
+            watch.firstStamp = file.stamp
+        }
+        if facts.isReported || !facts.holderRecordsSaves || !watch.conflicts.isEmpty {
+            keep(old, because: .replaced)
+        }
         if facts.predatesHandover { keep(file.content, because: .opened) }
         // Under a lock that is only last known, a program without a marker may have saved it.
         if facts.holder == .nobody, newsroom.obstacle != nil, facts.origin != .remote,

@@ -12,7 +12,7 @@ struct Watch: Sendable {
     /// The looks since she closed it. Her program's last write is reported by the second one.
     var looksSinceClosing = 0
 
-    /// The file at the first look, unless that has turned out to be a save.
+    /// The file before any program was found, unless that has turned out to be a save.
     var firstStamp: FileStamp?
     var change: PendingChange?
     /// What the kernel has reported since the last verdict.

@@ -113,4 +113,16 @@ import Testing
         #expect(
             document.reduce(.checked(.current), at: time) == [.permit(.unconfirmed(.unverified))])
     }
+
+    @Test func `a watcher that stops waits for a LibreOffice whose marker has just gone`() {
+        var document = Document("a.md", .init(.watcher, access: .never))
+        var look = Look(view, signs)
+        look.programs = [ProgramSigns(id: 1, .libreOffice)]
+        document.claim.held = held().lock
+        for marker in [ProgramSigns.Marker.own(isDirty: false, documentTime: nil), nil] {
+            look.programs[0].marker = marker
+            _ = document.reduce(.look(look), at: time)
+            #expect(document.isSettling == (marker == nil))
+        }
+    }
 }

@@ -99,6 +99,8 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     var program: EditorProgram { signs.program }
+    /// LibreOffice deletes its marker before it closes the file.
+    var isClosing: Bool { closed != nil || program == .libreOffice && signs.marker == nil }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
 

@@ -81,7 +81,7 @@ extension Document {
     /// Whether a save or a closing has not reached the daemon yet, and will in a moment.
     package var isSettling: Bool {
         newsroom.isLive && claim.isHeld
-            && (watch.change != nil || watch.programs.contains { $0.closed != nil })
+            && (watch.change != nil || watch.programs.contains(where: \.isClosing))
     }
 
     /// The lock that planted markers must show.
@@ -188,11 +188,9 @@ extension Document {
         } else if !watch.programs.isEmpty {
             watch.looksSinceClosing += 1
         }
-        guard let program = watch.programs.first else { return }
-        // LibreOffice deletes its marker before it closes the file.
-        let isClosing = program.program == .libreOffice && program.signs.marker == nil
+        guard !watch.programs.isEmpty else { return }
         lookAgain(within: DocumentLimits.pollPause)
-        if isClosing || watch.programs.contains(where: { $0.closed != nil }) {
+        if watch.programs.contains(where: \.isClosing) {
             lookAgain(within: DocumentLimits.busyPause)
         }
     }

@@ -15,12 +15,12 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     package var plantedSeed: UInt64 {
         switch self {
         case .harmless: 3
-        case .savedIsTrue: 217
-        case .noTextIsLost: 169
-        case .noFalseAlarm: 23
-        case .noGhostLock: 2
-        case .oneWriter: 102
-        case .unsavedIsKept: 1
+        case .savedIsTrue: 274
+        case .noTextIsLost: 232
+        case .noFalseAlarm: 38
+        case .noGhostLock: 4
+        case .oneWriter: 241
+        case .unsavedIsKept: 18
         }
     }
 

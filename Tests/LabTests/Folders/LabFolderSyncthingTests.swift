@@ -132,7 +132,8 @@ extension LabSuite {
                 defer { for process in running { process.send(SIGKILL) } }
                 try await arrives("By Ada.", in: "story.md", on: grace)
                 try await grace.isTold(
-                    "fileChanged", "it has the text of Ada on host-1, and story.sync-conflict-")
+                    "fileChanged", "it has the text of Ada on host-1 (")
+                try await grace.isTold("fileChanged", "), and story.sync-conflict-")
                 try await ada.isTold("fileChanged", "beside it has the text of Grace on host-2")
                 try grace.sh("rm story.sync-conflict-*")
                 try await eventually("the conflict is over", within: .seconds(90)) {

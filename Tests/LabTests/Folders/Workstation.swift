@@ -88,7 +88,7 @@ final class Workstation {
         try Command.run("install", "-d", "-m", "2775", "-g", "users", directory)
         fileServer = try Command.start(
             ["scripts/lab", "exec", "\(host.number)", "bindfs", "-f", directory, folder]
- + (source.map { ["-o", "fsname=\($0)"] } ?? []),
+                + (source.map { ["-o", "fsname=\($0)"] } ?? []),
             lab: host.lab.name, output: host.log, errors: host.log)
         try await eventually("it is mounted") { try host.run("mountpoint", folder).status == 0 }
     }

@@ -28,7 +28,7 @@ MOST = (1 << 53) - 1  # the highest stamp, term and version
 def messages():
     """The classes of byline.proto by name, made by protoc."""
     folder = pathlib.Path(__file__).resolve().parents[3] / "Sources" / "Wire"
-    command = ["protoc", "--descriptor_set_out=/dev/stdout", f"-I{folder}", "byline.proto"]
+    command = ["/usr/bin/protoc", "--descriptor_set_out=/dev/stdout", f"-I{folder}", "byline.proto"]
     files = descriptor_pb2.FileDescriptorSet.FromString(subprocess.check_output(command)).file
     classes = message_factory.GetMessages(files)
     return types.SimpleNamespace(**{name.split(".")[-1]: each for name, each in classes.items()})

@@ -57,4 +57,34 @@ import Testing
         let saves = (0..<6).flatMap { _ in grace(.sed, after: 1_800) }
         #expect(play(.git, [.vim, .vim], ada(.open), saves).alerts.map(\.count) == [3, 3])
     }
+
+    @Test func `her own save right after the share is back does not make her window stale`() {
+        var scenario = Scenario(
+            .smb, [.libreOffice, .vim],
+            [
+                Step(1, .open, after: 8100), Step(1, .type, after: 100),
+                Step(1, .home, after: 27100),
+                Step(1, .home, after: 45600), Step(1, .save, after: 400),
+            ])
+        scenario.timing = 770_317
+        #expect(DocumentRun(scenario).result.alerts == [[], []])
+    }
+
+    @Test func `on SMB, closing right after a colleague's write is no save`() {
+        let result = play(
+            .smb, [.neovim, .vim], grace(.open), ada(.open, .type), grace(.sed),
+            ada(.close, after: 1_000))
+        #expect(result.alerts[0] == [])
+    }
+
+    @Test func `an editor who gives her changed article away is warned`() {
+        var scenario = Scenario(
+            .git, [.nano, .nano],
+            [
+                Step(1, .take, after: 26_300), Step(1, .open, after: 100), Step(1, .type),
+                Step(1, .give, after: 1_000), Step(0, .checkOut),
+            ])
+        scenario.timing = 771_422
+        #expect(DocumentRun(scenario).result.alerts[1].map(\.event) == [.fileHeld])
+    }
 }

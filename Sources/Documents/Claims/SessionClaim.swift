@@ -161,6 +161,12 @@ extension Document {
             if token >= claim.held?.token ?? 0 { lose(because: cause) }
         case .released:
             endTenure()
+            // After a gift, the colleague's lock may have been seen before this event.
+            if newsroom.colleaguesLock != nil,
+                watch.programs.contains(where: { $0.changes(at: now.monotonic).isUnsaved })
+            {
+                watch.isWarningDue = true
+            }
             if keepUnsavedText() { alert(.released) }
         }
     }

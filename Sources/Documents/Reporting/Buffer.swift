@@ -126,7 +126,11 @@ extension Document {
             if isSaving, isBehindFile { recordWindowSave(from: buffer?.base.revision) }
             return
         }
-        if isSafeToRead { followFile() } else if buffer?.isDirty == true { confirmUnreadSave() }
+        if isSafeToRead {
+            followFile()
+        } else if buffer?.isDirty == true, buffer?.text.revision != nil {
+            confirmUnreadSave()
+        }
         // She may be closing it because she cannot save, or the terminal may have gone.
         keepUnsavedText()
     }

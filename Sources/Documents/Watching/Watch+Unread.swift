@@ -41,8 +41,9 @@ extension Document {
             ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
         guard facts.verdict != .overwrite || age >= patience else { return true }
         let wasOutdated = watch.programs.contains(where: \.hasMissedWrite)
-        noteUnreadWrite(isMissed: origin != .local)
+        noteUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
         accept(nil)
+        if facts.isReported, isMine { noteAnnouncement() }
         watch.isOwnText = facts.verdict == .ownSave
         noteReturn(isOwnSave: watch.isOwnText || facts.isLastRevision)
         switch facts.verdict {

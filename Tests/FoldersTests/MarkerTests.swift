@@ -52,6 +52,25 @@ import Testing
         }
     }
 
+    @Test func `a program that deletes a planted marker has time to create its own`() throws {
+        let scratch = try Scratch()
+        let (folder, path) = (Folder(root: scratch.root, name: "A"), ".b.md.swp")
+        let planter = MarkerPlanter(folder: folder, isConfirmed: true)
+        let swap = PlantedMarker.all(for: lock(.ada), at: try scratch.write("b.md"))[1]
+        var table = MarkerTable(folder: folder)
+        let start = ContinuousClock.now
+        func isPlanted(after time: Duration) -> Bool {
+            table.refresh(own: path)
+            planter.place([path: swap], in: &table, at: start + time)
+            return Marker.bytes(at: folder.absolute(path)) == swap.bytes
+        }
+        #expect(isPlanted(after: .zero))
+        try scratch.sh("rm \(path)")
+        #expect(!isPlanted(after: .seconds(5)))
+        #expect(!isPlanted(after: .seconds(5.5)))
+        #expect(isPlanted(after: .seconds(6)))
+    }
+
     @Test func `a replacement carries the original marker`() {
         let original = Array(#"A\, B,ada,host-1,01.02.2026 10:00,file:///profile;"#.utf8)
         #expect(Marker(.libreOffice, bytes: original)?.user == "A, B")

@@ -12,6 +12,11 @@ final class MarkerPlanter {
     private var verdicts: [String: (verdict: PlantingVerdict, at: ContinuousClock.Instant)] = [:]
     /// How often each wanted marker was planted.
     private var plantings: [String: Int] = [:]
+    /// The wanted paths that had a marker after the last pass.
+    private var occupied: Set<String> = []
+    /// When another program has removed the marker at a wanted path. Nano does that before it
+    /// creates its own, and goes on without any if the name is taken again.
+    private var vacated: [String: ContinuousClock.Instant] = [:]
     /// What did not work in the last pass.
     var problems: [String] = []
 
@@ -53,7 +58,18 @@ final class MarkerPlanter {
                 wanted[Path.join(directory, marker.name.fileName)] = marker
             }
         }
+        place(wanted, in: &table)
+    }
+
+    /// Makes the planted markers equal to these, which are by path.
+    func place(
+        _ wanted: [String: PlantedMarker], in table: inout MarkerTable,
+        at now: ContinuousClock.Instant = .now
+    ) {
         plantings = plantings.filter { wanted[$0.key] != nil }
+        vacated = vacated.filter { now < $0.value + DocumentLimits.flicker }
+        for path in occupied where table.markers[path] == nil { vacated[path] = now }
+        defer { occupied = Set(wanted.keys.filter { table.markers[$0] != nil }) }
         for (path, seen) in table.markers
         where seen.marker?.author == .planted && wanted[path]?.bytes != seen.bytes {
             // It may be the temporary file in which a sync tool receives a colleague's marker.
@@ -63,7 +79,7 @@ final class MarkerPlanter {
             remove(path, from: &table)
             plantings[path] = nil
         }
-        for (path, marker) in wanted where table.markers[path] == nil {
+        for (path, marker) in wanted where table.markers[path] == nil && vacated[path] == nil {
             create(marker, at: path)
             table.refresh(own: path)
         }

@@ -105,7 +105,7 @@ extension Document {
         }
         var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
         (notice.bytes, notice.byEditor) = (save.bytes, true)
-        watch.reportedChanges.insert(notice.outcome)
+        watch.told.note(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.isRequested = false
         return forgetSave()

@@ -135,7 +135,7 @@ extension Document {
         guard newsroom.obstacle != nil else { return claim.isExcluded = false }
         if !claim.isHeld { claim.isExplicit = false }
         if claim.hasLapsed {
-            watch.isWarningDue = true
+            watch.told.due.insert(.holder)
             lose(because: "it ended while the daemon was not running")
         }
     }
@@ -163,9 +163,9 @@ extension Document {
             endTenure()
             // After a gift, the colleague's lock may have been seen before this event.
             if newsroom.colleaguesLock != nil,
-                watch.programs.contains(where: { $0.changes(at: now.monotonic).isUnsaved })
+                watch.own.hasUnsavedChanges(at: now.monotonic)
             {
-                watch.isWarningDue = true
+                watch.told.due.insert(.holder)
             }
             if keepUnsavedText() { alert(.released) }
         }
@@ -180,7 +180,10 @@ extension Document {
     private mutating func lose(because cause: String) {
         endTenure()
         // The daemon itself notifies the desktop.
-        guard buffer != nil else { return watch.knowsOfLoss = newsroom.obstacle == nil }
+        guard buffer != nil else {
+            if newsroom.obstacle == nil { watch.told.note(.loss) } else { watch.told.forget(.loss) }
+            return
+        }
         claim.isLost = !isWindow || buffer?.isDirty == true
         keepUnsavedText()
         alert(.lost(cause: cause))

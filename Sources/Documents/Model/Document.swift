@@ -62,7 +62,9 @@ package struct Document: Sendable {
 
     /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
     package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
-        (self.article, self.setup, watch.hasLooked) = (article, setup, isNew)
+        (self.article, self.setup, watch.phase) = (
+            article, setup, isNew ? .watching : .awaitingFile
+        )
     }
 
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
@@ -96,18 +98,18 @@ package struct Document: Sendable {
             noteWriter(event)
         case .session(let event): noteSession(event)
         case .chose(let choice): noteChoice(choice)
-        case .readerFound: watch.isWarningDue = true
+        case .readerFound: watch.told.due.insert(.holder)
         case .reported(let notice, let by): noteReport(notice, by: by)
         case .received(let transfer): receive(transfer)
         case .recalled(let save): recall(save)
-        case .unwatched: watch.isAbandoned = true
+        case .unwatched: watch.phase = .abandoned
         case .read(let content): noteRead(content)
         case .foundName(let name):
             question = nil
-            watch.change?.newName = .some(name)
+            watch.writes.change?.newName = .some(name)
         case .askedGit(let isCommitted):
             question = nil
-            watch.change?.isCheckout = isCommitted
+            watch.writes.change?.isCheckout = isCommitted
         case .lookedUp(let records):
             request = nil
             noteRecords(records)

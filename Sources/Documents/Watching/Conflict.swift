@@ -53,30 +53,31 @@ extension Document {
     /// Tells the editor of each conflict that involves her text, or a file that she has open.
     mutating func reportConflicts() -> Bool {
         let files = file.signs?.conflictFiles ?? []
-        watch.toldConflicts.formIntersection(files.map(\.name))
+        watch.told.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
-            watch.conflicts = []
+            watch.writes.conflicts = []
             return true
         }
-        guard watch.change == nil, newsroom.isLive else { return true }
+        guard watch.writes.change == nil, newsroom.isLive else { return true }
         guard lookUp() else { return false }
         let (earlier, written) = (
-            watch.conflicts, file.stamp.map { Timestamp(since1970: $0.modified) }
+            watch.writes.conflicts, file.stamp.map { Timestamp(since1970: $0.modified) }
         )
-        watch.conflicts = files.filter { file.stamp != nil && ($0.revision ?? "") != revision }.map
-        {
+        watch.writes.conflicts = files.filter {
+            file.stamp != nil && ($0.revision ?? "") != revision
+        }.map {
             Conflict(
                 file: $0, displaced: author(of: $0.revision), current: author(of: revision),
                 revision: revision, modified: written)
         }
-        for conflict in watch.conflicts where !earlier.contains(conflict) {
+        for conflict in watch.writes.conflicts where !earlier.contains(conflict) {
             emit(.storeConflict(conflict.texts))
         }
-        for conflict in watch.conflicts
+        for conflict in watch.writes.conflicts
         where [conflict.displaced, conflict.current].contains(.thisEditor)
-            || !watch.programs.isEmpty
+            || !watch.own.programs.isEmpty
         {
-            if watch.toldConflicts.insert(conflict.file.name).inserted {
+            if watch.told.note(.conflictFile(conflict.file.name)) {
                 alert(.conflict(conflict))
             }
         }

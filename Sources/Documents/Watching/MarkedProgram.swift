@@ -188,7 +188,7 @@ package struct MarkedProgram: Hashable, Sendable {
     private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
         // Emacs and Kate reload without a sign, and ask before they change an outdated text.
         if program == .emacs || program == .kate, signs.marker == nil { return true }
-        if newDocumentTime == UInt32(truncatingIfNeeded: file.modified.components.seconds) {
+        if newDocumentTime == file.vimTime {
             return true
         }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
@@ -199,7 +199,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether its marker was written after the file, and not because of typing.
     func seemsToHaveRead(_ file: FileStamp) -> Bool {
         if case .own(_, let time?) = signs.marker, program == .vim,
-            time != UInt32(truncatingIfNeeded: file.modified.components.seconds)
+            time != file.vimTime
         {
             return false
         }
@@ -221,7 +221,7 @@ package struct MarkedProgram: Hashable, Sendable {
         case .vim:
             // Vim writes its swap file after the document, or deletes it on exit.
             // It also writes it while the editor types, but then with the old time in it.
-            let time = UInt32(truncatingIfNeeded: file.modified.components.seconds)
+            let time = file.vimTime
             return isMarked && signs.markerStamp?.changed ?? file.changed >= file.changed
                 && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
         case .emacs, .kate, .nano, .microsoftOffice, .inCopy:
@@ -247,4 +247,9 @@ package struct MarkedProgram: Hashable, Sendable {
         if closed == nil { markerChanged = nil }
         (olderOutput, newerOutput) = (signs.bytesWritten, signs.bytesWritten)
     }
+}
+
+extension FileStamp {
+    /// The modification time as Vim's swap file records it.
+    fileprivate var vimTime: UInt32 { UInt32(truncatingIfNeeded: modified.components.seconds) }
 }

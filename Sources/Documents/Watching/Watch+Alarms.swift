@@ -7,7 +7,7 @@ extension Document {
         _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
     ) {
-        guard let lock, watch.reportedChanges.insert(notice.outcome).inserted else { return }
+        guard let lock, watch.told.note(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { noteAnnouncement() }
         // On a share of unknown origin, every watcher sees the change and none can claim it.
         let isHere = origin == .local || setup.isCopy && origin != .remote
@@ -16,9 +16,10 @@ extension Document {
             notice.byEditor = origin == .local
             emit(.broadcast(notice))
         } else {
-            watch.unattributedChange = notice.outcome
+            watch.told.unattributedChange = notice.outcome
         }
-        let program = watch.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
+        let program =
+            watch.own.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
         let source: Alert.Source =
             if !lock.holder.isSelf {
                 isHere ? .thisMachine : .unknown
@@ -29,10 +30,10 @@ extension Document {
     }
 
     mutating func noteReport(_ notice: ChangeNotice, by sender: Holder) {
-        guard notice.replaced == nil else { return watch.staleSaves.append((notice, sender)) }
-        let isNew = watch.reportedChanges.insert(notice.outcome).inserted
+        guard notice.replaced == nil else { return watch.told.staleSaves.append((notice, sender)) }
+        let isNew = watch.told.note(.change(notice.outcome))
         // A fast sync may have brought the change first.
-        guard let lock, lock.holder.isSelf, watch.unattributedChange.take() != notice.outcome,
+        guard let lock, lock.holder.isSelf, watch.told.unattributedChange.take() != notice.outcome,
             isNew || notice.kind != .written
         else { return }
         let isKept = keep(file.content, because: .replaced)
@@ -44,9 +45,9 @@ extension Document {
 
     /// Tells the editor of the stale saves that have replaced a text of hers.
     mutating func reportReplacements() -> Bool {
-        guard !watch.staleSaves.isEmpty else { return true }
+        guard !watch.told.staleSaves.isEmpty else { return true }
         guard lookUp() else { return false }
-        for (notice, sender) in exchange(&watch.staleSaves, with: []) {
+        for (notice, sender) in exchange(&watch.told.staleSaves, with: []) {
             let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
             guard let own else { continue }
             noteConflict(.init(own), text(notice.revision, by: "\(sender)"))

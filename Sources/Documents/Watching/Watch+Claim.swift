@@ -4,21 +4,22 @@ internal import BylineClient
 extension Document {
     mutating func updateClaim() -> Bool {
         let time = now.monotonic
-        let isSettled = watch.change == nil || file.signs == nil
-        let hasOpenProgram = watch.programs.contains { !$0.hasEnded(at: time) }
+        let isSettled = watch.writes.change == nil || file.signs == nil
+        let hasOpenProgram = watch.own.programs.contains { !$0.hasEnded(at: time) }
         let isOpen =
-            hasOpenProgram || !isSettled && !watch.programs.isEmpty || watch.formerArticle != nil
-        if hasOpenProgram, isSettled { watch.programs.removeAll { $0.hasEnded(at: time) } }
+            hasOpenProgram || !isSettled && !watch.own.programs.isEmpty
+            || watch.own.formerArticle != nil
+        if hasOpenProgram, isSettled { watch.own.programs.removeAll { $0.hasEnded(at: time) } }
         if isOpen || claim.save != nil && newsroom.obstacle == nil {
             return holdForPrograms(isOpen: isOpen, isSettled: isSettled)
         }
         guard keepLastSave(), letGo() else { return false }
-        watch.programs = []
+        watch.own.programs = []
         return true
     }
 
     private mutating func holdForPrograms(isOpen: Bool, isSettled: Bool) -> Bool {
-        let states = watch.programs.map { $0.changes(at: now.monotonic) }
+        let states = watch.own.programs.map { $0.changes(at: now.monotonic) }
         var demand = SessionClaim.Demand(
             changes: [.unsaved, .possiblyUnsaved].first(where: states.contains) ?? .unchanged,
             joins: isOpen)
@@ -26,68 +27,53 @@ extension Document {
         if !isSettled, !demand.changes.isUnsaved, let reported = claim.reported {
             demand.changes = reported
         }
-        if !newsroom.hasReporter, let program = watch.programs.first {
+        if !newsroom.hasReporter, let program = watch.own.programs.first {
             demand.context = Lock.context(
                 program.program, revision: program.base, hashes: isSafeToRead)
         }
         demand.mayClaim =
-            isOpen && (watch.mayResume || !watch.programs.contains(where: \.isBlocked))
+            isOpen && (watch.own.mayResume || !watch.own.programs.contains(where: \.isBlocked))
         if newsroom.colleaguesLock != nil, !claim.isHeld {
-            watch.wasWithoutLock = true
+            watch.lock.noteOpenWithoutLock()
             // Reading is not editing.
             if demand.changes != .unsaved { claim.isRequested = false }
         }
-        watch.reservedUntil = nil
+        watch.lock.restartReservation()
         guard hold(demand) else { return false }
         if let failure = claim.failure, isOpen {
             if age(of: failure.since) > DocumentLimits.failingClaim,
-                !exchange(&watch.hasReportedFailure, with: true)
+                watch.told.note(.failingClaim)
             {
                 alert(.unprotected(cause: failure.cause))
             }
         } else {
-            watch.hasReportedFailure = false
+            watch.told.forget(.failingClaim)
         }
-        if claim.isHeld, watch.isActive,
-            watch.lastActivity.map({ age(of: $0) > DocumentLimits.activity }) ?? true
-        {
-            (watch.isActive, watch.lastActivity) = (false, now.monotonic)
-            emit(.reportActivity)
-        }
+        if claim.isHeld, watch.own.reportsWork(at: now.monotonic) { emit(.reportActivity) }
         return true
     }
 
     /// Ends the session once no program, place in line or button needs it.
     private mutating func letGo() -> Bool {
-        (claim.isRequested, claim.failure, watch.hasReportedFailure) = (false, nil, false)
-        guard claim.session != .none, claim.isHeld || !isAwaiting() else { return true }
+        (claim.isRequested, claim.failure) = (false, nil)
+        watch.told.forget(.failingClaim)
+        guard claim.session != .none,
+            claim.isHeld
+                || !watch.lock.keepsSession(
+                    under: lock, endedTenure: claim.endedTenure, at: now.monotonic)
+        else { return true }
         var releases = false
         if claim.isHeld, newsroom.isLive {
-            if !watch.programs.contains(where: \.hasCrashed), !report(.unchanged) { return false }
-            if watch.wasWithoutLock || watch.isFromColleague {
+            if !watch.own.programs.contains(where: \.hasCrashed), !report(.unchanged) {
+                return false
+            }
+            if watch.lock.endsWithDocument {
                 guard lookUp() else { return false }
                 releases = history.records?.lock?.lasting == true
             }
         }
-        (watch.wasWithoutLock, watch.reservedUntil, watch.buttonsUntil) = (false, nil, .zero)
+        watch.lock.endSession()
         return endSession(releases: releases)
-    }
-
-    /// Whether the session waits in line, keeps what it waited for, or serves a notification.
-    private mutating func isAwaiting() -> Bool {
-        watch.wasWithoutLock = false
-        guard isMine, lock?.since != claim.endedTenure else {
-            let isInLine = lock?.line.contains { $0.who.isSelf } == true
-            // Between the holder's release and this member's claim, the article has no lock.
-            if isInLine {
-                watch.buttonsUntil = max(
-                    watch.buttonsUntil, now.monotonic + DocumentLimits.abandonedMarker)
-            }
-            return isInLine || now.monotonic < watch.buttonsUntil
-        }
-        let end = watch.reservedUntil ?? now.monotonic + DocumentLimits.reservation
-        watch.reservedUntil = end
-        return now.monotonic < end
     }
 
     mutating func abandon() {

@@ -44,7 +44,7 @@ extension Document {
         // Syncthing gives a name its normal form. The article stays, but her program's file has
         // gone.
         guard found?.article != article else {
-            watch.movedTo = (article, stamp)
+            watch.writes.movedTo = (article, stamp)
             return true
         }
         guard lock != nil else { return true }
@@ -52,7 +52,7 @@ extension Document {
             article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         if isHeld, let found, origin == .local || setup.isCopy || found.isRespelled {
             // Her own rename: the others only need to know that it is no accident.
-            if watch.reportedChanges.insert(notice.outcome).inserted { emit(.broadcast(notice)) }
+            if watch.told.note(.change(notice.outcome)) { emit(.broadcast(notice)) }
         } else if isHeld || isSuspect && change.isCheckout != true {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }
@@ -61,32 +61,33 @@ extension Document {
 
     /// Moves this editor's programs and lock to the file's new name.
     private mutating func follow(to name: NewName, stamp: FileStamp?) {
-        guard isMine || !watch.programs.isEmpty, name.article != article else { return }
-        var transfer = Transfer(name: name, programs: watch.programs.filter { $0.closed == nil })
-        transfer.isOwnText = watch.isOwnText || name.isRespelled
+        guard isMine || !watch.own.programs.isEmpty, name.article != article else { return }
+        var transfer = Transfer(
+            name: name, programs: watch.own.programs.filter { $0.closed == nil })
+        transfer.isOwnText = watch.writes.isOwnText || name.isRespelled
         // An agent claims the new name itself, and any other claim would keep it out.
         if let lock = history.records?.lock, lock.holder.isSelf, lock.agentProgram == nil {
             if lock.lasting == true {
                 emit(.moveClaim(lock, to: name.article))
-            } else if watch.programs.isEmpty {
+            } else if watch.own.programs.isEmpty {
                 // Another program's session holds the old name, and decides when both end.
-                transfer.formerArticle = watch.formerArticle.take() ?? article
-                watch.movedTo = (name.article, stamp)
+                transfer.formerArticle = watch.own.formerArticle.take() ?? article
+                watch.writes.movedTo = (name.article, stamp)
             }
         }
-        watch.programs.removeAll { $0.closed == nil }
+        watch.own.programs.removeAll { $0.closed == nil }
         emit(.transfer(transfer))
     }
 
     /// A program that does not know of a rename saves under the old name again.
     mutating func returnToOldNames() {
-        for program in watch.programs {
+        for program in watch.own.programs {
             guard let name = program.signs.oldName, let stamp = program.signs.oldNameStamp else {
                 continue
             }
             // The file may also have been renamed back.
             let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
-            watch.programs.removeAll { $0.id == program.id }
+            watch.own.programs.removeAll { $0.id == program.id }
             emit(
                 .transfer(
                     Transfer(
@@ -98,22 +99,26 @@ extension Document {
     mutating func receive(_ transfer: Transfer) {
         for var program in transfer.programs {
             program.isKnown = false
-            watch.programs.append(program)
+            watch.own.programs.append(program)
         }
-        watch.isOwnText = watch.isOwnText || transfer.isOwnText
+        watch.writes.isOwnText = watch.writes.isOwnText || transfer.isOwnText
         if let article = transfer.leftBehind {
-            watch.movedTo = (article, nil)
+            watch.writes.movedTo = (article, nil)
             // The kernel's report of that save came while nothing watched this name.
-            if isSafeToRead { watch.activity.hasGap = true } else { watch.activity.add(.written) }
+            if isSafeToRead {
+                watch.writes.activity.hasGap = true
+            } else {
+                watch.writes.activity.add(.written)
+            }
         }
         guard let former = transfer.formerArticle, former != article else { return }
-        watch.formerArticle = former
+        watch.own.formerArticle = former
         claim.request()
     }
 
     /// Tells the editor if the file that is back under this name is her own later save.
     mutating func noteReturn(isOwnSave: Bool) {
-        guard let moved = watch.movedTo.take(), isOwnSave,
+        guard let moved = watch.writes.movedTo.take(), isOwnSave,
             file.stamp?.hasSizeAndTime(of: moved.stamp) == false
         else {
             return

@@ -4,13 +4,13 @@ internal import BylineClient
 /// stand in for its hash, and the kernel's reports tell this machine's saves from the others'.
 extension Document {
     /// Whether the kernel has reported a write since the last verdict.
-    var wasWrittenHere: Bool { watch.activity.wasDownloaded != nil }
+    var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }
 
     mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Bool {
-        guard age(of: watch.lastTouched) > DocumentLimits.settle else { return true }
+        guard age(of: watch.writes.lastTouched) > DocumentLimits.settle else { return true }
         if !wasWrittenHere, stamp.size == file.stamp?.size,
             stamp.modified == file.stamp?.modified
-                || age(of: watch.lastTouched) < DocumentLimits.lateTime
+                || age(of: watch.writes.lastTouched) < DocumentLimits.lateTime
         {
             accept(nil)
             return true
@@ -21,9 +21,9 @@ extension Document {
         let wasMine = isMine || origin == .local && change.ownClaim != nil
         var facts = WriteFacts(
             holder: wasMine ? .me : newsroom.obstacle == nil ? .nobody : .colleague, origin: origin,
-            isByOwnProgram: origin == .local && !watch.programs.isEmpty
+            isByOwnProgram: origin == .local && !watch.own.programs.isEmpty
                 && !isHeldByAgent && (wasMine || newsroom.obstacle == nil) ? true : nil,
-            isReported: origin != .local && watch.reportedChanges.contains(notice.outcome),
+            isReported: origin != .local && watch.told.has(.change(notice.outcome)),
             holderRecordsSaves: false)
         if wasMine, origin == .local, newsroom.hasReporter || change.newsroom.hasReporter {
             // A program that reports its saves has made this one, unless it is still as unsaved
@@ -40,16 +40,16 @@ extension Document {
             facts.hasReporter
             ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
         guard facts.verdict != .overwrite || age >= patience else { return true }
-        let wasOutdated = watch.programs.contains(where: \.hasMissedWrite)
+        let wasOutdated = watch.own.programs.contains(where: \.hasMissedWrite)
         noteUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
         accept(nil)
         if facts.isReported, isMine { noteAnnouncement() }
-        watch.isOwnText = facts.verdict == .ownSave
-        noteReturn(isOwnSave: watch.isOwnText || facts.isLastRevision)
+        watch.writes.isOwnText = facts.verdict == .ownSave
+        noteReturn(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)
         switch facts.verdict {
         case .expected: break
         case .ownSave:
-            watch.lastTouched = now.monotonic
+            watch.writes.lastTouched = now.monotonic
             if wasOutdated { reportStaleSave(over: nil) }
             noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
@@ -65,26 +65,29 @@ extension Document {
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { noteUnreadWrite(isMissed: true) }
-        (file.stamp, watch.change, watch.lastTouched) = (signs.stamp, nil, now.monotonic)
+        (file.stamp, watch.writes.change, watch.writes.lastTouched) = (
+            signs.stamp, nil, now.monotonic
+        )
     }
 
     private mutating func noteUnreadWrite(isMissed: Bool) {
-        for (index, program) in watch.programs.enumerated() {
-            watch.programs[index].hasMissedWrite = isMissed && !program.hasLoadedChange
+        for (index, program) in watch.own.programs.enumerated() {
+            watch.own.programs[index].hasMissedWrite = isMissed && !program.hasLoadedChange
         }
     }
 
     /// Keeps and names this editor's last save, between the end of her program and the release.
     mutating func keepLastSave() -> Bool {
-        guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil, watch.isOwnText,
-            !watch.programs.isEmpty
+        guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
+            watch.writes.isOwnText,
+            !watch.own.programs.isEmpty
         else { return true }
         guard lookUp() else { return false }
-        watch.isOwnText = false
-        guard !watch.hasOtherWriter, !watch.programs.contains(where: \.signs.isRunning),
+        watch.writes.isOwnText = false
+        guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
             let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
             // A claim by hand stands for a program that the watcher cannot see.
-            lock.lasting != true || watch.isFromColleague
+            lock.lasting != true || watch.lock.isFromColleague
         else { return true }
         return ask(.lastSave, .read(isIdle: true))
     }

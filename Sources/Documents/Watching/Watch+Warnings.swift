@@ -4,41 +4,39 @@ internal import BylineClient
 extension Document {
     /// Tells the editor who has a file that she has just opened.
     mutating func warnOfHolder() {
-        guard watch.isWarningDue else { return }
+        guard watch.told.due.contains(.holder) else { return }
         guard let lock = newsroom.obstacle, !lock.holder.isSelf else {
             // A document whose claim is still undecided may yet lose.
-            watch.isWarningDue = !isMine && !watch.programs.isEmpty
+            if isMine || watch.own.programs.isEmpty { watch.told.due.remove(.holder) }
             // After a take-over, the marker is the last holder's.
-            if let outside = openOutside, isMine, !watch.isFromColleague {
+            if let outside = openOutside, isMine, !watch.lock.isFromColleague {
                 alert(.openOutside(outside))
             }
             return
         }
         // The notification's buttons ask and wait in this session.
-        (watch.isWarningDue, watch.buttonsUntil) = (false, now.monotonic + DocumentLimits.buttons)
+        watch.lock.offerButtons(at: now.monotonic)
         openSession()
-        guard watch.lastWarning.map({ age(of: $0) > DocumentLimits.heldAlertPause }) ?? true else {
-            return
-        }
-        watch.lastWarning = now.monotonic
-        alert(.held(lock))
+        if watch.told.warnsOfHolder(at: now.monotonic) { alert(.held(lock)) }
     }
 
     mutating func warnOfStaleCopy() -> Bool {
-        if let awaited = watch.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
-            watch.awaitedSave = nil
+        if let awaited = watch.told.awaitedSave, age(of: awaited.since) > DocumentLimits.arrival {
+            watch.told.awaitedSave = nil
         }
-        guard watch.needsStaleCheck, watch.change == nil, newsroom.colleaguesLock == nil else {
+        guard watch.told.due.contains(.staleCopy), watch.writes.change == nil,
+            newsroom.colleaguesLock == nil
+        else {
             return true
         }
         guard lookUp() else { return false }
-        watch.needsStaleCheck = revisions == nil
+        if revisions != nil { watch.told.due.remove(.staleCopy) }
         guard let save = missingSave else { return true }
         // The lock follows the opening within a moment, and must not warn again.
-        let isKnown = watch.awaitedSave.map {
+        let isKnown = watch.told.awaitedSave.map {
             $0.save.revision == save.revision && age(of: $0.since) < DocumentLimits.failingClaim
         }
-        watch.awaitedSave = (save, now.monotonic)
+        watch.told.awaitedSave = (save, now.monotonic)
         // A program that reports on the document shows this itself.
         if isKnown != true, !newsroom.hasReporter { alert(.stale(save)) }
         return true
@@ -47,22 +45,23 @@ extension Document {
     /// Decides for how long planted markers show a colleague's lock.
     mutating func updateShownLock() -> Bool {
         if let lock = newsroom.colleaguesLock {
-            watch.shownLock = (lock, nil)
+            watch.lock.shown = .held(lock)
             return true
         }
-        guard let (shown, ended) = watch.shownLock else { return true }
+        guard let shown = watch.lock.shown.lock else { return true }
         if let absence = newsroom.absence {
-            if absence > DocumentLimits.daemonRestart { watch.shownLock = nil }
+            if absence > DocumentLimits.daemonRestart { watch.lock.shown = .nothing }
             return true
         }
-        watch.shownLock = (shown, ended ?? now.monotonic)
+        let ended = if case .ended(_, let since) = watch.lock.shown { since } else { now.monotonic }
+        watch.lock.shown = .ended(shown, since: ended)
         lookAgain(within: DocumentLimits.pollPause)
         guard lookUp() else { return false }
         // A lock that is still there is now this editor's, orphaned or only last known.
         if lock != nil || missingSave == nil
-            || age(of: ended ?? now.monotonic) > DocumentLimits.linger
+            || age(of: ended) > DocumentLimits.linger
         {
-            watch.shownLock = nil
+            watch.lock.shown = .nothing
         }
         return true
     }
@@ -70,19 +69,20 @@ extension Document {
     /// Stops the saves of LibreOffice documents that their editor has lost, and allows them again.
     mutating func guardSaves() -> Bool {
         guard setup.isCopy else { return true }
-        for program in watch.programs where program.program == .libreOffice && program.closed == nil
-        {
+        for program in watch.own.programs
+        where program.program == .libreOffice && program.closed == nil {
             if program.hasOwnMarker {
                 guard isMine || newsroom.colleaguesLock != nil || lookUp() else { return false }
-                (watch.mayResume, watch.hasExplainedBlock) = (false, false)
+                watch.own.mayResume = false
+                watch.told.forget(.blockedSave)
                 guard let (holder, since) = successor(of: program) else { continue }
                 emit(
                     .blockSave(
                         program: program.id, revision: program.base ?? "", holder: holder,
                         since: since))
             } else if case .replaced(let base) = program.signs.marker {
-                guard lock == nil || isMine, newsroom.isLive, watch.change == nil else {
-                    watch.mayResume = false
+                guard lock == nil || isMine, newsroom.isLive, watch.writes.change == nil else {
+                    watch.own.mayResume = false
                     continue
                 }
                 guard lookUp() else { return false }
@@ -93,9 +93,9 @@ extension Document {
     }
 
     private mutating func resume(_ program: MarkedProgram, from base: String) {
-        watch.mayResume = revision == base && missingSave == nil
-        guard watch.mayResume else {
-            if !exchange(&watch.hasExplainedBlock, with: true) { alert(.saveBlocked) }
+        watch.own.mayResume = revision == base && missingSave == nil
+        guard watch.own.mayResume else {
+            if watch.told.note(.blockedSave) { alert(.saveBlocked) }
             return
         }
         guard !isMine else { return emit(.unblockSave(program: program.id)) }

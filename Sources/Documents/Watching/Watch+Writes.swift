@@ -1,46 +1,27 @@
 internal import BylineClient
 
-/// A change of the file that has not been judged yet.
-struct PendingChange: Sendable {
-    let stamp: FileStamp?
-    /// When the stamp last changed.
-    let at: Duration
-    /// The newsroom when the change was first seen. A lock may end right after a save.
-    let newsroom: ArticleView
-    /// This editor's claim at that time.
-    let ownClaim: String?
-    /// When the first of the texts was written that have replaced each other without a verdict.
-    var unexplainedSince: Duration?
-    var content: FileContent?
-    /// Whether a read since the last look has found the file changing again.
-    var isMoving = false
-    var isByOwnProgram: Bool?
-    /// The answers to ``Effect/askGit`` and ``Effect/findName(_:)``, once there are any.
-    var isCheckout: Bool?
-    var newName: NewName??
-}
-
 /// Judges what happens to the file: a save, the arrival of one, or a change in spite of the lock.
 extension Document {
     mutating func compareWithLastLook() {
         let stamp = file.signs?.stamp
         // Without a hash, the kernel's report may be the only sign of a save.
         guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
-            (watch.change, watch.activity) = (nil, FileActivity())
-            for index in watch.programs.indices {
-                watch.programs[index].noteUnchanged(stamp, revision: revision, at: now.monotonic)
+            watch.writes.conclude()
+            for index in watch.own.programs.indices {
+                watch.own.programs[index].noteUnchanged(
+                    stamp, revision: revision, at: now.monotonic)
             }
             return
         }
         lookAgain(within: DocumentLimits.busyPause)
-        watch.change?.isMoving = false
-        let earlier = watch.change
+        watch.writes.change?.isMoving = false
+        let earlier = watch.writes.change
         guard earlier == nil || earlier?.stamp != stamp else { return }
         // What was still waiting for its verdict is gone from the disk now.
         keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
-        watch.change = PendingChange(
+        watch.writes.change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
-            ownClaim: isMine ? lock?.claim : watch.lastOwnClaim,
+            ownClaim: isMine ? lock?.claim : watch.lock.lastOwnClaim,
             unexplainedSince: earlier.flatMap {
                 $0.unexplainedSince ?? ($0.content == nil ? nil : $0.at)
             })
@@ -48,7 +29,7 @@ extension Document {
 
     /// Judges a change once it has settled.
     mutating func judgeChange() -> Bool {
-        guard let change = watch.change, !change.isMoving else { return true }
+        guard let change = watch.writes.change, !change.isMoving else { return true }
         guard let stamp = change.stamp else {
             return age(of: change.at) < DocumentLimits.flicker || judgeDisappearance(change)
         }
@@ -60,46 +41,53 @@ extension Document {
 
     mutating func noteChangedContent(_ content: FileContent?) {
         guard let content else { return accept(nil) }
-        if content.stamp != watch.change?.stamp {
-            watch.change?.isMoving = true
+        if content.stamp != watch.writes.change?.stamp {
+            watch.writes.change?.isMoving = true
         } else if content.digest != file.content?.digest {
-            watch.change?.content = content
+            watch.writes.change?.content = content
         } else {
             // Only its times have changed, possibly in the middle of a save.
-            (file.stamp, watch.change, watch.activity) = (content.stamp, nil, FileActivity())
+            file.stamp = content.stamp
+            watch.writes.conclude()
         }
     }
 
     var origin: ChangeOrigin {
-        if watch.activity.wasDownloaded == true { return .remote }
-        guard !watch.activity.hasGap, file.signs?.tellsLocalChanges == true else { return .unknown }
-        if watch.activity.wasChanged { return .local }
-        return watch.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
+        if watch.writes.activity.wasDownloaded == true { return .remote }
+        guard !watch.writes.activity.hasGap, file.signs?.tellsLocalChanges == true else {
+            return .unknown
+        }
+        if watch.writes.activity.wasChanged { return .local }
+        return watch.own.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
     }
 
     mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
-        for index in watch.programs.indices {
-            watch.programs[index].noteExamined(
+        for index in watch.own.programs.indices {
+            watch.own.programs[index].noteExamined(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
-        (file.stamp, file.content) = (watch.change?.stamp, new)
-        (watch.change, watch.activity) = (nil, FileActivity())
+        (file.stamp, file.content) = (watch.writes.change?.stamp, new)
+        watch.writes.conclude()
         // A file that is back can go again.
-        if file.stamp != nil { watch.reportedChanges.remove(ChangeNotice.nothing) }
+        if file.stamp != nil { watch.told.forget(.change(ChangeNotice.nothing)) }
+    }
+
+    /// Notes whether one of her programs can have written the file.
+    private mutating func attribute(_ stamp: FileStamp) {
+        guard !watch.own.programs.isEmpty else { return }
+        let time = now.monotonic
+        // On a share, a colleague's write may look like that of a formatter.
+        let isHere = setup.isCopy || origin == .local
+        let isByOwnProgram = watch.own.programs.contains {
+            $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
+        }
+        watch.writes.change?.isByOwnProgram = isByOwnProgram
     }
 
     private mutating func judgeWrite(
         of new: FileContent, _ change: PendingChange, _ stamp: FileStamp
     ) -> Bool {
-        if !watch.programs.isEmpty, change.isByOwnProgram != true {
-            let time = now.monotonic
-            // On a share, a colleague's write may look like that of a formatter.
-            let isHere = setup.isCopy || origin == .local
-            let isByOwnProgram = watch.programs.contains {
-                $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
-            }
-            watch.change?.isByOwnProgram = isByOwnProgram
-        }
+        if change.isByOwnProgram != true { attribute(stamp) }
         let facts = facts(about: new, stamp)
         // The record of the save, or the sign of a save here, may be on its way.
         let patience =
@@ -122,11 +110,11 @@ extension Document {
         }
         let old = file.content
         let isByProgram = facts.verdict == .ownSave && facts.isByOwnProgram == true
-        let base = (isByProgram ? watch.programs.first?.base : nil) ?? old?.revision
-        let hasMissedText = watch.programs.contains { $0.base != old?.revision }
+        let base = (isByProgram ? watch.own.programs.first?.base : nil) ?? old?.revision
+        let hasMissedText = watch.own.programs.contains { $0.base != old?.revision }
         accept(new, isOwnSave: isByProgram)
         // After a save by the holder, the same overwrite would be news again.
-        if facts.isLastRevision { watch.reportedChanges = [] }
+        if facts.isLastRevision { watch.told.forgetChanges() }
         noteReturn(
             isOwnSave: facts.verdict == .ownSave
                 || facts.isLastRevision && lastSave?.by.isSelf == true)
@@ -134,7 +122,8 @@ extension Document {
         case .expected: noteExpectedWrite(over: old, facts)
         case .ownSave:
             if hasMissedText || newsroom.obstacle != nil { keep(old, because: .replaced) }
-            if base != old?.revision, !watch.wasReportedOn, let save = othersSave(of: old?.revision)
+            if base != old?.revision, !watch.own.wasReportedOn,
+                let save = othersSave(of: old?.revision)
             {
                 reportStaleSave(over: save)
             }
@@ -164,16 +153,19 @@ extension Document {
     ) {
         // Her program has no part in her agent's claim.
         let ownClaim = isByProgram && isHeldByAgent ? nil : isMine ? lock?.claim : change.ownClaim
-        if ownClaim != nil { (watch.reportedChanges, watch.reservedUntil) = ([], nil) }
+        if ownClaim != nil {
+            watch.told.forgetChanges()
+            watch.lock.restartReservation()
+        }
         noteSave(
             of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)
     }
 
     private mutating func noteExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
-        if watch.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
-            watch.firstStamp = file.stamp
+        if watch.own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
+            watch.writes.firstStamp = file.stamp
         }
-        if facts.isReported || !facts.holderRecordsSaves || !watch.conflicts.isEmpty {
+        if facts.isReported || !facts.holderRecordsSaves || !watch.writes.conflicts.isEmpty {
             keep(old, because: .replaced)
         }
         if facts.predatesHandover { keep(file.content, because: .opened) }
@@ -184,17 +176,18 @@ extension Document {
             keep(file.content, because: .conflicting)
         }
         compareWithHistory()
-        guard let awaited = watch.awaitedSave?.save, revisions != nil, missingSave == nil else {
+        guard let awaited = watch.told.awaitedSave?.save, revisions != nil, missingSave == nil
+        else {
             return
         }
-        watch.awaitedSave = nil
+        watch.told.awaitedSave = nil
         guard facts.isLastRevision || facts.origin == .remote, !newsroom.hasReporter else { return }
         alert(.arrived(awaited))
         noteAnnouncement()
     }
 
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
-        let change = watch.change
+        let change = watch.writes.change
         // The lock may have ended right after the save, as under `byline edit`.
         let wasMine = isMine || change?.ownClaim != nil
         var facts = WriteFacts(
@@ -202,20 +195,20 @@ extension Document {
         (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
         // Her agent writes without a marker.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
-        facts.isReported = watch.reportedChanges.contains(new.revision)
+        facts.isReported = watch.told.has(.change(new.revision))
         facts.isLastRevision = lastSave?.revision == new.revision
         let isKnown = revisions?.known.contains(new.revision) == true
         guard !wasMine, let lock = newsroom.colleaguesLock else {
             facts.bypassesLastKnownLock =
                 !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown
-                && watch.activity.wasDownloaded == false && !watch.activity.hasGap
+                && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
                 && change?.isCheckout != true
             // Over a saved buffer, another program of hers destroys nothing: it may be a formatter.
             facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
             // Without the daemon, a program's record of its save cannot be seen.
             facts.isLateArrival =
-                isKnown && watch.awaitedSave != nil || facts.hasReporter && revisions == nil
-            if !setup.isCopy, watch.isFromColleague, let lock {
+                isKnown && watch.told.awaitedSave != nil || facts.hasReporter && revisions == nil
+            if !setup.isCopy, watch.lock.isFromColleague, let lock {
                 facts.predatesHandover =
                     change?.ownClaim == nil || stamp.changed < lock.since.since1970
             }

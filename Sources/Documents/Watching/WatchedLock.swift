@@ -1,0 +1,91 @@
+internal import BylineClient
+
+/// The article's lock as the watcher has seen it move, and this editor's wait for it.
+struct WatchedLock: Sendable {
+    /// Who held the article at the last look while the daemon answered.
+    enum Tenure: Equatable {
+        case unknown, free
+        case colleague(member: String)
+        /// She has claimed a free article.
+        case claimed(member: String)
+        /// The lock has come from a colleague, as by a take-over.
+        case received(member: String)
+
+        var member: String? {
+            switch self {
+            case .unknown, .free: nil
+            case .colleague(let member), .claimed(let member), .received(let member): member
+            }
+        }
+    }
+
+    /// The colleague's lock that planted markers show.
+    enum Shown {
+        case nothing
+        case held(Lock)
+        /// The lock is over, but its last save has not arrived.
+        case ended(Lock, since: Duration)
+
+        var lock: Lock? {
+            switch self {
+            case .nothing: nil
+            case .held(let lock), .ended(let lock, _): lock
+            }
+        }
+    }
+
+    private(set) var tenure = Tenure.unknown
+    var shown = Shown.nothing
+    /// This editor's claim at the last look.
+    var lastOwnClaim: String?
+    private var wasInLine = false
+    private var wasOpenWithoutLock = false
+    /// Until when the session serves the buttons of a notification, or a place in line.
+    private var buttonsUntil = Duration.zero
+    /// Until when the session keeps an article that it has waited for.
+    private var reservedUntil: Duration?
+
+    var isFromColleague: Bool { if case .received = tenure { true } else { false } }
+
+    /// Whether she got the lock for her open document, unlike a free article claimed by hand.
+    var endsWithDocument: Bool { wasOpenWithoutLock || isFromColleague }
+
+    /// Takes the current lock, and returns the previous tenure.
+    mutating func follow(_ lock: Lock?) -> Tenure {
+        guard let lock else { return exchange(&tenure, with: .free) }
+        let hasWaited = exchange(&wasInLine, with: lock.line.contains { $0.who.isSelf })
+        let member = lock.holder.member
+        guard member != tenure.member else { return tenure }
+        guard lock.holder.isSelf else { return exchange(&tenure, with: .colleague(member: member)) }
+        let isReceived = tenure.member != nil || hasWaited
+        return exchange(
+            &tenure, with: isReceived ? .received(member: member) : .claimed(member: member))
+    }
+
+    mutating func noteOpenWithoutLock() { wasOpenWithoutLock = true }
+
+    mutating func offerButtons(at now: Duration) { buttonsUntil = now + DocumentLimits.buttons }
+
+    mutating func restartReservation() { reservedUntil = nil }
+
+    mutating func endSession() {
+        (wasOpenWithoutLock, reservedUntil, buttonsUntil) = (false, nil, .zero)
+    }
+
+    /// Returns whether a session without a document waits in line, keeps what it has waited for, or
+    /// serves a notification.
+    mutating func keepsSession(under lock: Lock?, endedTenure: Timestamp?, at now: Duration) -> Bool
+    {
+        wasOpenWithoutLock = false
+        guard let own = lock, own.holder.isSelf, own.since != endedTenure else {
+            // Between the holder's release and this member's claim, the article has no lock.
+            if lock?.line.contains(where: \.who.isSelf) == true {
+                buttonsUntil = max(buttonsUntil, now + DocumentLimits.abandonedMarker)
+            }
+            return now < buttonsUntil
+        }
+        let end = reservedUntil ?? now + DocumentLimits.reservation
+        reservedUntil = end
+        return now < end
+    }
+}

@@ -37,6 +37,11 @@ extension GuestSuite {
         @Test("a working day with Vim and LibreOffice on NFS")
         func dayOnNFS() async throws { try await day(fileSystem: "nfs") }
 
+        @Test("on SMB, the language server, the guard and edit alarm nobody")
+        func integrationsOnSMB() async throws {
+            try await Lab.withShare(over: "smb") { try await useIntegrations($0, $1) }
+        }
+
         private func day(fileSystem: String) async throws {
             try await Lab.withShare(over: fileSystem) { station in
                 // Creating a profile would take minutes under emulation.
@@ -50,10 +55,7 @@ extension GuestSuite {
                 try await work(in: office, ada, grace)
                 try await expectNoAlert(on: ada, grace)
                 try await takeOver(from: office, ada, grace)
-                if fileSystem == "smb" {
-                    try await changeNames(ada, grace)
-                    try await useIntegrations(ada, grace)
-                }
+                if fileSystem == "smb" { try await changeNames(ada, grace) }
                 try await loseServer(with: office, ada, grace)
             }
         }
@@ -166,7 +168,6 @@ extension GuestSuite {
         /// The language server and the guard open no document. `edit` does so around its command,
         /// and leaves it closed on the server.
         private func useIntegrations(_ ada: Workstation, _ grace: Workstation) async throws {
-            let alerts = try [ada, grace].map { try $0.listing().alerts.count }
             let trace = "strace -f -e trace=openat -A -o \(ada.home)/trace"
             try ada.sh(
                 """
@@ -194,7 +195,7 @@ extension GuestSuite {
                 "byline edit code.md -- sed -i s/two/three/ code.md; cat /proc/fs/cifs/open_files")
             #expect(!files.contains("code.md"))
             #expect(try ada.versions(of: "code.md").last == "saved \(ada.revision(of: "code.md"))")
-            #expect(try [ada, grace].map { try $0.listing().alerts.count } == alerts)
+            try await expectNoAlert(on: ada, grace)
         }
 
         private func loseServer(with office: Office, _ ada: Workstation, _ grace: Workstation)

@@ -28,6 +28,13 @@ let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto"
 let argumentParser: Target.Dependency = .product(
     name: "ArgumentParser", package: "swift-argument-parser")
 
+/// A layer of the core. It can use only those below it.
+func layer(_ name: String, on lower: Target.Dependency) -> Target {
+    .target(
+        name: "Newsroom\(name)", dependencies: [lower, "Replication"],
+        path: "Sources/Newsroom/\(name)", swiftSettings: strict)
+}
+
 let package = Package(
     name: "byline",
     products: [
@@ -64,9 +71,14 @@ let package = Package(
         .target(name: "Redux", exclude: ["Redux.docc"], swiftSettings: strict),
         .target(name: "Replication", swiftSettings: strict),
         .target(name: "Vocabulary", swiftSettings: strict),
+        layer("Values", on: "Vocabulary"),
+        layer("Membership", on: "NewsroomValues"),
+        layer("Peers", on: "NewsroomMembership"),
+        layer("Log", on: "NewsroomPeers"),
+        layer("Locking", on: "NewsroomLog"),
         .target(
-            name: "Newsroom", dependencies: ["Redux", "Replication", "Vocabulary"],
-            swiftSettings: strict),
+            name: "Newsroom", dependencies: ["NewsroomLocking", "Redux", "Replication"],
+            path: "Sources/Newsroom/Store", swiftSettings: strict),
         .target(
             name: "Wire",
             dependencies: [

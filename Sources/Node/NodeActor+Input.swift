@@ -21,7 +21,7 @@ extension NodeActor {
             return endpoints(service).map { Hint($0, of: member) }
         }
         dispatch(.discovered(hints))
-        let known = store.state.linkTable.addresses.addresses
+        let known = store.state.peers.linkTable.addresses.addresses
         return services.filter { endpoints($0).contains { known[$0] != nil } }
     }
 
@@ -68,7 +68,8 @@ extension NodeActor {
 
     private func receive(_ packet: [UInt8], from endpoint: Endpoint) {
         do throws(WireError) {
-            guard let envelope = try packets.open(packet, ownInstance: store.state.instance) else {
+            guard let envelope = try packets.open(packet, ownInstance: store.state.node.instance)
+            else {
                 return
             }
             let message = try decoded(envelope)
@@ -79,7 +80,7 @@ extension NodeActor {
     }
 
     private func receive(_ frame: [UInt8], on link: LinkID) {
-        guard store.state.linkTable.links[link]?.isGreeted == true else {
+        guard store.state.peers.linkTable.links[link]?.isGreeted == true else {
             return examine(frame, on: link)
         }
         do throws(WireError) {
@@ -94,7 +95,7 @@ extension NodeActor {
     private func examine(_ frame: [UInt8], on link: LinkID) {
         transport?.hold(link)
         // These copies are free unless new facts arrive in the meantime.
-        let (newsroom, known) = (store.state.newsroom, store.state.facts.facts)
+        let (newsroom, known) = (store.state.membership.newsroom, store.state.facts.facts)
         NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
             UntrustedFrame(frame, of: newsroom) { known[$0] != nil }
         }.whenSuccess { examined in self.assumeIsolated { $0.take(examined, on: link) } }

@@ -11,7 +11,7 @@ extension NodeActor {
             return report(.networkSurveyed(NetworkSurvey(gateways: [], responders: [])))
         }
         let others = state.roster.orderedIDs.filter { $0 != state.member }
-        surveyor.survey(for: others, of: state.newsroom) { survey in
+        surveyor.survey(for: others, of: state.membership.newsroom) { survey in
             // The probe may have made the kernel find another gateway.
             self.eventLoop.execute {
                 self.assumeIsolated { $0.transport?.checkNetwork() }

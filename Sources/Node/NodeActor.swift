@@ -202,11 +202,14 @@ public actor NodeActor {
         store.dispatch(Action(at: time, event)) { action, effects in
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
-                instance: store.state.instance, key: store.state.keyring.newsroomKey,
+                instance: store.state.node.instance,
+                key: store.state.membership.keyring.newsroomKey,
                 at: store.state.now.monotonic)
             followRoster()
             performEffects(effects)
-            if exchange(&peersHere, with: store.state.peersHere) != store.state.peersHere {
+            if exchange(&peersHere, with: store.state.peers.peersHere)
+                != store.state.peers.peersHere
+            {
                 presenceChanged.yield()
             }
             scheduleTick(after: action, effects)
@@ -214,7 +217,7 @@ public actor NodeActor {
     }
 
     private func scheduleTick(after action: Action, _ effects: [Effect]) {
-        switch ticks?.note(action, effects, beaconDue: store.state.beaconDue) {
+        switch ticks?.note(action, effects, beaconDue: store.state.peers.beaconDue) {
         case nil: return
         case .tick: store.enqueue(Action(at: SystemTime.now, .tick))
         case .setTimer(let delay):
@@ -315,7 +318,7 @@ public actor NodeActor {
             beginWrite()
         case .failure(let error):
             // Log the error once, not several times a second: the log may be on the same disk.
-            logger.log(level: store.state.isDiskRefusing ? .debug : .error, "\(error)")
+            logger.log(level: store.state.log.isDiskRefusing ? .debug : .error, "\(error)")
             dispatch(writes.end(isWritten: false))
         }
     }

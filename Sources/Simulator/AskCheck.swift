@@ -45,7 +45,9 @@ struct AskCheck {
     private func run(_ span: Span) { simulation.run(.milliseconds(span.milliseconds)) }
 
     private func expectHolder(_ host: Host, _ cause: String) {
-        guard host.process?.state.lock(of: article)?.claim.member != host.member else { return }
+        guard host.process?.state.locking.lock(of: article)?.claim.member != host.member else {
+            return
+        }
         simulation.fail(.agents, "node \(host.index) does not hold \(article) after \(cause)")
     }
 }

@@ -39,7 +39,7 @@ struct HistoryCheck {
     /// Describes a change that is in one member's journal but not in another's, if there is one.
     private func findGap() -> String? {
         let hosts = simulation.newsroomHosts
-        guard let members = hosts.first?.process?.state.everyMember else { return nil }
+        guard let members = hosts.first?.process?.state.membership.everyMember else { return nil }
         // Two entries that a Byzantine member wrote with the same version have the same mark.
         let liars = Set(simulation.hosts.filter(\.hasMisbehaved).map(\.member))
         let oldest =

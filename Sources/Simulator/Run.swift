@@ -156,7 +156,7 @@ extension Simulation {
     /// are far ahead take minutes to be accepted. Otherwise one beacon aligns the clocks.
     func waitForClocks() {
         for _ in 0..<10 {
-            let clocks = newsroomHosts.compactMap { $0.process?.state.clock.now.value }
+            let clocks = newsroomHosts.compactMap { $0.process?.state.node.clock.now.value }
             let distance = (clocks.max() ?? 0) - (clocks.min() ?? 0)
             guard distance > LamportClock.block * 2 else { return }
             run(.seconds(30))
@@ -182,7 +182,7 @@ extension Simulation {
         return hosts.filter { host in
             guard host.newsroom == founded.newsroom, host.isRunning, let state = host.process?.state
             else { return false }
-            if let held = state.invitation {
+            if let held = state.membership.invitation {
                 let invite = knownFacts.invite(of: held.inviteKey)
                 return invite.map { roster.usesLeft[$0.id] != nil } ?? false
             }

@@ -73,7 +73,7 @@ public final class ScaleRun {
         let claimant = simulation.hosts[0]
         simulation.ask(.claim(article, ClaimDetails(), offline: false), claimant)
         simulation.run(.milliseconds(NewsroomLimits.ackBatchDelay.milliseconds))
-        let claim = claimant.process?.state.lock(of: article)?.claim
+        let claim = claimant.process?.state.locking.lock(of: article)?.claim
         for host in simulation.hosts.dropFirst(running) {
             let acks = Message.plainAcks(
                 claim.map { [PlainAck(article: article, claim: $0.id)] } ?? [], by: host.member)
@@ -96,7 +96,7 @@ public final class ScaleRun {
         output("an idle node sends \(Int(figures.streams.bytes)) bytes per second over links")
         figures.claimSeconds = claim("budget", by: 0).flatMap { article in
             wait(.seconds(120), step: .milliseconds(1)) {
-                self.all { $0.state.lockTable.contests[article]?.lock != nil }
+                self.all { $0.state.locking.lockTable.contests[article]?.lock != nil }
             }
         }
         output("a claim reached all nodes after \(ScaleRun.text(figures.claimSeconds)) s")
@@ -167,19 +167,19 @@ public final class ScaleRun {
     /// Whether all nodes see each other as here and have the same state as the first.
     private var hasConverged: Bool {
         guard let first = simulation.hosts[0].process?.state else { return false }
-        let digest = first.replica.digest
+        let digest = first.log.replica.digest
         let facts = first.facts.digest
         return all {
-            $0.state.membersHere.count == running && $0.state.facts.digest == facts
-                && $0.state.replica.digest == digest
+            $0.state.peers.membersHere.count == running && $0.state.facts.digest == facts
+                && $0.state.log.replica.digest == digest
         }
     }
 
     /// A description of why the newsroom has not converged.
     private var difference: String {
         let processes = simulation.hosts.compactMap(\.process)
-        let seeing = processes.filter { $0.state.membersHere.count == nodes }.count
-        let digests = Set(processes.map { $0.state.replica.digest }).count
+        let seeing = processes.filter { $0.state.peers.membersHere.count == nodes }.count
+        let digests = Set(processes.map { $0.state.log.replica.digest }).count
         let middle = nodes / 2
         let crossing = simulation.hosts.filter { $0.index < middle }.reduce(0) { count, host in
             count

@@ -22,7 +22,8 @@ import Testing
         // Neither receives the other's claim, so their clocks produce the same token.
         let tokens = try simulation.hosts[1...2].map { host in
             simulation.ask(.claim(article, ClaimDetails(), offline: false), host)
-            return try #require(host.process?.state.pending(of: article).first?.claim.id.lamport)
+            return try #require(
+                host.process?.state.locking.pending(of: article).first?.claim.id.lamport)
         }
         try #require(tokens[0] == tokens[1])
         simulation.run(.seconds(1))

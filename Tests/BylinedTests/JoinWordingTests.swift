@@ -1,6 +1,8 @@
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomPeers
+@testable import NewsroomValues
 @testable import bylined
 
 /// The messages for a joining machine that is refused.

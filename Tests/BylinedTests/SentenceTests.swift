@@ -6,6 +6,8 @@ import Testing
 
 @testable import Newsroom
 @testable import NewsroomAPI
+@testable import NewsroomLocking
+@testable import NewsroomValues
 @testable import Simulator
 
 /// The daemon's messages for every event and every reply to a command.
@@ -36,7 +38,7 @@ import Testing
             .claim(article, ClaimDetails(reason: word), offline: false), simulation.hosts[1])
         simulation.run(.seconds(1))
         views = Views(state: try #require(simulation.hosts[0].process?.state))
-        claim = try #require(views.state.lock(of: article)?.claim)
+        claim = try #require(views.state.locking.lock(of: article)?.claim)
         fact = try #require(views.state.facts.ordered.first)
         rekeying = try #require(views.state.facts.removal(of: former))
     }
@@ -229,32 +231,6 @@ import Testing
         #expect(lifted.actionsById["49"]?.action.type == "byline/released")
         #expect(lifted.actionsById["48"]?.action.payload?.article == "budget")
         #expect(lifted.computedStates.suffix(2).map(\.state.locks.count) == [1, 0])
-    }
-
-    private struct Lifted: Decodable {
-        struct Performed: Decodable { let action: Action }
-        struct Action: Decodable {
-            let type: String
-            let payload: Payload?
-        }
-        struct Payload: Decodable {
-            let article: String?
-
-            init(from decoder: any Decoder) throws {
-                // The first action's payload is a string.
-                article = try? decoder.container(keyedBy: Key.self).decode(
-                    String.self, forKey: .article)
-            }
-
-            enum Key: CodingKey { case article }
-        }
-        struct Computed: Decodable {
-            struct State: Decodable { let locks: [Lock] }
-            let state: State
-        }
-        let actionsById: [String: Performed]
-        let computedStates: [Computed]
-        let stagedActionIds: [Int]
     }
 
     @Test func `a new subscriber gets a snapshot of the members and locks`() {

@@ -109,17 +109,17 @@ import Wire
             return
         }
         #expect(action.payload == [1, 2])
-        let version = store.state.version
+        let version = store.state.log.version
         let said = dispatch(try #require(effects.outcome(isWritten: true)))
         let slot = try #require(ActionSlot(0))
-        let entry = try #require(store.state.replica.entry(store.state.member, .action(slot)))
+        let entry = try #require(store.state.log.replica.entry(store.state.member, .action(slot)))
         #expect(entry.version == version.next)
         #expect(
             said == [
                 .answer(RequestID(1), .emitted(action.id)), .multicast(.entries([entry])),
                 .notify(.action(action)),
             ])
-        #expect(store.state.deliveredActions == [action])
+        #expect(store.state.log.deliveredActions == [action])
     }
 
     @Test func theOldestActionsMakeRoomForTheBytesOfTheNewest() throws {
@@ -132,32 +132,33 @@ import Wire
         }
         let kept = (0..<room + 3).map { number in
             ActionSlot(UInt16(number)).flatMap {
-                store.state.replica.entry(store.state.member, .action($0))?.payload.body
+                store.state.log.replica.entry(store.state.member, .action($0))?.payload.body
             }
         }
         #expect(kept.prefix(3) == [.expiredAction, .expiredAction, .expiredAction])
         #expect(kept.dropFirst(3).allSatisfy { if case .action = $0 { true } else { false } })
         #expect(
-            store.state.deliveredActions.map { $0.payload[0] } == (3..<UInt8(room + 3)).map(\.self))
+            store.state.log.deliveredActions.map { $0.payload[0] }
+                == (3..<UInt8(room + 3)).map(\.self))
     }
 
     @Test func anActionThatTheDiskRefusesIsSaidOnceItHasIt() throws {
         let effects = dispatch(.command(RequestID(1), .emit(type, [])))
-        let version = store.state.version
+        let version = store.state.log.version
         let refused = dispatch(try #require(effects.outcome(isWritten: false)))
         #expect(refused == [.answer(RequestID(1), .diskRefused(isDone: true))])
-        #expect(store.state.version == version)
+        #expect(store.state.log.version == version)
         guard case .write(let write, let records)? = dispatch(.tick, at: 2_000).last else {
             Issue.record("the disk is not asked again")
             return
         }
         _ = dispatch(.written(write, effects.records + records), at: 2_000)
-        #expect(store.state.version > version)
+        #expect(store.state.log.version > version)
     }
 
     @Test func aRestartSendsTheClaimsAndLeavesTheWindowToWhoeverLacksIt() throws {
         var boot = Boot(
-            member: store.state.member, newsroom: store.state.newsroom,
+            member: store.state.member, newsroom: store.state.membership.newsroom,
             facts: Founding.shared.facts(3))
         boot.ceiling = LamportStamp(clamping: 5_000)
         boot.ownActions = (1...3).map { stamp in
@@ -174,9 +175,10 @@ import Wire
         }.flatMap { $0 }
         #expect(sent.map(\.key) == [.presence])
         let slot = try #require(ActionSlot(2))
-        let kept = store.state.replica.entry(store.state.member, .action(slot))
+        let kept = store.state.log.replica.entry(store.state.member, .action(slot))
         #expect(kept?.payload.body == .action(boot.ownActions[2]))
-        #expect(store.state.deliveredActions == boot.ownActions, "for subscribers that come now")
+        #expect(
+            store.state.log.deliveredActions == boot.ownActions, "for subscribers that come now")
     }
 
     @Test func whatIsTooLongIsRefused() throws {

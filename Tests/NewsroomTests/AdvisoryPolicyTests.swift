@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 private func key(_ number: UInt8) -> MemberID {
     MemberID(Bytes32(Array(repeating: number, count: Bytes32.count)) ?? .zero)

@@ -117,13 +117,15 @@ import Wire
             let hello = Hello(
                 tag: founding.tag(
                     from: other.state.member, to: founding.identities[place].member),
-                instance: other.state.instance,
-                lamport: other.state.clock.now, factsDigest: other.state.facts.digest, port: 7947,
+                instance: other.state.node.instance,
+                lamport: other.state.node.clock.now, factsDigest: other.state.facts.digest,
+                port: 7947,
                 digestHint: 0)
             pair.dispatch(.message(link, .hello(hello)), to: place, at: milliseconds + 10)
-            let digest = other.state.replica.digest
+            let digest = other.state.log.replica.digest
             pair.dispatch(
-                .message(link, .deltas(other.state.replica.deltas(for: Digest([:])))), to: place,
+                .message(link, .deltas(other.state.log.replica.deltas(for: Digest([:])))),
+                to: place,
                 at: milliseconds + 20)
             pair.dispatch(
                 .message(link, .digest(digest, factsDigest: other.state.facts.digest)), to: place,
@@ -133,7 +135,7 @@ import Wire
 
     private func isHolder(_ place: Int, _ pair: Pair) -> Bool {
         [pair.holder, pair.asker].allSatisfy {
-            $0.state.lock(of: article)?.claim.member == founding.identities[place].member
+            $0.state.locking.lock(of: article)?.claim.member == founding.identities[place].member
         }
     }
 
@@ -154,7 +156,7 @@ import Wire
             Issue.record("\(pair.replies)")
             return
         }
-        #expect(pair.holder.state.line(of: article).count == 1, "whoever asks is in line")
+        #expect(pair.holder.state.locking.line(of: article).count == 1, "whoever asks is in line")
         pair.pass(from: 3_200, until: 132_800)
         #expect(isHolder(0, pair))
         pair.pass(from: 133_000, until: 133_200)
@@ -170,20 +172,21 @@ import Wire
                 if case .given(_, pair.holder.state.member) = $0 { true } else { false }
             })
         #expect(
-            pair.asker.state.waitQueue.waits.isEmpty && pair.asker.state.line(of: article).isEmpty)
+            pair.asker.state.locking.waitQueue.waits.isEmpty
+                && pair.asker.state.locking.line(of: article).isEmpty)
     }
 
     @Test func aQuestionIsOpenUntilItIsAnsweredAndItsTimeRunsOut() throws {
         let message = try Text("please", limit: NewsroomLimits.messageBytes)
         var pair = asked(message)
-        #expect(pair.asker.state.allOpenAsks.isEmpty, "it is not the asker's to answer")
-        let wish = try #require(pair.holder.state.allOpenAsks.first)
-        #expect(wish.ask?.message == message && pair.holder.state.allOpenAsks.count == 1)
-        #expect(pair.holder.state.timeLeft(for: wish) == .seconds(130))
+        #expect(pair.asker.state.locking.allOpenAsks.isEmpty, "it is not the asker's to answer")
+        let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
+        #expect(wish.ask?.message == message && pair.holder.state.locking.allOpenAsks.count == 1)
+        #expect(pair.holder.state.locking.timeLeft(for: wish) == .seconds(130))
         pair.pass(from: 3_200, until: 4_400)
-        #expect(pair.holder.state.timeLeft(for: wish) == .milliseconds(128_600))
+        #expect(pair.holder.state.locking.timeLeft(for: wish) == .milliseconds(128_600))
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 4_500)
-        #expect(pair.holder.state.allOpenAsks.isEmpty)
+        #expect(pair.holder.state.locking.allOpenAsks.isEmpty)
     }
 
     @Test func whoIsAtWorkKeepsItAndTheAskerIsTold() {
@@ -194,14 +197,14 @@ import Wire
         #expect(isHolder(0, pair))
         #expect(words(pair) == [.busy])
         #expect(
-            pair.asker.state.waitQueue.waits.isEmpty,
+            pair.asker.state.locking.waitQueue.waits.isEmpty,
             "who only asked, and is told no, waits no more")
     }
 
     @Test func theShortestQuestionTakesNothingFromWhoWorkedAMomentBefore() throws {
         var pair = asked(within: .seconds(1))
-        let wish = try #require(pair.holder.state.allOpenAsks.first)
-        #expect(pair.holder.state.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)
+        let wish = try #require(pair.holder.state.locking.allOpenAsks.first)
+        #expect(pair.holder.state.locking.timeLeft(for: wish) == NewsroomLimits.minimumAskTimeout)
         pair.pass(from: 3_200, until: 32_800)
         #expect(isHolder(0, pair) && words(pair).isEmpty)
         pair.pass(from: 33_000, until: 34_000)
@@ -213,7 +216,7 @@ import Wire
         var pair = asked()
         pair.pass(from: 3_200, until: 60_000)
         pair.dispatch(.checked(article), to: 0, at: 60_100)
-        #expect(pair.holder.state.activity(of: pair.holder.state.member)?.isIdle == false)
+        #expect(pair.holder.state.locking.activity(of: pair.holder.state.member)?.isIdle == false)
         pair.pass(from: 60_200, until: 134_000)
         #expect(isHolder(0, pair))
         #expect(words(pair) == [.busy])
@@ -221,7 +224,7 @@ import Wire
 
     @Test func whatAProgramSavesByItselfIsNobodysWork() throws {
         let agent = try Text("linter", limit: NewsroomLimits.agentBytes)
-        var pair = asked(claiming: ClaimDetails(agent: agent))
+        var pair = asked(claiming: ClaimDetails(metadata: ClaimMetadata(agent: agent)))
         pair.pass(from: 3_200, until: 60_000)
         pair.dispatch(.checked(article), to: 0, at: 60_100)
         pair.pass(from: 60_200, until: 134_000)
@@ -236,9 +239,9 @@ import Wire
         #expect(isHolder(0, pair))
         #expect(words(pair) == [word])
         let stays = word != .declined
-        #expect(pair.asker.state.waitQueue.waits.isEmpty != stays)
-        #expect(pair.holder.state.line(of: article).isEmpty != stays)
-        #expect(pair.holder.state.openAsks(about: article).isEmpty)
+        #expect(pair.asker.state.locking.waitQueue.waits.isEmpty != stays)
+        #expect(pair.holder.state.locking.line(of: article).isEmpty != stays)
+        #expect(pair.holder.state.locking.openAsks(about: article).isEmpty)
         pair.ask(.release(article), of: 0, at: 134_100)
         #expect(isHolder(1, pair) == stays)
     }
@@ -248,13 +251,13 @@ import Wire
         pair.isCut = true
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         #expect(words(pair).isEmpty)
-        let mine = try #require(pair.holder.state.lock(of: article)?.claim)
+        let mine = try #require(pair.holder.state.locking.lock(of: article)?.claim)
         let answers = pair.written[0].compactMap {
             if case .ownAnswer(let answer) = $0 { answer } else { nil }
         }
         #expect(answers.count == 1)
         pair.holder = node(0, at: 4_000) { boot in
-            boot.ceiling = pair.holder.state.clock.now
+            boot.ceiling = pair.holder.state.node.clock.now
             boot.ownClaims = [mine]
             boot.ownAnswers = answers
         }
@@ -265,7 +268,9 @@ import Wire
         #expect(questions(pair).count == 1, "it is not asked again")
         #expect(words(pair) == [.declined])
         #expect(pair.written[0].contains(.forgetOwnAnswer(article, pair.asker.state.member)))
-        #expect(pair.holder.state.allOpenAsks.isEmpty && pair.asker.state.waitQueue.waits.isEmpty)
+        #expect(
+            pair.holder.state.locking.allOpenAsks.isEmpty
+                && pair.asker.state.locking.waitQueue.waits.isEmpty)
     }
 
     @Test func anAnswerIsToldOnceAndKeptUntilItIsSeen() throws {
@@ -273,17 +278,17 @@ import Wire
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 9_000)
         #expect(words(pair) == [.declined])
-        let heard = try #require(pair.asker.state.inbox.answers.values.first)
+        let heard = try #require(pair.asker.state.locking.inbox.answers.values.first)
         #expect(heard.by == pair.holder.state.member && heard.answer.word == .declined)
-        #expect(pair.asker.state.unseen == [.answered(heard)])
+        #expect(pair.asker.state.locking.unseen == [.answered(heard)])
         #expect(pair.written[1].contains(.answerHeard(heard)))
         let next = node(1, at: 9_000) { boot in
-            boot.ceiling = pair.asker.state.clock.now
+            boot.ceiling = pair.asker.state.node.clock.now
             boot.answers = [heard]
         }
-        #expect(next.state.unseen == [.answered(heard)], "a restart forgets nothing")
+        #expect(next.state.locking.unseen == [.answered(heard)], "a restart forgets nothing")
         pair.ask(.see([heard.id]), of: 1, at: 9_100)
-        #expect(pair.replies.last == .seen([heard.id]) && pair.asker.state.unseen.isEmpty)
+        #expect(pair.replies.last == .seen([heard.id]) && pair.asker.state.locking.unseen.isEmpty)
         #expect(pair.written[1].last == .answerSeen(heard.answer.ask))
         pair.ask(.see([heard.id]), of: 1, at: 9_200)
         #expect(pair.replies.last == .seen([]))
@@ -298,8 +303,8 @@ import Wire
         pair.ask(.answer(article, to: nil, .declined, nil), of: 0, at: 3_100)
         pair.pass(from: 3_200, until: 5_000)
         #expect(words(pair) == [.declined])
-        #expect(pair.holder.state.line(of: article).count == 1)
-        #expect(pair.holder.state.openAsks(about: article).isEmpty)
+        #expect(pair.holder.state.locking.line(of: article).count == 1)
+        #expect(pair.holder.state.locking.openAsks(about: article).isEmpty)
     }
 
     @Test func giveIsAnAnswerAndWrongUsesChangeNothing() throws {
@@ -317,7 +322,7 @@ import Wire
         ] as [(Command, Int)] {
             pair.ask(command, of: place, at: 3_700)
         }
-        let lock = try #require(pair.asker.state.lock(of: article)?.claim)
+        let lock = try #require(pair.asker.state.locking.lock(of: article)?.claim)
         #expect(
             pair.replies.suffix(5) == [
                 .free, .mine(lock), .free, .refused(lock, .heldByOther), .notAsked(lock),

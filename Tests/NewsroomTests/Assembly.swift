@@ -1,6 +1,8 @@
 import Replication
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 /// Voters that decide the next configuration without a store. Each has the facts that it received.
 struct Assembly {

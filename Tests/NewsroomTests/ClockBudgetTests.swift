@@ -4,6 +4,8 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 /// One member's messages advance the clock by a limited amount, at once and per minute.
 @Suite struct ClockBudgetTests {
@@ -20,7 +22,7 @@ import Wire
         Time(monotonic: Moment(milliseconds: seconds * 1_000), wall: .unknown)
     }
 
-    private var clock: UInt64 { store.state.clock.now.value }
+    private var clock: UInt64 { store.state.node.clock.now.value }
 
     /// Delivers a member's claim by multicast.
     private func hear(
@@ -48,15 +50,16 @@ import Wire
         let article = try ArticleID("a")
         let far = clock + 3 * advance
         hear(article, of: grace, version: 2, stamp: far, at: 0)
-        #expect(store.state.lock(of: article) == nil)
-        #expect(store.state.drops[.farAhead] == 1)
+        #expect(store.state.locking.lock(of: article) == nil)
+        #expect(store.state.node.drops[.farAhead] == 1)
         #expect(clock < far - advance)
         hear(article, of: grace, version: 2, stamp: far, at: 1)
-        #expect(store.state.lock(of: article) == nil, "so soon its budget has not come back")
+        #expect(
+            store.state.locking.lock(of: article) == nil, "so soon its budget has not come back")
         for minute in 1...3 as ClosedRange<Int64> {
             hear(article, of: grace, version: 2, stamp: far, at: minute * 60)
         }
-        #expect(store.state.lock(of: article)?.claim.id.lamport.value == far)
+        #expect(store.state.locking.lock(of: article)?.claim.id.lamport.value == far)
         #expect(clock >= far)
     }
 
@@ -68,16 +71,16 @@ import Wire
         }
         #expect(clock - start <= 11 * advance)
         #expect(clock - start >= 10 * advance)
-        #expect(store.state.clockDrivers.map(\.member) == [grace.member])
-        #expect(store.state.clockDrivers.first?.advance ?? 0 >= 10 * advance)
+        #expect(store.state.node.clockDrivers.map(\.member) == [grace.member])
+        #expect(store.state.node.clockDrivers.first?.advance ?? 0 >= 10 * advance)
     }
 
     @Test func aTermIsBoundAsAStampIs() throws {
         let article = try ArticleID("a")
         hear(article, of: grace, version: 2, stamp: 10, term: .max, at: 0)
-        #expect(store.state.lock(of: article) == nil)
+        #expect(store.state.locking.lock(of: article) == nil)
         hear(article, of: grace, version: 3, stamp: 11, term: 500_000, at: 60)
-        #expect(store.state.lock(of: article)?.claim.term.number == 500_000)
+        #expect(store.state.locking.lock(of: article)?.claim.term.number == 500_000)
         #expect(clock >= 500_000, "whoever claims next has a higher term and a later stamp")
     }
 
@@ -86,7 +89,7 @@ import Wire
         hear(first, of: grace, version: 2, stamp: .max, at: 0)
         let stamp = clock + advance
         hear(second, of: Founding.shared.identities[2], version: 2, stamp: stamp, at: 0)
-        #expect(store.state.lock(of: second)?.claim.id.lamport.value == stamp)
+        #expect(store.state.locking.lock(of: second)?.claim.id.lamport.value == stamp)
     }
 
     @Test func workNamesNobody() throws {
@@ -95,9 +98,9 @@ import Wire
             hear(
                 article, of: grace, version: UInt64(day) + 1, stamp: clock + 100_000,
                 at: day * 86_400)
-            #expect(store.state.lock(of: article) != nil)
+            #expect(store.state.locking.lock(of: article) != nil)
         }
-        #expect(store.state.clockDrivers.isEmpty)
+        #expect(store.state.node.clockDrivers.isEmpty)
     }
 
     @Test func aBudgetComesBackExactlyHoweverOftenItIsLookedAt() {

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomPeers
+@testable import NewsroomValues
 
 @Suite("Two machines with one key") struct CloneWatchTests {
     private let start = Moment(milliseconds: 0)

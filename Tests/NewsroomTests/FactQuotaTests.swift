@@ -4,6 +4,8 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 /// Which facts are kept when an author signs too many.
 @Suite struct FactQuotaTests {

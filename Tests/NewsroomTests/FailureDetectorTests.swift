@@ -3,6 +3,9 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomPeers
+@testable import NewsroomValues
 
 @Suite("The failure detector") struct FailureDetectorTests {
     private let members = Founding.shared.identities.prefix(3).map(\.member)

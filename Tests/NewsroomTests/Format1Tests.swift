@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 /// Members and voters in a newsroom that was upgraded from format 1.
 @Suite struct Format1Tests {

@@ -3,6 +3,8 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomLog
+@testable import NewsroomValues
 
 /// The history exchange as a state machine: its inputs and the effects that it returns.
 @Suite final class HistoryExchangeTests {

@@ -87,8 +87,8 @@ private final class CountingSigner: Signing {
         let effects = dispatch(
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
         #expect(signer.signatures == before + 1)
-        let claim = try #require(store.state.lockTable.contests[article]?.lock?.claim)
-        let entry = try #require(store.state.replica.entry(claim.member, .claim(article)))
+        let claim = try #require(store.state.locking.lockTable.contests[article]?.lock?.claim)
+        let entry = try #require(store.state.log.replica.entry(claim.member, .claim(article)))
         #expect(
             effects.records == [
                 .ownClaim(claim, written: .unknown), .promise(article, claim.term, claim.id),
@@ -123,7 +123,7 @@ private final class CountingSigner: Signing {
             }
         }
         #expect(kinds == ["answer", "multicast", "notify", "journal", "write"])
-        #expect(store.state.lock(of: article) == nil)
+        #expect(store.state.locking.lock(of: article) == nil)
     }
 
     @Test func aReceiverAcknowledgesOnlyAfterItsPromiseIsOnDiskAndSignsNothing() throws {

@@ -108,7 +108,7 @@ import Wire
             names: Names(
                 editor: try Text("Grace", limit: 128), device: try Text("host", limit: 128)))
         store.settle(.started(boot), at: time)
-        #expect(store.state.joinProgress == .searching)
+        #expect(store.state.peers.joinProgress == .searching)
         let endpoint = Endpoint(host: "10.0.0.1", port: 7_947)
         let first = said(by: store, on: .linkUp(link, founder.member, endpoint, isDialled: true))
         guard case .hello(let hello)? = first.first else { throw CancellationError() }
@@ -131,27 +131,27 @@ import Wire
         guard case .facts(let credential)? = answer.first else { throw CancellationError() }
         #expect(credential.map(\.author).last == newcomer.member)
         #expect(credential.count == 3)
-        #expect(store.state.joinProgress == .met(nil))
+        #expect(store.state.peers.joinProgress == .met(nil))
         said(by: store, on: .message(link, .newsroomKey(founding.newsroomKey)))
-        #expect(store.state.joinProgress == .joined)
+        #expect(store.state.peers.joinProgress == .joined)
     }
 
     @Test func anInviteOfWhoIsNoAdminIsNotRedeemed() throws {
         let store = try greeted()
         #expect(show(founding.facts(2) + [invite(by: 1)], to: store).isEmpty)
-        #expect(store.state.joinProgress == .searching)
+        #expect(store.state.peers.joinProgress == .searching)
     }
 
     @Test func whereTheOwnClockSaysThatTheInviteIsOverItIsNotRedeemed() throws {
         let store = try greeted()
         let late = invite(expires: .milliseconds(999))
         #expect(show([founding.facts(1)[0], late], to: store) == [.refused(.inviteExpired)])
-        guard case .met(let rejection?) = store.state.joinProgress else {
+        guard case .met(let rejection?) = store.state.peers.joinProgress else {
             throw CancellationError()
         }
         #expect(rejection.refusal == .inviteExpired && rejection.clockLead == .seconds(0))
         said(by: store, on: .tick, after: .seconds(3))
-        #expect(store.state.joinProgress == .refused(.inviteExpired, rejection))
+        #expect(store.state.peers.joinProgress == .refused(.inviteExpired, rejection))
     }
 
     @Test func whoHidesARemovalThatTheInviteRestsOnIsNotBelieved() throws {
@@ -161,7 +161,7 @@ import Wire
         #expect(!show([founding.facts(1)[0], invite], to: store).isEmpty)
         let key = Event.message(link, .newsroomKey(founding.newsroomKey))
         #expect(said(by: store, on: key) == [.refused(.factsMissing)])
-        #expect(store.state.keyring.newsroomKey == nil)
+        #expect(store.state.membership.keyring.newsroomKey == nil)
         // Another member delivers the removal.
         let other = founding.identities[2].member
         let second = LinkID(2)
@@ -179,7 +179,7 @@ import Wire
         ] {
             store.dispatch(Action(at: time, .message(second, message)))
         }
-        #expect(store.state.joinProgress == .joined)
+        #expect(store.state.peers.joinProgress == .joined)
         #expect(store.state.roster.removed.keys.contains(founding.identities[1].member))
     }
 }

@@ -73,7 +73,7 @@ import Wire
         #expect(claimed.first?.claim.isHeld == true && claimed.first?.isCertified == false)
         #expect(claimed.first?.learned == WallTime(millisecondsSinceEpoch: 1_005))
         let member = founding.identities[1].member
-        #expect(claimed.first?.entry == store.state.replica.entry(member, .claim(article)))
+        #expect(claimed.first?.entry == store.state.log.replica.entry(member, .claim(article)))
         #expect(heard(.held, version: 1, at: 6).isEmpty, "the same packet again")
         #expect(heard(.held, version: 3, at: 7).isEmpty, "the same claim written again")
         #expect(heard(.held, version: 1, run: 40, at: 8).isEmpty, "by a restarted daemon")
@@ -95,17 +95,18 @@ import Wire
 
     @Test func whoeverIsForgottenMayNotStand() throws {
         let claim = try #require(heard(.held, version: 1, at: 5).first).claim
-        #expect(store.state.mayStillBeHeld(claim))
+        #expect(store.state.locking.mayStillBeHeld(claim))
         _ = heard(.released, version: 3, at: 6)
         let stranger = Claim(
             article: article,
             id: StampID(lamport: claim.id.lamport, member: founding.identities[7].member),
             term: claim.term)
-        #expect(!store.state.mayStillBeHeld(stranger), "it is no member")
+        #expect(!store.state.locking.mayStillBeHeld(stranger), "it is no member")
         let unheard = Claim(
             article: try ArticleID("other"), id: claim.id, term: claim.term)
         #expect(
-            !store.state.mayStillBeHeld(unheard), "its member's claims are held, and not this one")
+            !store.state.locking.mayStillBeHeld(unheard),
+            "its member's claims are held, and not this one")
     }
 
     private let link = LinkID(1)
@@ -128,7 +129,7 @@ import Wire
         linkUp()
         #expect(dispatch(.message(link, .history(question))).isEmpty)
         #expect(dispatch(.datagram(.history(question), from: endpoint)).isEmpty)
-        #expect(store.state.drops[.outOfPlace] == 2)
+        #expect(store.state.node.drops[.outOfPlace] == 2)
         greet()
         #expect(
             dispatch(.message(link, .history(question)))
@@ -146,6 +147,7 @@ import Wire
         let settled = NewsroomLimits.historySettle.milliseconds
         #expect(!dispatch(.tick, at: settled - 1).contains(recall))
         #expect(dispatch(.tick, at: settled).contains(recall))
-        #expect(store.state.everyMember == Set(founding.identities.prefix(2).map(\.member)))
+        #expect(
+            store.state.membership.everyMember == Set(founding.identities.prefix(2).map(\.member)))
     }
 }

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 @Suite("The keyring") struct KeyringTests {
     private func key(_ generation: UInt32) -> NewsroomKey {

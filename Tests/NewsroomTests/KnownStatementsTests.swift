@@ -94,7 +94,7 @@ import Wire
     @Test func anOwnEntryIsAlwaysLookedAtForItMayBeACopys() throws {
         let article = try ArticleID("front-page")
         _ = dispatch(.command(RequestID(1), .claim(article, ClaimDetails(), offline: false)))
-        let own = try #require(store.state.replica.entry(store.state.member, .claim(article)))
+        let own = try #require(store.state.log.replica.entry(store.state.member, .claim(article)))
         #expect(!store.state.knows(.entry(own)))
     }
 }

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 @Suite struct LastAnnouncedTests {
     @Test("Subscribers are notified of each change once")

@@ -131,11 +131,11 @@ import Wire
             let other = try LineTests()
             other.hear((1..<LineTests.members).map(presence), at: 10)
             for entry in order { other.hear(entry, at: 20) }
-            let line = other.store.state.line(of: article)
+            let line = other.store.state.locking.line(of: article)
             #expect(line.map(\.member) == tied + [member(1)])
             #expect(
-                other.store.state.waitQueue.lines
-                    == other.store.state.waitQueue.lines.filter { !$0.value.isEmpty })
+                other.store.state.locking.waitQueue.lines
+                    == other.store.state.locking.waitQueue.lines.filter { !$0.value.isEmpty })
         }
     }
 
@@ -160,7 +160,7 @@ import Wire
             announcements(released).contains {
                 if case .offered(_, member(2)) = $0 { true } else { false }
             })
-        #expect(store.state.heir(of: article) == member(2))
+        #expect(store.state.locking.heir(of: article) == member(2))
         #expect(
             reply(ask(.claim(article, ClaimDetails(), offline: false), at: 50))
                 == .kept(for: member(2)))
@@ -182,7 +182,7 @@ import Wire
         var heirs: [MemberID?] = []
         for milliseconds in stride(from: 1_000, through: 1_000 + 3 * turn, by: 200) {
             dispatch(.tick, at: milliseconds)
-            let heir = store.state.heir(of: article)
+            let heir = store.state.locking.heir(of: article)
             if heirs.last != heir { heirs.append(heir) }
         }
         #expect(heirs == [member(4), member(2), member(3), nil])
@@ -203,7 +203,7 @@ import Wire
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
-        #expect(store.state.heir(of: article) == member(3))
+        #expect(store.state.locking.heir(of: article) == member(3))
     }
 
     @Test func anOfferThatMeetsAWishNotHeardOfYetStands() {
@@ -212,7 +212,7 @@ import Wire
         hear(
             claim(1, stamp: 10, term: 1, .released, offer: offer, version: 3, writtenAt: 40),
             at: 40)
-        #expect(store.state.heir(of: article) == member(2))
+        #expect(store.state.locking.heir(of: article) == member(2))
         #expect(
             reply(ask(.claim(article, ClaimDetails(), offline: false), at: 50))
                 == .kept(for: member(2)))
@@ -221,14 +221,16 @@ import Wire
     @Test func whoWaitsTakesItsTurnWithoutBeingAskedAndLeavesTheLine() throws {
         store.connect(to: member(4), at: LineTests.time(1))
         heldByAnother(at: 10)
-        let details = ClaimDetails(note: try Text("my turn", limit: NewsroomLimits.noteBytes))
+        let details = ClaimDetails(
+            metadata: ClaimMetadata(note: try Text("my turn", limit: NewsroomLimits.noteBytes)))
         let waiting = ask(.wait(article, details, isLasting: false), at: 20)
         #expect(reply(waiting) == .waiting(article, place: 1))
-        let stamp = try #require(store.state.waitQueue.waits[article]?.wish.lamport)
+        let stamp = try #require(store.state.locking.waitQueue.waits[article]?.wish.lamport)
         let again = ask(.wait(article, details, isLasting: false), at: 30)
         #expect(reply(again) == .waiting(article, place: 1))
         #expect(
-            store.state.waitQueue.waits[article]?.wish.lamport == stamp, "its place stays its own")
+            store.state.locking.waitQueue.waits[article]?.wish.lamport == stamp,
+            "its place stays its own")
         #expect(again.count == 1, "nothing to write or to say")
 
         let offer = Offer(to: member(0), wish: stamp)
@@ -241,7 +243,9 @@ import Wire
         #expect(!written(taken).contains(.withdrawnWish), "the claim says it")
         #expect(
             announcements(taken) == [.claimed(mine), .given(mine, by: member(1)), .line(article)])
-        #expect(store.state.waitQueue.waits.isEmpty && store.state.line(of: article).isEmpty)
+        #expect(
+            store.state.locking.waitQueue.waits.isEmpty
+                && store.state.locking.line(of: article).isEmpty)
     }
 
     @Test func whoHasItsTurnWithoutAGiftIsToldSoAndWhoClaimsUnaskedIsNot() throws {
@@ -278,13 +282,13 @@ import Wire
         dispatch(.message(LinkID(1), .hello(hello)), at: 1_020)
         let given = ask(.give(article, member(1)), at: 1_030)
         #expect(claims(given).map(\.offer) == [Offer(to: member(1), wish: nil)])
-        #expect(store.state.heir(of: article) == member(1))
+        #expect(store.state.locking.heir(of: article) == member(1))
         var last: [Claim] = []
         for milliseconds in stride(from: Int64(1_200), through: 21_200, by: 200) {
             last += claims(dispatch(.tick, at: milliseconds))
         }
         #expect(last.map(\.offer) == [nil] && last.allSatisfy { !$0.isHeld })
-        #expect(store.state.heir(of: article) == nil)
+        #expect(store.state.locking.heir(of: article) == nil)
     }
 
     @Test func theCapIsAnsweredAndNothingIsSaid() throws {

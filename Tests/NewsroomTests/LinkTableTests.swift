@@ -4,6 +4,9 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomPeers
+@testable import NewsroomValues
 
 @Suite("Which links are kept, and which addresses are dialled") struct LinkTableTests {
     private let founding = Founding.shared
@@ -157,12 +160,12 @@ import Wire
         }
         // The other identities are not in this roster.
         for id in 1...UInt64(NewsroomLimits.links) { _ = linkUp(id, to: member(2)) }
-        #expect(store.state.drops[.linkCap] == nil)
+        #expect(store.state.node.drops[.linkCap] == nil)
         let refused = linkUp(100, to: member(3))
         #expect(refused.contains(.close(LinkID(100))))
         _ = linkUp(101, to: member(1))
-        #expect(store.state.linkTable.links[LinkID(101)]?.member == member(1))
-        #expect(store.state.drops[.linkCap] == 1)
+        #expect(store.state.peers.linkTable.links[LinkID(101)]?.member == member(1))
+        #expect(store.state.node.drops[.linkCap] == 1)
     }
 
     @Test("mDNS addresses are limited in total and per host, and failed ones are evicted")

@@ -57,12 +57,12 @@ import Wire
     @Test(arguments: [(Int64(1), true), (6, true), (8, false), (30, false)])
     func whatWasClaimedBeyondTheHorizonIsDroppedAtTheStartAndTold(days: Int64, isKept: Bool) {
         let effects = start(after: days * LosingTests.day)
-        #expect((store.state.lock(of: claim.article) != nil) == isKept)
+        #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
         let expected = Notice(
             claim: claim.id, article: claim.article, winner: nil, reason: .expired,
             at: LosingTests.time(0).wall)
         #expect(losses(effects) == (isKept ? [] : [expected]))
-        #expect(store.state.unseenNotices == (isKept ? [] : [expected]))
+        #expect(store.state.locking.unseenNotices == (isKept ? [] : [expected]))
     }
 
     @Test func whatWasReleasedBeforeIsNoLoss() {
@@ -73,7 +73,7 @@ import Wire
     func whatWasClaimedBeforeALongSleepIsDroppedAndTold(days: Int64, isKept: Bool) {
         _ = start(after: 0)
         let effects = dispatch(.tick, at: days * LosingTests.day)
-        #expect((store.state.lock(of: claim.article) != nil) == isKept)
+        #expect((store.state.locking.lock(of: claim.article) != nil) == isKept)
         #expect(losses(effects).map(\.reason) == (isKept ? [] : [.expired]))
         let released = effects.contains {
             if case .notify(.released) = $0 { true } else { false }
@@ -90,7 +90,7 @@ import Wire
         let claimed = effects.compactMap { effect -> StampID? in
             if case .notify(.claimed(let claim)) = effect { claim.id } else { nil }
         }
-        #expect(claimed == [store.state.lock(of: claim.article)?.claim.id])
+        #expect(claimed == [store.state.locking.lock(of: claim.article)?.claim.id])
         #expect(claimed != [claim.id])
     }
 
@@ -104,7 +104,7 @@ import Wire
             Action(at: LosingTests.time(11), try #require(asked.outcome(isWritten: true))))
         #expect(
             answered == [.answer(RequestID(1), .seen([claim.id])), .notify(.seen([claim.id]))])
-        #expect(store.state.unseenNotices.isEmpty)
+        #expect(store.state.locking.unseenNotices.isEmpty)
         let again = dispatch(.command(RequestID(2), .see([claim.id])), at: 20)
         #expect(again == [.answer(RequestID(2), .seen([]))])
     }
@@ -119,30 +119,30 @@ import Wire
             refused == [
                 .answer(RequestID(1), .diskRefused(isDone: true)), .notify(.seen([claim.id])),
             ])
-        #expect(store.state.unseenNotices.isEmpty, "a restart may show it again")
+        #expect(store.state.locking.unseenNotices.isEmpty, "a restart may show it again")
     }
 
     @Test func aLossIsShownToWhoeverBeginsToWatchOnceItWasTold() throws {
         _ = start(after: 0)
         let effects = store.dispatch(Action(at: LosingTests.time(8 * LosingTests.day), .tick))
-        #expect(store.state.unseenNotices.isEmpty, "or it would be told twice")
+        #expect(store.state.locking.unseenNotices.isEmpty, "or it would be told twice")
         let told = store.dispatch(
             Action(
                 at: LosingTests.time(8 * LosingTests.day + 1),
                 try #require(effects.outcome(isWritten: true))))
         #expect(losses(told).map(\.claim) == [claim.id])
-        #expect(store.state.unseenNotices.map(\.claim) == [claim.id])
+        #expect(store.state.locking.unseenNotices.map(\.claim) == [claim.id])
     }
 
     @Test func commandsOfPeopleTellThatSomebodyIsAtWork() {
         _ = start(after: 0)
         dispatch(.command(RequestID(1), .openSession(SessionID(high: 1, low: 1))), at: 200)
-        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 0))
+        #expect(store.state.locking.sessionTable.lastActivity == Moment(milliseconds: 0))
         dispatch(
             .command(RequestID(2), .claim(claim.article, ClaimDetails(), offline: false)), at: 400)
-        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 400))
+        #expect(store.state.locking.sessionTable.lastActivity == Moment(milliseconds: 400))
         dispatch(.command(RequestID(3), .release(claim.article)), at: 600)
         dispatch(.tick, at: 800)
-        #expect(store.state.sessionTable.lastActivity == Moment(milliseconds: 600))
+        #expect(store.state.locking.sessionTable.lastActivity == Moment(milliseconds: 600))
     }
 }

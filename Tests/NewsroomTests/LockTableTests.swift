@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 /// Which promises and ended claims a node keeps.
 @Suite struct LockTableTests {

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLog
+@testable import NewsroomValues
 
 @Suite("Claims and releases lost in a crash") struct PastRunsTests {
     private let member = MemberID(.zero)

@@ -4,6 +4,10 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomLog
+@testable import NewsroomPeers
+@testable import NewsroomValues
 
 /// What a node knows of its peers' versions, and how it handles a later version's entries.
 @Suite struct PeerVersionTests {
@@ -39,13 +43,13 @@ import Wire
     @Test(arguments: ["0.3.1", nil])
     func aPresenceSaysWhichVersionAMemberRuns(version: String?) throws {
         let link = greet(1)
-        #expect(store.state.software(of: member(1)) == nil)
+        #expect(store.state.log.software(of: member(1)) == nil)
         let presence = Presence(
             base: Version(1), software: try version.map { try Text($0, limit: 9) })
         store.settle(
             .message(link, .entries([entry(.presence(presence), .presence, version: 1)])), at: time)
-        #expect(store.state.software(of: member(1)) == version ?? "0.1.0")
-        #expect(!store.state.isTooOld(member(1)))
+        #expect(store.state.log.software(of: member(1)) == version ?? "0.1.0")
+        #expect(!store.state.peers.isTooOld(member(1)))
     }
 
     @Test func aMemberThatGreetsInFormat1IsTooOldUntilItIsUpgraded() {
@@ -53,10 +57,10 @@ import Wire
         let link = greet(1, tag: format1ID)
         greet(2, tag: .zero)
         greet(7, tag: format1ID)
-        #expect([1, 2, 7].map { store.state.isTooOld(member($0)) } == [true, false, false])
+        #expect([1, 2, 7].map { store.state.peers.isTooOld(member($0)) } == [true, false, false])
         store.settle(.linkDown(link), at: time)
         greet(1)
-        #expect(!store.state.isTooOld(member(1)))
+        #expect(!store.state.peers.isTooOld(member(1)))
     }
 
     @Test(arguments: [true, false], [true, nil])
@@ -76,7 +80,7 @@ import Wire
         let effects = store.settle(.message(link, .hello(hello)), at: time)
         let isRefused = isUpgraded && reads == nil
         #expect(effects.contains(.send(.refused(.notAMember), to: [link])) == isRefused)
-        #expect(store.state.outdatedNewcomer == (isRefused ? endpoint : nil))
+        #expect(store.state.peers.outdatedNewcomer == (isRefused ? endpoint : nil))
     }
 
     @Test func anUnknownEntryIsCountedAndRelayedAndTheClaimBesideItCounts() throws {
@@ -92,7 +96,7 @@ import Wire
         ]
         let effects = store.settle(.message(source, .entries(entries)), at: time)
         #expect(effects.contains(.send(.entries(entries), to: [other])))
-        #expect(store.state.lock(of: article)?.claim == claim)
-        #expect(store.state.unknownStatements == 1)
+        #expect(store.state.locking.lock(of: article)?.claim == claim)
+        #expect(store.state.log.unknownStatements == 1)
     }
 }

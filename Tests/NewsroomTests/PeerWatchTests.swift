@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomPeers
+@testable import NewsroomValues
 
 @Suite("When the peers are scanned") struct PeerWatchTests {
     private let member = MemberID(.zero)

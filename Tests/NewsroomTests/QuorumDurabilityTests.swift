@@ -114,7 +114,7 @@ import Wire
     @Test func anAckThatMiscountsTheVotersIsPartOfNoCertificate() throws {
         let command = Command.claim(article, ClaimDetails(), offline: true)
         store.settle(.command(RequestID(1), command), at: Self.time(10))
-        let claim = try #require(store.state.pending(of: article).first).claim
+        let claim = try #require(store.state.locking.pending(of: article).first).claim
         let voters = try #require(store.state.facts.voters.current)
         func hearAck(of index: Int, size: Int) {
             let signer = Signer(identity: founding.identities[index], newsroom: founding.newsroom)
@@ -125,9 +125,9 @@ import Wire
         }
         hearAck(of: 1, size: 1_000)
         hearAck(of: 2, size: 4)
-        #expect(store.state.lock(of: article) == nil)
+        #expect(store.state.locking.lock(of: article) == nil)
         hearAck(of: 3, size: 4)
-        let acks = store.state.lock(of: article)?.claim.certificate?.acks
+        let acks = store.state.locking.lock(of: article)?.claim.certificate?.acks
         #expect(acks?.map(\.rosterSize) == [4, 4, 4])
     }
 
@@ -180,7 +180,9 @@ import Wire
             .command(RequestID(1), .claim(article, ClaimDetails(), offline: true)), at: 20)
         dispatch(
             .command(RequestID(2), .take(article, ClaimDetails(), offline: true)), at: 20)
-        let mine = store.state.pending(of: article).first { $0.claim.member == store.state.member }
+        let mine = store.state.locking.pending(of: article).first {
+            $0.claim.member == store.state.member
+        }
         #expect(mine.map { $0.claim.id.lamport > promised.id.lamport } ?? false)
         #expect(mine.map { $0.claim.term > promised.term } ?? false)
     }
@@ -196,10 +198,11 @@ import Wire
                     member: founding.identities[2].member),
                 term: Term(clamping: number), supersedes: [first.id])
             _ = hear(words(later, by: 2, version: number), at: 10)
-            #expect(store.state.lockTable.promises[article]?[later.term] == later.id)
+            #expect(store.state.locking.lockTable.promises[article]?[later.term] == later.id)
         }
-        #expect(store.state.lockTable.promises[article]?[first.term] == first.id)
-        #expect(store.state.lockTable.promises[article]?.count == NewsroomLimits.promisedTerms)
+        #expect(store.state.locking.lockTable.promises[article]?[first.term] == first.id)
+        #expect(
+            store.state.locking.lockTable.promises[article]?.count == NewsroomLimits.promisedTerms)
         let unnamed = claim(by: 3, term: 99, at: 99)
         let obstacles = try #require(refusal(hear(words(unnamed, by: 3), at: 20))).obstacles
         #expect(obstacles.claims.contains(first.id))

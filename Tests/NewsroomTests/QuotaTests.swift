@@ -4,6 +4,9 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomLog
+@testable import NewsroomValues
 
 /// One member's use of a daemon's resources is limited, and does not reduce other members' quotas.
 @Suite struct QuotaTests {
@@ -55,15 +58,15 @@ import Wire
 
     /// Returns how many of a member's claims this node knows.
     private func known(of other: Wire.Identity) -> Int {
-        store.state.lockTable.contests.values.count { $0.contenders[other.member] != nil }
+        store.state.locking.lockTable.contests.values.count { $0.contenders[other.member] != nil }
     }
 
     @Test func aFloodOfRunsIsTakenInByAndByAndNobodyElseIsHeldUp() throws {
         for number in 1...6 as ClosedRange<UInt64> {
             hear(try run(number * 10, of: grace, claims: 8_000), at: Int64(number) * 10)
         }
-        #expect(store.state.overQuota[.entries] ?? 0 > 20_000)
-        #expect(store.state.membersOverQuota.map(\.member) == [grace.member])
+        #expect(store.state.log.overQuota[.entries] ?? 0 > 20_000)
+        #expect(store.state.log.membersOverQuota.map(\.member) == [grace.member])
         hear(try run(100, of: linus, claims: 50), at: 70)
         #expect(known(of: linus) == 50)
         let last = try run(60, of: grace, claims: 8_000)

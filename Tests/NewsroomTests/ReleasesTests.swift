@@ -49,8 +49,8 @@ import Wire
         }
         perform(.tick, at: 100_000)
         let most = NewsroomLimits.releases + 1
-        #expect(store.state.lockTable.contests.count <= most)
-        #expect(store.state.replica.namespaces[store.state.member]?.current?.count ?? 0 <= most)
+        #expect(store.state.locking.lockTable.contests.count <= most)
+        #expect(store.state.log.replica.namespaces[store.state.member]?.current?.count ?? 0 <= most)
     }
 
     @Test func whoeverWaitedForManyArticlesMayWaitForMore() throws {

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 extension FactBook {
     mutating func remove(

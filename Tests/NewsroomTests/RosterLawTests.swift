@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 
 /// Unsigned facts for tests. The roster evaluation does not check signatures.
 struct FactBook {

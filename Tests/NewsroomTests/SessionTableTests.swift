@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 /// Which articles a machine's sessions have open, and what happens when a session ends.
 @Suite struct WorkplaceTests {

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLog
+@testable import NewsroomValues
 
 @Suite struct VoterChainTests {
     private func keys(_ numbers: ClosedRange<UInt8>) -> [MemberID] { numbers.map(FactBook.key) }

@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 
 /// The order of the wait line, and the tracking of asks.
 @Suite struct WaitQueueTests {

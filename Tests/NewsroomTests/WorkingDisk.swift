@@ -25,7 +25,7 @@ extension Store where R == NewsroomReducer {
         let hello = Hello(
             tag: Founding.shared.tag(from: peer, to: state.member),
             instance: Instance(start: .zero.advanced(), nonce: 7), lamport: .zero,
-            factsDigest: state.facts.digest, port: endpoint.port, digestHint: state.digestHint)
+            factsDigest: state.facts.digest, port: endpoint.port, digestHint: state.log.digestHint)
         settle(.message(link, .hello(hello)), at: time)
     }
 }

@@ -81,7 +81,7 @@ final class ReplayedNode {
 
     private func open(_ packet: [UInt8]) throws -> [UInt8]? {
         do {
-            return try packets.open(packet, ownInstance: store.state.instance)
+            return try packets.open(packet, ownInstance: store.state.node.instance)
         } catch WireError.unknownSender, WireError.otherKey {
             // The packet arrived before the facts about its sender or its key, or after its
             // sender's removal. A daemon drops it too.
@@ -98,11 +98,11 @@ final class ReplayedNode {
     private func dispatch(_ event: Event) {
         let time = Self.time(now, since: start)
         store.dispatch(Action(at: time, event)) { _, effects in
-            let key = store.state.keyring.newsroomKey
+            let key = store.state.membership.keyring.newsroomKey
             if let key { keys[key.generation] = key }
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
-                instance: store.state.instance, key: key, at: time.monotonic)
+                instance: store.state.node.instance, key: key, at: time.monotonic)
             for effect in effects {
                 if case .write(let write, let records) = effect { writes.add(write, records) }
                 if case .gather = effect { store.enqueue(Action(at: time, .gathered)) }

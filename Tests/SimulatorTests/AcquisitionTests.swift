@@ -17,7 +17,7 @@ import Testing
     private func go(_ request: inout Acquisition, _ node: Node) -> (told: [Reply], end: Reply?) {
         var told: [Reply] = []
         var reply: Reply?
-        while let step = request.next(after: reply, in: node.state) {
+        while let step = request.next(after: reply, in: node.state.locking) {
             switch step {
             case .ask(let command): reply = node.ask(command)
             case .progress(let news):
@@ -44,7 +44,7 @@ import Testing
         cluster.run(.seconds(1))
         cluster[1].wait(for: article)
         cluster.run(.seconds(1))
-        var request = Acquisition(of: article, entering: entry, in: cluster[2].state)
+        var request = Acquisition(of: article, entering: entry, in: cluster[2].state.locking)
         #expect(go(&request, cluster[2]).told == [.waiting(article, place: 2)])
         cluster.run(.seconds(1))
         #expect(go(&request, cluster[2]).told.isEmpty, "nothing is new")
@@ -63,9 +63,9 @@ import Testing
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         let lock = try #require(cluster[0].lock(article)).claim
-        var endless = Acquisition(of: article, entering: entry, in: cluster[1].state)
+        var endless = Acquisition(of: article, entering: entry, in: cluster[1].state.locking)
         var short = Acquisition(
-            of: article, entering: entry, within: .seconds(5), in: cluster[2].state)
+            of: article, entering: entry, within: .seconds(5), in: cluster[2].state.locking)
         #expect(go(&endless, cluster[1]).end == nil && go(&short, cluster[2]).end == nil)
         cluster[1].unwait(article)
         #expect(go(&endless, cluster[1]).end == .leftLine)
@@ -73,7 +73,7 @@ import Testing
         #expect(go(&short, cluster[2]).end == nil)
         cluster.run(.seconds(2))
         #expect(go(&short, cluster[2]).end == .refused(lock, .heldByOther))
-        #expect(cluster[2].state.line(of: article).isEmpty, "it has left the line by then")
+        #expect(cluster[2].state.locking.line(of: article).isEmpty, "it has left the line by then")
         cluster.settle()
     }
 
@@ -81,16 +81,16 @@ import Testing
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
         cluster[0].claim(article)
-        let mine = try #require(cluster[0].state.pending(of: article).first).claim
+        let mine = try #require(cluster[0].state.locking.pending(of: article).first).claim
         var request = Acquisition(
-            of: article, entering: nil, within: .seconds(2), in: cluster[0].state)
+            of: article, entering: nil, within: .seconds(2), in: cluster[0].state.locking)
         #expect(go(&request, cluster[0]).told == [.pending(mine)])
         cluster.run(.seconds(3))
         guard case .pending = go(&request, cluster[0]).end else {
             Issue.record("the claim stays, and goes on without anybody who waits")
             return
         }
-        var other = Acquisition(of: article, entering: nil, in: cluster[0].state)
+        var other = Acquisition(of: article, entering: nil, in: cluster[0].state.locking)
         _ = go(&other, cluster[0])
         cluster[1].claim(article)
         cluster.run(.seconds(1))
@@ -104,7 +104,7 @@ import Testing
     @Test func aClaimThatGaveWayGetsInLine() throws {
         let cluster = newsroom(.quorum)
         cluster.partition([0], [1, 2])
-        var request = Acquisition(of: article, entering: entry, in: cluster[0].state)
+        var request = Acquisition(of: article, entering: entry, in: cluster[0].state.locking)
         guard case .pending? = go(&request, cluster[0]).told.last else {
             Issue.record("not pending")
             return
@@ -133,7 +133,7 @@ import Testing
         cluster.run(.seconds(1))
         cluster.crashForgettingPeers(1)
         cluster.start(1)
-        var request = Acquisition(of: article, entering: entry, in: cluster[1].state)
+        var request = Acquisition(of: article, entering: entry, in: cluster[1].state.locking)
         #expect(cluster[1].lock(article) == nil)
         #expect(go(&request, cluster[1]).told == [.waiting(article, place: 1)])
         cluster.run(.seconds(5))
@@ -156,7 +156,7 @@ import Testing
         cluster[0].release(article)
         cluster.run(.seconds(10))
         cluster.start(1)
-        var request = Acquisition(of: article, entering: entry, in: cluster[1].state)
+        var request = Acquisition(of: article, entering: entry, in: cluster[1].state.locking)
         #expect(go(&request, cluster[1]).end == nil)
         cluster.run(.seconds(5))
         let end = go(&request, cluster[1]).end
@@ -172,12 +172,12 @@ import Testing
             cluster.run(.seconds(1))
             cluster[1].ask(.openSession(SessionID(high: 1, low: 1)))
             cluster[1].ask(for: article, within: .seconds(60))
-            let ask = try #require(cluster[1].state.line(of: article).first?.ask)
+            let ask = try #require(cluster[1].state.locking.line(of: article).first?.ask)
             let question = StampID(lamport: ask.lamport, member: cluster[1].member)
             let details = ClaimDetails(session: SessionID(high: 1, low: 1))
             var request = Acquisition(
                 of: article, entering: .wait(article, details, isLasting: true),
-                awaiting: question, in: cluster[1].state)
+                awaiting: question, in: cluster[1].state.locking)
             #expect(go(&request, cluster[1]).told == [.waiting(article, place: 1)])
             cluster.run(.seconds(1))
             cluster[0].answer(article, word)

@@ -16,7 +16,7 @@ import Testing
     }
 
     private func seen(of index: Int) -> Activity? {
-        cluster[1].state.activity(of: cluster[index].member)
+        cluster[1].state.locking.activity(of: cluster[index].member)
     }
 
     private func report(_ isActive: Bool, _ viewing: [ArticleID] = [], in session: SessionID)
@@ -57,7 +57,7 @@ import Testing
         #expect(seen(of: 0) == Activity(isIdle: true, ago: .seconds(3_600), viewing: []))
         let ago =
             cluster[1].state.now.wall.millisecondsSinceEpoch
-            - (cluster[1].state.lastActive(cluster[0].member)?.millisecondsSinceEpoch ?? 0)
+            - (cluster[1].state.locking.lastActive(cluster[0].member)?.millisecondsSinceEpoch ?? 0)
         #expect((3_599_000...3_720_000).contains(ago))
         cluster[0].release(article)
         cluster.run(.seconds(2))

@@ -65,14 +65,16 @@ import Testing
             #expect(!node.state.roster.includes(cluster[4].member))
             #expect(node.lock(article)?.claim.member == cluster[3].member)
         }
-        #expect(cluster[4].state.isOutsider)
+        #expect(cluster[4].state.membership.isOutsider)
         #expect(cluster[4].state.facts.exclusionReason(of: cluster[4].member) == .inviteUsed)
         for index in [0, 3, 4] {
             #expect(cluster[index].announcements.contains(.inviteOverused(by: both)))
         }
         #expect(!cluster[1].announcements.contains(.inviteOverused(by: both)))
         // The thief had the newsroom's key.
-        #expect(cluster[4].state.keyring.newsroomKey != cluster[0].state.keyring.newsroomKey)
+        #expect(
+            cluster[4].state.membership.keyring.newsroomKey
+                != cluster[0].state.membership.keyring.newsroomKey)
     }
 
     @Test func whoComesWithAUsedCodeIsRefusedAndAllConcernedAreTold() throws {
@@ -99,8 +101,8 @@ import Testing
         cluster.start(3)
         cluster.run(.seconds(8))
         #expect(!cluster[0].state.roster.includes(cluster[3].member))
-        guard case .refused(.inviteWithdrawn, _) = cluster[3].state.joinProgress else {
-            Issue.record("\(cluster[3].state.joinProgress)")
+        guard case .refused(.inviteWithdrawn, _) = cluster[3].state.peers.joinProgress else {
+            Issue.record("\(cluster[3].state.peers.joinProgress)")
             return
         }
     }

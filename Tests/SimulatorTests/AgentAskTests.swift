@@ -52,7 +52,7 @@ import Testing
         let cluster = heldByAgent(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(2))
         cluster.run(.seconds(20))
-        #expect(cluster[0].holds(article) && cluster[0].state.allOpenAsks.count == 1)
+        #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.count == 1)
     }
 
     @Test(arguments: policies)
@@ -60,7 +60,7 @@ import Testing
         let cluster = heldByAgent(policy, isExclusive: false)
         cluster[1].ask(for: article, within: .seconds(30))
         cluster.run(.seconds(20))
-        #expect(cluster[0].holds(article) && cluster[0].state.allOpenAsks.count == 1)
+        #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.count == 1)
     }
 
     @Test(arguments: policies, [false, true])
@@ -68,9 +68,9 @@ import Testing
         let cluster = heldByIdlePerson(policy)
         cluster[1].ask(for: article, in: cluster[1].openAgent(isExclusive: isExclusive))
         cluster.run(.seconds(1))
-        #expect(cluster[0].state.allOpenAsks.map(\.agent) == [AgentWorkload.name])
+        #expect(cluster[0].state.locking.allOpenAsks.map(\.agent) == [AgentWorkload.name])
         cluster.run(.seconds(32))
-        #expect(cluster[0].holds(article) && cluster[0].state.allOpenAsks.isEmpty)
+        #expect(cluster[0].holds(article) && cluster[0].state.locking.allOpenAsks.isEmpty)
         // The agent's editor does get it.
         cluster[1].ask(for: article, within: .seconds(30))
         cluster.run(.seconds(33))

@@ -23,9 +23,9 @@ import Testing
         cluster.run(.milliseconds(3_900))
         #expect(cluster[0].doubt(article) == .cutOff(.listening))
         cluster.run(.milliseconds(500))
-        #expect(cluster[0].state.connectivity == .alone)
+        #expect(cluster[0].state.peers.connectivity == .alone)
         #expect(cluster[0].maySave(article))
-        #expect(cluster[0].state.presence.allSatisfy { $0.heard != nil })
+        #expect(cluster[0].state.locking.presence.allSatisfy { $0.heard != nil })
     }
 
     @Test func anArrivingColleagueDoesNotInterruptHer() {
@@ -34,7 +34,7 @@ import Testing
         cluster.arrive(0)
         cluster[0].claim(article)
         cluster.arrive(1)
-        #expect(cluster[0].state.connectivity == .connected)
+        #expect(cluster[0].state.peers.connectivity == .connected)
         #expect(interruptions(of: cluster[0]) == 0)
     }
 
@@ -89,7 +89,7 @@ import Testing
         cluster[0].claim(article)
         cluster.goHome(1)
         cluster.run(.seconds(30))
-        #expect(cluster[0].state.connectivity == .alone)
+        #expect(cluster[0].state.peers.connectivity == .alone)
         #expect(cluster[0].maySave(article))
     }
 
@@ -152,7 +152,7 @@ import Testing
         cluster.goHome(0, 1)
         cluster.cut([(0, 1)])
         cluster.arrive(0, 1)
-        #expect(cluster[0].state.connectivity == .cutOff(.unheard))
+        #expect(cluster[0].state.peers.connectivity == .cutOff(.unheard))
     }
 
     @Test func aLockFromBeforeLeavingColleaguesNeedsAPersonsClaim() throws {
@@ -224,12 +224,12 @@ import Testing
         cluster.run(.seconds(1))
         let lock = try #require(cluster[1].lock(article)).claim
         #expect(lock.id.lamport.value > 1_000_000 && lock.member == cluster[0].member)
-        let clock = cluster[0].state.clock.now
+        let clock = cluster[0].state.node.clock.now
         details.above = LamportStamp(clamping: 1 << 30)
         #expect(
             cluster[0].ask(.claim(article, details, offline: false))
                 == .tokenTooHigh(limit: clock.advanced(by: NewsroomLimits.clockAdvance)))
-        #expect(cluster[0].state.clock.now == clock)
+        #expect(cluster[0].state.node.clock.now == clock)
     }
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>)

@@ -180,7 +180,7 @@ import Testing
             cluster.run(.milliseconds(400))
         }
         #expect(told(cluster, 1, by: 0) == Array(0..<count))
-        let kept = cluster[1].state.replica.namespaces[cluster[0].member]?.current?.count ?? 0
+        let kept = cluster[1].state.log.replica.namespaces[cluster[0].member]?.current?.count ?? 0
         #expect(kept == NewsroomLimits.actionWindow + 1, "the window, and the presence")
         cluster.start(2)
         cluster.run(.seconds(5))
@@ -189,7 +189,7 @@ import Testing
         cluster.crash(0)
         cluster.start(0)
         cluster.run(.seconds(5))
-        #expect(cluster[0].state.version.number == UInt64(window.count) + 1)
+        #expect(cluster[0].state.log.version.number == UInt64(window.count) + 1)
         for index in [0, 1] { #expect(cluster[index].actions.count == count) }
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
         cluster.settle()
@@ -238,7 +238,7 @@ import Testing
         cluster.crash(0)
         cluster.start(0)
         cluster.run(.seconds(5))
-        #expect(cluster[0].state.version == Version(3), "the presence and what is left")
+        #expect(cluster[0].state.log.version == Version(3), "the presence and what is left")
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
         cluster.settle()
     }
@@ -255,7 +255,7 @@ import Testing
         cluster.leap(NewsroomLimits.horizon + .milliseconds(-10_000))
         emit(0..<5, cluster, by: 0)
         cluster.run(.seconds(20))
-        let floor = cluster[0].state.replica.namespaces[cluster[0].member]?.current?.floor
+        let floor = cluster[0].state.log.replica.namespaces[cluster[0].member]?.current?.floor
         #expect((floor ?? .zero) > .zero)
         cluster.start(1)
         cluster.run(.seconds(10))

@@ -21,11 +21,11 @@ import Testing
         for second in 0..<60 {
             cluster.run(.seconds(1))
             for node in cluster.nodes {
-                let gone = node.state.detector.peers.filter { $0.value.status == .gone }
+                let gone = node.state.peers.detector.peers.filter { $0.value.status == .gone }
                 #expect(gone.isEmpty, "node \(node.index), second \(second)")
             }
         }
-        #expect(cluster.nodes.allSatisfy { $0.state.membersHere.count == 6 })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 6 })
     }
 
     @Test func aNewsroomWithoutMulticastFromTheStartSeesItself() throws {
@@ -36,7 +36,7 @@ import Testing
         cluster[0].claim(article)
         cluster.run(.seconds(2))
         for node in cluster.nodes {
-            #expect(node.state.membersHere.count == 8, "node \(node.index)")
+            #expect(node.state.peers.membersHere.count == 8, "node \(node.index)")
             #expect(node.lock(article)?.claim.member == cluster[0].member)
         }
     }
@@ -48,7 +48,8 @@ import Testing
         cluster.run(.seconds(20))
         let article = try ArticleID("a")
         cluster[0].claim(article)
-        let entry = try #require(cluster[0].state.replica.entry(cluster[0].member, .claim(article)))
+        let entry = try #require(
+            cluster[0].state.log.replica.entry(cluster[0].member, .claim(article)))
         _ = cluster.takeTraffic()
         cluster.dispatch(.message(try #require(cluster[1].links.first), .entries([entry])), to: 1)
         #expect(cluster[1].lock(article) != nil)
@@ -64,12 +65,14 @@ import Testing
         cluster.simulation.connectivityChanged()
         cluster.crash(3)
         cluster.run(.seconds(8))
-        #expect(cluster[0].state.membersHere.count == 3)
+        #expect(cluster[0].state.peers.membersHere.count == 3)
         cluster.start(3)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.membersHere.count == 4)
+        #expect(cluster[0].state.peers.membersHere.count == 4)
         #expect(
-            !cluster[0].state.linkTable.links.values.contains { $0.member == cluster[3].member })
+            !cluster[0].state.peers.linkTable.links.values.contains {
+                $0.member == cluster[3].member
+            })
     }
 
     @Test func aRecordedRunRaisesNobodyWhoseEchoesAreOld() throws {
@@ -88,7 +91,7 @@ import Testing
             cluster.simulation.deliver(packet.bytes, from: packet.from, to: host)
         }
         cluster.run(.seconds(1))
-        #expect(cluster[0].state.membersHere.count == 3)
-        #expect((cluster[0].state.drops[.unprovenBeacon] ?? 0) > 0)
+        #expect(cluster[0].state.peers.membersHere.count == 3)
+        #expect((cluster[0].state.node.drops[.unprovenBeacon] ?? 0) > 0)
     }
 }

@@ -22,10 +22,10 @@ import Wire
                 link, cluster[liar].member, Endpoint(host: "10.9.9.9", port: 9),
                 isDialled: false), to: victim)
         let tag = Hello.tag(
-            of: state.newsroom, from: cluster[liar].member, to: state.member,
+            of: state.membership.newsroom, from: cluster[liar].member, to: state.member,
             hash: cluster[liar].signer.hash)
         let hello = Hello(
-            tag: tag, instance: cluster[liar].state.instance, lamport: lamport,
+            tag: tag, instance: cluster[liar].state.node.instance, lamport: lamport,
             factsDigest: state.facts.digest, port: 9, digestHint: 0)
         cluster.dispatch(.message(link, .hello(hello)), to: victim)
         cluster.dispatch(.linkDown(link), to: victim)
@@ -41,16 +41,16 @@ import Wire
         greet(cluster, 0, as: 3, lamport: .max)
         cluster.run(.seconds(2))
         let most = NewsroomLimits.clockAdvance * 2
-        #expect(cluster.nodes.allSatisfy { $0.state.clock.now.value < most })
-        #expect(cluster[0].state.clockDrivers.map(\.member) == [cluster[3].member])
+        #expect(cluster.nodes.allSatisfy { $0.state.node.clock.now.value < most })
+        #expect(cluster[0].state.node.clockDrivers.map(\.member) == [cluster[3].member])
         cluster[1].take(article)
         cluster.run(.seconds(2))
         let after = try #require(cluster[0].lock(article)?.claim.id)
         #expect(after.member == cluster[1].member)
         #expect(after > before, "tokens rise as ever")
         for node in cluster.nodes {
-            guard case .stale = node.state.check(article, before) else {
-                Issue.record("\(node.state.check(article, before))")
+            guard case .stale = node.state.locking.check(article, before) else {
+                Issue.record("\(node.state.locking.check(article, before))")
                 continue
             }
         }
@@ -87,7 +87,7 @@ import Wire
         cluster.run(.seconds(5))
         #expect(cluster[1].lock(article)?.claim == cluster[0].lock(article)?.claim)
         #expect(cluster[1].lock(article) != nil)
-        #expect(cluster[1].state.clockDrivers.isEmpty, "that was no push")
+        #expect(cluster[1].state.node.clockDrivers.isEmpty, "that was no push")
     }
 
     /// Peers reject the claims of a machine whose clock is too far ahead, and that machine reports
@@ -106,7 +106,7 @@ import Wire
         #expect(cluster[1].lock(article) == nil)
         let lock = try #require(cluster[0].lock(article))
         #expect(lock.condition == .unverified)
-        #expect(cluster[0].state.check(article, nil) == .unverified(lock, .farAhead))
-        #expect(cluster[1].state.clockDrivers.map(\.member).contains(cluster[0].member))
+        #expect(cluster[0].state.locking.check(article, nil) == .unverified(lock, .farAhead))
+        #expect(cluster[1].state.node.clockDrivers.map(\.member).contains(cluster[0].member))
     }
 }

@@ -33,7 +33,7 @@ import Testing
     }
 
     private func isCurrent(_ node: Node, _ claim: Claim) -> Bool {
-        if case .current = node.state.check(claim.article, claim.id) { true } else { false }
+        if case .current = node.state.locking.check(claim.article, claim.id) { true } else { false }
     }
 
     @Test(
@@ -48,14 +48,14 @@ import Testing
         let claims = try [old, new].map { try #require(cluster[0].lock($0)?.claim) }
         cluster.run(.seconds(5))
         for node in cluster.nodes {
-            #expect(node.state.isCloned(cluster[0].member), "node \(node.index)")
+            #expect(node.state.peers.isCloned(cluster[0].member), "node \(node.index)")
             for claim in claims { #expect(!isCurrent(node, claim), "node \(node.index)") }
         }
         #expect(cluster[0].claim(try ArticleID("other")) == .cloned)
         #expect(cluster[twin].claim(try ArticleID("other")) == .cloned)
-        let runs = [0, twin].map { cluster[$0].state.instance }
+        let runs = [0, twin].map { cluster[$0].state.node.instance }
         cluster.run(.seconds(60))
-        #expect([0, twin].map { cluster[$0].state.instance } == runs, "neither goes on above")
+        #expect([0, twin].map { cluster[$0].state.node.instance } == runs, "neither goes on above")
         for (index, told) in zip([1, 2], before) {
             #expect(Array(cluster[index].announcements.dropFirst(told)) == [], "node \(index)")
             for claim in claims {
@@ -76,7 +76,7 @@ import Testing
         cluster.stop(isOriginalKept ? twin : 0)
         cluster.run(.seconds(23))
         for node in cluster.nodes where node.isAlive {
-            #expect(!node.state.isCloned(cluster[0].member), "node \(node.index)")
+            #expect(!node.state.peers.isCloned(cluster[0].member), "node \(node.index)")
         }
         guard isOriginalKept else {
             // The copy now has its locks, except those that another member claimed in the meantime.
@@ -106,12 +106,12 @@ import Testing
         cluster.start(0)
         for _ in 0..<100 {
             cluster.run(.milliseconds(100))
-            #expect(!cluster.nodes.contains { $0.state.isCloned(cluster[0].member) })
+            #expect(!cluster.nodes.contains { $0.state.peers.isCloned(cluster[0].member) })
         }
         cluster.restore(copy, to: 0)
         for _ in 0..<100 {
             cluster.run(.milliseconds(100))
-            #expect(!cluster.nodes.contains { $0.state.isCloned(cluster[0].member) })
+            #expect(!cluster.nodes.contains { $0.state.peers.isCloned(cluster[0].member) })
         }
         cluster[0].claim(new)
         cluster.run(.seconds(1))

@@ -15,8 +15,8 @@ import Testing
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
         for node in cluster.nodes {
-            #expect(node.state.membersHere.count == 3)
-            #expect(!node.state.isCutOff)
+            #expect(node.state.peers.membersHere.count == 3)
+            #expect(!node.state.peers.isCutOff)
         }
         guard case .held(let claim)? = cluster[0].claim(article) else {
             Issue.record("not held")
@@ -66,14 +66,14 @@ import Testing
         cluster.run(.seconds(2))
         let first = cluster[0].claim(article)
         cluster.run(.seconds(1))
-        let version = cluster[0].state.version
+        let version = cluster[0].state.log.version
         guard case .held(let again)? = cluster[0].claim(article), case .held(let claim)? = first
         else {
             Issue.record("not held")
             return
         }
         #expect(again.id == claim.id)
-        #expect(cluster[0].state.version == version)
+        #expect(cluster[0].state.log.version == version)
     }
 
     @Test func takingOverTellsTheLoserOnceAndNobodyElse() throws {
@@ -96,7 +96,7 @@ import Testing
         cluster[0].claim(article)
         cluster[1].claim(article)
         cluster.run(.seconds(20))
-        #expect(cluster[0].state.isCutOff && cluster[1].state.isCutOff)
+        #expect(cluster[0].state.peers.isCutOff && cluster[1].state.peers.isCutOff)
         #expect(cluster[0].lock(article)?.condition == .unverified)
         cluster.heal()
         cluster.run(.seconds(10))
@@ -124,7 +124,8 @@ import Testing
         let cluster = crashedHolder()
         cluster.run(.seconds(1))
         #expect(
-            cluster[0].state.presence.first { $0.member.id == cluster[2].member }?.status == .gone)
+            cluster[0].state.locking.presence.first { $0.member.id == cluster[2].member }?.status
+                == .gone)
         guard case .refused? = cluster[0].claim(article) else {
             Issue.record("taken within the grace time")
             return
@@ -153,7 +154,7 @@ import Testing
         cluster.run(.seconds(17))
         cluster.partition([0], [1, 2])
         cluster.run(.seconds(10))
-        #expect(cluster[0].state.isCutOff)
+        #expect(cluster[0].state.peers.isCutOff)
         cluster.heal()
         cluster.run(.seconds(30))
         func told(_ isMeant: (Announcement) -> Bool) -> Int {
@@ -193,14 +194,14 @@ import Testing
         cluster.run(.seconds(1))
         cluster.partition([0, 1], [2])
         cluster.run(.seconds(6))
-        #expect(cluster[2].state.isCutOff)
-        #expect(!cluster[2].state.presence.contains { $0.status == .gone })
+        #expect(cluster[2].state.peers.isCutOff)
+        #expect(!cluster[2].state.locking.presence.contains { $0.status == .gone })
         #expect(cluster[2].lock(article)?.condition == .unverified)
-        #expect(cluster[0].state.detector.peers[cluster[2].member]?.status == .gone)
-        #expect(!cluster[0].state.isCutOff)
+        #expect(cluster[0].state.peers[cluster[2].member]?.status == .gone)
+        #expect(!cluster[0].state.peers.isCutOff)
         cluster.heal()
         cluster.run(.seconds(5))
-        #expect(!cluster[2].state.isCutOff)
+        #expect(!cluster[2].state.peers.isCutOff)
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
     }
 
@@ -221,7 +222,7 @@ import Testing
         cluster.run(.seconds(2))
         cluster.crash(2)
         cluster.run(.seconds(20))
-        #expect(cluster[0].state.detector.lapsed == [cluster[2].member])
+        #expect(cluster[0].state.peers.detector.lapsed == [cluster[2].member])
         cluster.partition([0], [1, 2])
         cluster.run(.seconds(10))
         cluster.start(2)
@@ -242,12 +243,12 @@ import Testing
         let cluster = Cluster(8)
         cluster.rates.isMulticastOn = false
         cluster.run(.seconds(5))
-        #expect(cluster.nodes.allSatisfy { $0.state.membersHere.count == 8 })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 8 })
         cluster[7].claim(article)
         cluster.run(.seconds(2))
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[7].member })
         cluster.run(.seconds(30))
-        #expect(cluster.nodes.allSatisfy { $0.state.membersHere.count == 8 })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 8 })
     }
 
     @Test func aRecordedRunReplaysToTheSameState() throws {
@@ -278,7 +279,7 @@ import Testing
         cluster.start(2)
         cluster.run(.seconds(3))
         for node in cluster.nodes.prefix(4) {
-            #expect(node.state.keyring.newsroomKey?.generation == 2)
+            #expect(node.state.membership.keyring.newsroomKey?.generation == 2)
             #expect(node.lock(article)?.claim.member == cluster[1].member)
         }
         // A newcomer's first run is not recorded, because it also signs with the invite's key.
@@ -296,7 +297,7 @@ import Testing
         cluster.crash(0)
         cluster.start(0)
         cluster.run(.milliseconds(500))
-        #expect(cluster[0].state.linkTable.links.values.contains { $0.isGreeted })
+        #expect(cluster[0].state.peers.linkTable.links.values.contains { $0.isGreeted })
         // Each write takes a second: the ceiling, the claim with its certificate, and those in
         // between.
         cluster.run(.seconds(10))
@@ -342,7 +343,7 @@ import Testing
         cluster[2].claim(article)
         cluster.run(.seconds(25))
         for node in cluster.nodes {
-            #expect(node.state.membersHere.count == 3)
+            #expect(node.state.peers.membersHere.count == 3)
             #expect(node.lock(article)?.condition == .held)
         }
     }

@@ -25,12 +25,12 @@ import Testing
     private func expectCutOff(_ cluster: Cluster) {
         for _ in 0..<120 {
             cluster.run(.milliseconds(500))
-            guard cluster[0].state.connectivity != .alone else {
+            guard cluster[0].state.peers.connectivity != .alone else {
                 Issue.record("alone at \(cluster.simulation.now)")
                 return
             }
         }
-        #expect(cluster[0].state.connectivity.cutOffReason != nil)
+        #expect(cluster[0].state.peers.connectivity.cutOffReason != nil)
         cluster[0].claim(article)
         #expect(cluster[0].lock(article)?.claim.member == cluster[1].member)
     }
@@ -41,16 +41,16 @@ import Testing
         let cluster = office(count, alone: alone)
         cluster.simulation.reject(cluster[0].host, at: .local, resets: resets)
         expectCutOff(cluster)
-        #expect(cluster[0].state.networkFinding == (alone ? .blocked : nil))
+        #expect(cluster[0].state.peers.networkFinding == (alone ? .blocked : nil))
         cluster.settle()
-        #expect(cluster[0].state.connectivity == .connected)
+        #expect(cluster[0].state.peers.connectivity == .connected)
     }
 
     @Test func `two colleagues that seem to crash together do not count`() {
         let cluster = office(3)
         cluster.simulation.reject(cluster[0].host, at: .remote, resets: true)
         expectCutOff(cluster)
-        #expect(cluster[0].state.connectivity == .cutOff(.suspectedPartition))
+        #expect(cluster[0].state.peers.connectivity == .cutOff(.suspectedPartition))
     }
 
     @Test func `a link that timed out is no evidence of a crash`() {
@@ -63,7 +63,7 @@ import Testing
         let cluster = office(2, hasRouters: false)
         cluster.crash(1)
         cluster.run(.milliseconds(100))
-        #expect(cluster[0].state.connectivity == .alone)
+        #expect(cluster[0].state.peers.connectivity == .alone)
     }
 
     @Test func `crashes more than ten seconds apart both count`() {
@@ -72,7 +72,7 @@ import Testing
         cluster.run(.seconds(11))
         cluster.crash(1)
         cluster.run(.milliseconds(100))
-        #expect(cluster[0].state.connectivity == .alone)
+        #expect(cluster[0].state.peers.connectivity == .alone)
     }
 
     @Test func `with alone = false only a goodbye accounts for the last colleague`() {
@@ -83,8 +83,8 @@ import Testing
         let cluster = office(3, alone: false)
         cluster.crash(2)
         cluster.run(.milliseconds(100))
-        #expect(cluster[0].state.detector.peers[cluster[2].member]?.status == .gone)
+        #expect(cluster[0].state.peers[cluster[2].member]?.status == .gone)
         cluster.goHome(1)
-        #expect(cluster[0].state.connectivity == .alone)
+        #expect(cluster[0].state.peers.connectivity == .alone)
     }
 }

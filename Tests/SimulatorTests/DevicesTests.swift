@@ -31,8 +31,8 @@ import Testing
         _ = vouch(1, for: 0)
         #expect(!isClaimed, "one's own word steals nothing")
         _ = vouch(0, for: 1)
-        #expect(cluster[2].state.isSameEditor(cluster[0].member, cluster[1].member))
-        #expect(!cluster[2].state.isSameEditor(cluster[0].member, cluster[2].member))
+        #expect(cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(!cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[2].member))
         #expect(isClaimed)
         cluster.run(.seconds(1))
         #expect(cluster[2].lock(article)?.claim.member == cluster[1].member)
@@ -48,12 +48,12 @@ import Testing
         cluster.run(.seconds(8))
         cluster.start(0)
         cluster.run(.seconds(5))
-        #expect(cluster[1].state.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(cluster[1].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         _ = vouch(0, for: 1, false)
         #expect(!isClaimed)
-        #expect(cluster[0].state.sessionTable.ownDevices.isEmpty)
+        #expect(cluster[0].state.locking.sessionTable.ownDevices.isEmpty)
         cluster.settle()
     }
 
@@ -65,7 +65,7 @@ import Testing
         cluster[0].release(article)
         cluster.leap(.days(8))
         cluster.run(.seconds(30))
-        #expect(cluster[2].state.isSameEditor(cluster[0].member, cluster[1].member))
+        #expect(cluster[2].state.locking.isSameEditor(cluster[0].member, cluster[1].member))
         cluster.settle()
     }
 
@@ -74,7 +74,7 @@ import Testing
         _ = vouch(0, for: 1)
         cluster[0].claim(article)
         cluster.run(.seconds(1))
-        let linter = ClaimDetails(agent: try Text("linter", limit: 64))
+        let linter = ClaimDetails(metadata: ClaimMetadata(agent: try Text("linter", limit: 64)))
         guard
             case .refused(_, .heldByOther)? = cluster[1].ask(
                 .claim(article, linter, offline: false))
@@ -99,7 +99,7 @@ import Testing
         #expect(
             cluster[0].ask(.vouch(last, isOwn: true)) == .full(limit: NewsroomLimits.devices))
         cluster.settle()
-        #expect(cluster[1].state.linkedDevices(by: own).count == NewsroomLimits.devices)
+        #expect(cluster[1].state.locking.linkedDevices(by: own).count == NewsroomLimits.devices)
     }
 
     @Test func underQuorumItGoesOnOnceAMajorityHasSeenIt() {

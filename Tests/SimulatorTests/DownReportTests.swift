@@ -11,7 +11,7 @@ import Wire
 
     /// Returns a member to which the first has no link.
     private func unlinked() throws -> Node {
-        let linked = cluster[0].state.linkTable.links.values.map(\.member)
+        let linked = cluster[0].state.peers.linkTable.links.values.map(\.member)
         return try #require(cluster.nodes.dropFirst().first { !linked.contains($0.member) })
     }
 
@@ -24,20 +24,20 @@ import Wire
         cluster.run(.seconds(1))
         for node in cluster.nodes where node.isAlive {
             #expect(
-                node.state.detector.peers[crashed.member]?.status == .gone, "node \(node.index)")
+                node.state.peers[crashed.member]?.status == .gone, "node \(node.index)")
         }
     }
 
     @Test func `a false report changes no status, and repeating it causes no more dials`() throws {
         cluster.run(.seconds(20))
         let accused = try unlinked()
-        let report = Message.downReport(accused.member, accused.state.instance)
+        let report = Message.downReport(accused.member, accused.state.node.instance)
         let announced = cluster[0].announcements.count
         _ = cluster.takeTraffic()
         for _ in 0..<40 {
             cluster[0].dispatch(.datagram(report, from: cluster[1].host.endpoint))
             cluster.run(.milliseconds(100))
-            #expect(cluster[0].state.detector.peers[accused.member]?.status == .here)
+            #expect(cluster[0].state.peers[accused.member]?.status == .here)
         }
         #expect(cluster.takeTraffic().dials == 1)
         #expect(cluster[0].announcements.count == announced)
@@ -45,7 +45,8 @@ import Wire
 
     @Test func `a refusal at the port of an earlier run proves no crash`() throws {
         cluster.run(.seconds(20))
-        let (id, link) = try #require(cluster[0].state.linkTable.links.min { $0.key < $1.key })
+        let (id, link) = try #require(
+            cluster[0].state.peers.linkTable.links.min { $0.key < $1.key })
         let earlier = Endpoint(host: "10.9.0.1", port: 33_563)
         let tag = Hello.tag(
             of: cluster[0].newsroom, from: link.member, to: cluster[0].member,
@@ -59,17 +60,18 @@ import Wire
             .message(other, .hello(hello)), .linkDown(id, isClosedByPeer: true),
             .linkDown(other, isClosedByPeer: true),
         ] { cluster[0].dispatch(event) }
-        #expect(cluster[0].state.linkTable.addresses.addresses[earlier]?.isKept == true)
-        #expect(cluster[0].state.detector.peers[link.member]?.isSuspect == true)
+        #expect(cluster[0].state.peers.linkTable.addresses.addresses[earlier]?.isKept == true)
+        #expect(cluster[0].state.peers[link.member]?.isSuspect == true)
         cluster[0].dispatch(.dialFailed(earlier, isRefused: true))
         cluster[0].dispatch(.pathProbed(earlier, isSent: true))
-        #expect(cluster[0].state.detector.peers[link.member]?.status == .quiet)
+        #expect(cluster[0].state.peers[link.member]?.status == .quiet)
     }
 
     @Test func `a dial that a dying daemon resets is repeated at once`() throws {
         cluster.run(.seconds(20))
-        let (id, link) = try #require(cluster[0].state.linkTable.links.min { $0.key < $1.key })
-        let address = try #require(cluster[0].state.addresses(of: link.member).first)
+        let (id, link) = try #require(
+            cluster[0].state.peers.linkTable.links.min { $0.key < $1.key })
+        let address = try #require(cluster[0].state.peers.addresses(of: link.member).first)
         cluster[0].dispatch(.linkDown(id))
         for dials in [1, 0] {
             _ = cluster.takeTraffic()

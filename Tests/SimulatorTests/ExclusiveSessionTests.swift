@@ -41,7 +41,7 @@ import Testing
     /// Performs a request's commands. Returns its result, or nil if it continues.
     private func result(of request: inout Acquisition, _ node: Node) -> Reply? {
         var reply: Reply?
-        while let step = request.next(after: reply, in: node.state) {
+        while let step = request.next(after: reply, in: node.state.locking) {
             switch step {
             case .ask(let command): reply = node.ask(command)
             case .progress: reply = nil
@@ -89,7 +89,7 @@ import Testing
             #expect(cluster[0].ask(for: article, in: agent)?.isExclusiveRefusal == true)
             cluster.run(.seconds(1))
         }
-        #expect(cluster[0].state.articles(of: agent).isEmpty && cluster[0].holds(article))
+        #expect(cluster[0].state.locking.articles(of: agent).isEmpty && cluster[0].holds(article))
     }
 
     @Test(arguments: policies)
@@ -126,7 +126,7 @@ import Testing
             let lock = try #require(node.lock(article)?.claim)
             #expect(lock.member == before.member && lock.agent == nil)
             #expect(lock.id.lamport > before.id.lamport && lock.since > before.since)
-            #expect(node.state.line(of: article).map(\.member) == [cluster[1].member])
+            #expect(node.state.locking.line(of: article).map(\.member) == [cluster[1].member])
             let isAnnounced = node.announcements.contains {
                 switch $0 {
                 case .claimed(let claim), .amended(let claim): claim.id == lock.id
@@ -136,7 +136,7 @@ import Testing
             #expect(isAnnounced)
         }
         #expect(cluster[0].announcements.contains(.moved(article, of: agent, to: .nowhere)))
-        #expect(cluster[0].state.articles(of: agent).isEmpty)
+        #expect(cluster[0].state.locking.articles(of: agent).isEmpty)
     }
 
     @Test(arguments: policies)
@@ -147,7 +147,7 @@ import Testing
         resuming.resumes = StampID(lamport: .zero, member: cluster[0].member)
         #expect(cluster[0].ask(.take(article, undoing, offline: false))?.isExclusiveRefusal == true)
         #expect(cluster[0].ask(.take(article, resuming, offline: false)) == .superseded)
-        #expect(cluster[0].state.articles(of: agent) == [article])
+        #expect(cluster[0].state.locking.articles(of: agent) == [article])
     }
 
     // MARK: The line
@@ -160,8 +160,8 @@ import Testing
             #expect(cluster[0].wait(for: article, session: other) == .awaitedHere)
             #expect(cluster[0].ask(for: article, in: other) == .awaitedHere)
         }
-        #expect(cluster[0].state.waitQueue.waits[article]?.session == agent)
-        #expect(cluster[2].state.line(of: article).map(\.agent) == [AgentWorkload.name])
+        #expect(cluster[0].state.locking.waitQueue.waits[article]?.session == agent)
+        #expect(cluster[2].state.locking.line(of: article).map(\.agent) == [AgentWorkload.name])
     }
 
     @Test(arguments: policies, [false, true])
@@ -175,13 +175,13 @@ import Testing
                 cluster[0].wait(for: article)
             }
             cluster.run(.seconds(1))
-            #expect(cluster[2].state.line(of: article).map { $0.agent == nil } == [true])
+            #expect(cluster[2].state.locking.line(of: article).map { $0.agent == nil } == [true])
             cluster[0].openAgent()
             #expect(cluster[0].wait(for: article, session: agent) == .awaitedHere)
             cluster[1].release(article)
             cluster.run(.seconds(2))
             #expect(cluster[0].holds(article) && cluster[0].lock(article)?.claim.agent == nil)
-            #expect(cluster[0].state.articles(of: agent).isEmpty)
+            #expect(cluster[0].state.locking.articles(of: agent).isEmpty)
         }
     }
 
@@ -189,7 +189,7 @@ import Testing
     func `a displaced agent's request ends with a refusal`(policy: LockPolicy) {
         let (cluster, agent) = awaited(policy)
         let entry = Command.wait(article, ClaimDetails(session: agent), isLasting: false)
-        var request = Acquisition(of: article, entering: entry, in: cluster[0].state)
+        var request = Acquisition(of: article, entering: entry, in: cluster[0].state.locking)
         #expect(result(of: &request, cluster[0]) == nil)
         var late = request
         cluster[0].wait(for: article)

@@ -17,8 +17,8 @@ import Testing
         cluster.run(.seconds(1))
         cluster[1].ask(for: article, within: NewsroomLimits.minimumAskTimeout)
         cluster.run(.milliseconds(NewsroomLimits.minimumAskTimeout.milliseconds - 100))
-        let version = cluster[0].state.version
-        for _ in 0..<20_000 where cluster[0].state.version == version {
+        let version = cluster[0].state.log.version
+        for _ in 0..<20_000 where cluster[0].state.log.version == version {
             cluster.simulation.run(.microseconds(50))
         }
         #expect(cluster[0].digest != cluster[2].digest)
@@ -39,11 +39,13 @@ import Testing
         cluster.run(.seconds(1))
         cluster.heal()
         cluster.run(.seconds(25))
-        #expect(cluster[3].state.isOutsider && cluster[0].state.roster.includes(cluster[3].member))
+        #expect(
+            cluster[3].state.membership.isOutsider
+                && cluster[0].state.roster.includes(cluster[3].member))
         cluster.simulation.observe(.clonesMet)
         cluster.stop(twin)
         cluster.run(.seconds(45))
-        #expect(!cluster[3].state.isOutsider)
+        #expect(!cluster[3].state.membership.isOutsider)
         #expect(cluster.violation == nil)
     }
 

@@ -29,15 +29,16 @@ import Wire
     /// Returns a member's next entry, which claims an article.
     private func claim(_ article: ArticleID, by liar: Node) -> NewsroomEntry {
         let state = liar.state
-        let stamp = state.clock.now.advanced()
+        let stamp = state.node.clock.now.advanced()
         let claim = Claim(
             article: article, id: StampID(lamport: stamp, member: liar.member),
             term: Term(clamping: 1))
-        let version = state.version.next
-        let census = state.replica.census(
-            of: liar.member, at: state.instance, writing: .claim(article), at: version, floor: nil)
+        let version = state.log.version.next
+        let census = state.log.replica.census(
+            of: liar.member, at: state.node.instance, writing: .claim(article), at: version,
+            floor: nil)
         return liar.signer.sign(
-            .claim(claim), key: .claim(article), instance: state.instance, version: version,
+            .claim(claim), key: .claim(article), instance: state.node.instance, version: version,
             lamport: stamp, census: census)
     }
 
@@ -56,7 +57,7 @@ import Wire
         cluster.run(.seconds(2))
         if isApart {
             #expect(cluster[0].lock(other) == nil && cluster[2].lock(article) == nil)
-            #expect(cluster[0].state.equivocatingMembers.isEmpty)
+            #expect(cluster[0].state.log.equivocatingMembers.isEmpty)
             cluster.heal()
             cluster.run(.seconds(15))
         }
@@ -65,9 +66,9 @@ import Wire
         for node in honest {
             #expect(node.lock(article)?.claim.member == liar.member, "node \(node.index)")
             #expect(node.lock(other)?.claim.member == liar.member, "node \(node.index)")
-            #expect(node.state.membersWithStalledSync.isEmpty)
+            #expect(node.state.log.membersWithStalledSync.isEmpty)
         }
-        let named = honest.filter { $0.state.equivocatingMembers == [liar.member] }
+        let named = honest.filter { $0.state.log.equivocatingMembers == [liar.member] }
         #expect(!named.isEmpty)
         #expect(named.allSatisfy { $0.announcements.count { $0 == .forked(liar.member) } == 1 })
     }

@@ -79,7 +79,7 @@ import Wire
     func aRestartMakesNoRoomForMore(_ pause: Span) {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
-        let clock = cluster[1].state.clock.now
+        let clock = cluster[1].state.node.clock.now
         shower(cluster, 1, by: giver, articles[..<20], from: clock)
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
         cluster.crash(1)
@@ -92,7 +92,7 @@ import Wire
     @Test func aRestartMakesNoRoomWhenNobodyRemembersTheEarlierGifts() {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
-        let clock = cluster[1].state.clock.now
+        let clock = cluster[1].state.node.clock.now
         shower(cluster, 1, by: giver, articles[..<20], from: clock)
         [0, 1].forEach(cluster.crash)
         [0, 1].forEach(cluster.start)
@@ -122,10 +122,10 @@ import Wire
     @Test func whoeverGivesMoreThanThatFillsNobodysHands() throws {
         let cluster = clusterWithGiver()
         let giver = cluster[2]
-        shower(cluster, 1, by: giver, articles[...], from: cluster[1].state.clock.now)
+        shower(cluster, 1, by: giver, articles[...], from: cluster[1].state.node.clock.now)
         #expect(held(by: cluster[1]) == NewsroomLimits.openGifts)
-        #expect(cluster[1].state.membersOverQuota.map(\.member) == [giver.member])
-        #expect(cluster[1].state.overQuota[.gifts] == UInt64(articles.count) - 16)
+        #expect(cluster[1].state.log.membersOverQuota.map(\.member) == [giver.member])
+        #expect(cluster[1].state.log.overQuota[.gifts] == UInt64(articles.count) - 16)
         let spare = try #require(articles.first { cluster[0].lock($0) == nil })
         cluster[0].claim(spare)
         cluster.run(.seconds(1))

@@ -54,13 +54,13 @@ import Wire
         cluster.run(.seconds(2))
         #expect(articles.map(cluster[0].holds) == [true, true, false])
         #expect(cluster[0].losses.map(\.article) == [articles[2]])
-        let decision = try #require(cluster[2].state.decision(of: articles[2]))
+        let decision = try #require(cluster[2].state.locking.decision(of: articles[2]))
         #expect(
             decision.rule == .lowestStamp && decision.losers.map(\.member) == [cluster[0].member])
-        #expect(cluster[2].state.decision(of: articles[0])?.rule == .unopposed)
+        #expect(cluster[2].state.locking.decision(of: articles[0])?.rule == .unopposed)
         cluster[2].take(articles[2])
         cluster.run(.seconds(1))
-        let next = try #require(cluster[0].state.decision(of: articles[2]))
+        let next = try #require(cluster[0].state.locking.decision(of: articles[2]))
         #expect(next.rule == .takeover && next.losers.map(\.member) == [cluster[1].member])
     }
 
@@ -83,7 +83,7 @@ import Wire
         let names = (0...NewsroomLimits.folders).map { _ in note }
         cluster[0].ask(.setFolders(names, nil))
         cluster.goHome(0)
-        #expect(cluster[1].state.folders(of: cluster[0].member) == names.dropLast())
+        #expect(cluster[1].state.locking.folders(of: cluster[0].member) == names.dropLast())
     }
 
     @Test func `an away note outlasts restarts and programs' claims, until the editor claims`()
@@ -92,13 +92,14 @@ import Wire
         let cluster = Cluster.office(2)
         cluster[0].ask(.setAway(note))
         cluster.goHome(0)
-        #expect(cluster[1].state.away(of: cluster[0].member)?.note == note)
+        #expect(cluster[1].state.locking.away(of: cluster[0].member)?.note == note)
         cluster.arrive(0)
-        cluster[0].ask(.claim(articles[0], ClaimDetails(agent: note), offline: false))
+        cluster[0].ask(
+            .claim(articles[0], ClaimDetails(metadata: ClaimMetadata(agent: note)), offline: false))
         cluster.run(.seconds(1))
-        #expect(cluster[1].state.away(of: cluster[0].member)?.note == note)
+        #expect(cluster[1].state.locking.away(of: cluster[0].member)?.note == note)
         cluster[0].claim(articles[1])
         cluster.run(.seconds(1))
-        #expect(cluster[1].state.away(of: cluster[0].member) == nil)
+        #expect(cluster[1].state.locking.away(of: cluster[0].member) == nil)
     }
 }

@@ -42,7 +42,7 @@ import Testing
         _ = cluster.takeTraffic()
         cluster.run(.seconds(40))
         #expect(cluster.takeTraffic().messages["relayedAcks"] == nil)
-        #expect(cluster.nodes.allSatisfy { $0.state.unsyncableMembers.isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.unsyncableMembers.isEmpty })
         cluster.settle()
     }
 
@@ -96,7 +96,7 @@ import Testing
         cluster.run(.seconds(45))
         for _ in 0..<60 {
             cluster.run(.milliseconds(500))
-            #expect(cluster.nodes.allSatisfy { $0.state.membersHere.count == 20 })
+            #expect(cluster.nodes.allSatisfy { $0.state.peers.membersHere.count == 20 })
         }
     }
 
@@ -105,26 +105,29 @@ import Testing
         cluster.rates.isMulticastOn = false
         for index in 0..<2 { cluster.start(index) }
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.membersHere.count == 1)
+        #expect(cluster[0].state.peers.membersHere.count == 1)
         let (own, other) = (cluster[0].host.endpoint, cluster[1].host.endpoint)
         let nobody = Endpoint(host: "10.99.0.1", port: 7_947)
         cluster[0].dispatch(.peersConfigured([other, own, nobody, other]))
         #expect(
-            cluster[0].state.configuredPeers.map(\.status) == [
+            cluster[0].state.peers.configuredPeers.map(\.status) == [
                 .connecting, .connecting, .connecting,
             ])
         cluster.run(.milliseconds(100))
-        #expect(cluster[0].state.membersHere.count == 2)
+        #expect(cluster[0].state.peers.membersHere.count == 2)
         cluster.run(.seconds(6))
-        #expect(cluster[0].state.configuredPeers.map(\.status) == [.connected, .own, .unreachable])
+        #expect(
+            cluster[0].state.peers.configuredPeers.map(\.status) == [
+                .connected, .own, .unreachable,
+            ])
         cluster.stop(1)
         cluster.run(.seconds(2))
-        #expect(cluster[0].state.configuredPeers.first?.status == .unreachable)
+        #expect(cluster[0].state.peers.configuredPeers.first?.status == .unreachable)
         cluster[0].dispatch(.peersConfigured([]))
         cluster.run(.seconds(5))
         cluster.crash(0)
         cluster.start(0)
-        #expect(cluster[0].state.linkTable.addresses.addresses.isEmpty)
+        #expect(cluster[0].state.peers.linkTable.addresses.addresses.isEmpty)
     }
 }
 

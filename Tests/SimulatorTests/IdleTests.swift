@@ -29,7 +29,7 @@ import Testing
         #expect(traffic.dials == 0)
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
         for node in cluster.nodes {
-            #expect(node.state.linkTable.links.count <= 2 * NewsroomLimits.activeLinks)
+            #expect(node.state.peers.linkTable.links.count <= 2 * NewsroomLimits.activeLinks)
         }
     }
 

@@ -22,7 +22,7 @@ import Testing
     }
 
     private func voters(for article: ArticleID, at node: Node) -> Set<MemberID> {
-        node.state.lockTable.acknowledged[article]?.members ?? []
+        node.state.locking.lockTable.acknowledged[article]?.members ?? []
     }
 
     @Test func allWhoAreOnSeeEachOtherAndTheLock() throws {
@@ -30,7 +30,7 @@ import Testing
         let cluster = working(on: article)
         let all = Set((0..<5).map { cluster[$0].member })
         for index in 0..<5 {
-            #expect(cluster[index].state.membersHere == all, "node \(index)")
+            #expect(cluster[index].state.peers.membersHere == all, "node \(index)")
             #expect(cluster[index].lock(article)?.claim.member == cluster[0].member)
             #expect(voters(for: article, at: cluster[index]) == (index == 0 ? all : []))
         }
@@ -50,10 +50,10 @@ import Testing
         let lost = cluster[3].member
         cluster.cutPower(3)
         cluster.run(.seconds(8))
-        #expect(cluster[0].state.detector.peers[lost]?.status == .gone)
+        #expect(cluster[0].state.peers[lost]?.status == .gone)
         cluster.start(3)
         cluster.run(.seconds(8))
-        #expect(cluster[0].state.membersHere.contains(lost))
-        #expect(cluster[3].state.membersHere.count == 5)
+        #expect(cluster[0].state.peers.membersHere.contains(lost))
+        #expect(cluster[3].state.peers.membersHere.count == 5)
     }
 }

@@ -43,7 +43,7 @@ import Testing
     @Test(arguments: Leaving.allCases)
     func theLastOneWorksOn(leaving: Leaving) throws {
         let cluster = evening(leaving)
-        #expect(!cluster[2].state.isCutOff)
+        #expect(!cluster[2].state.peers.isCutOff)
         #expect(cluster[2].lock(article)?.condition == .orphaned)
         let other = try ArticleID("other")
         guard case .held? = cluster[2].claim(article), case .held? = cluster[2].claim(other) else {
@@ -60,7 +60,7 @@ import Testing
     func aLaptopThatLeftKnowsThatItIsCutOff(leaving: Leaving, founded: TestNewsroom) {
         let cluster = evening(leaving, founded: founded)
         cluster.carryAway(2)
-        #expect(cluster[2].state.isCutOff)
+        #expect(cluster[2].state.peers.isCutOff)
         cluster.start(0)
         cluster.start(1)
         cluster.run(.seconds(20))
@@ -70,13 +70,13 @@ import Testing
             Issue.record("\(cluster[2].replies)")
             return
         }
-        if case .current = cluster[2].state.check(article, nil) {
+        if case .current = cluster[2].state.locking.check(article, nil) {
             Issue.record("a save is permitted on both sides")
         }
         cluster.settle()
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[0].member })
         #expect(cluster[0].losses.isEmpty)
-        #expect(!cluster[2].state.isCutOff, "somebody is heard again")
+        #expect(!cluster[2].state.peers.isCutOff, "somebody is heard again")
     }
 
     @Test func aChangeOfNetworkMeansNothingWhereSomebodyIsHeard() {
@@ -84,11 +84,11 @@ import Testing
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 2)
         cluster.run(.seconds(2))
-        #expect(!cluster[2].state.isCutOff)
+        #expect(!cluster[2].state.peers.isCutOff)
         cluster.stop(0)
         cluster.stop(1)
         cluster.run(.seconds(20))
-        #expect(!cluster[2].state.isCutOff, "their goodbyes came over the new network")
+        #expect(!cluster[2].state.peers.isCutOff, "their goodbyes came over the new network")
         cluster.start(0)
         cluster.start(1)
         cluster.settle()
@@ -99,6 +99,6 @@ import Testing
         cluster.run(.seconds(2))
         cluster.dispatch(.networkChanged, to: 0)
         cluster.run(.seconds(10))
-        #expect(!cluster[0].state.isCutOff)
+        #expect(!cluster[0].state.peers.isCutOff)
     }
 }

@@ -32,7 +32,7 @@ import Testing
         let (cluster, agent) = leased(policy)
         if !isOpen { cluster[0].dispatch(.sessionClosed(agent)) }
         expectEnd(in: 30, cluster)
-        #expect((cluster[0].state.sessionTable.sessions[agent] != nil) == isOpen)
+        #expect((cluster[0].state.locking.sessionTable.sessions[agent] != nil) == isOpen)
         let notice = Announcement.moved(article, of: agent, to: .nowhere)
         #expect(cluster[0].announcements.contains(notice) == isOpen)
     }
@@ -55,10 +55,10 @@ import Testing
         cluster[0].claim(plain, in: agent)
         cluster.run(.seconds(1))
         cluster[0].wait(for: awaited, session: agent)
-        #expect(cluster[0].state.articles(of: agent).count == 3)
+        #expect(cluster[0].state.locking.articles(of: agent).count == 3)
         cluster[0].dispatch(.sessionClosed(agent))
         cluster.run(.seconds(11))
-        #expect(cluster[0].state.articles(of: agent) == [article])
+        #expect(cluster[0].state.locking.articles(of: agent) == [article])
         expectEnd(in: 18, cluster)
     }
 

@@ -45,19 +45,19 @@ import Wire
     func theFirstInLineGetsWhatIsReleasedAndTheNextAfterIt(policy: LockPolicy) {
         let cluster = cluster(4, policy, waiting: [2, 3])
         for node in cluster.nodes {
-            let line = node.state.line(of: article).map(\.member)
+            let line = node.state.locking.line(of: article).map(\.member)
             #expect(line == [cluster[2].member, cluster[3].member])
         }
         #expect(cluster[3].replies.last == .waiting(article, place: 2))
         #expect(cluster[0].release(article) != nil)
         cluster.run(.seconds(2))
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[2].member })
-        #expect(cluster.nodes.allSatisfy { $0.state.line(of: article).count == 1 })
+        #expect(cluster.nodes.allSatisfy { $0.state.locking.line(of: article).count == 1 })
         cluster[2].release(article)
         cluster.run(.seconds(2))
         for node in cluster.nodes {
             #expect(holders(node) == [0, 2, 3].map { cluster[$0].member })
-            #expect(node.state.line(of: article).isEmpty && node.losses.isEmpty)
+            #expect(node.state.locking.line(of: article).isEmpty && node.losses.isEmpty)
         }
         cluster.settle()
     }
@@ -74,7 +74,7 @@ import Wire
         cluster.run(.seconds(3))
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[1].member })
         #expect(cluster.nodes.allSatisfy { holders($0) == [0, 1].map { cluster[$0].member } })
-        #expect(cluster[1].state.line(of: article).map(\.member) == [cluster[2].member])
+        #expect(cluster[1].state.locking.line(of: article).map(\.member) == [cluster[2].member])
         #expect(
             !cluster[3].replies.contains { if case .held = $0 { true } else { false } },
             "\(cluster[3].replies)")
@@ -85,11 +85,11 @@ import Wire
         let cluster = cluster(4, waiting: [1, 2])
         cluster.crash(1)
         cluster.run(.seconds(22))
-        #expect(cluster[0].state.line(of: article).map(\.member) == [cluster[2].member])
+        #expect(cluster[0].state.locking.line(of: article).map(\.member) == [cluster[2].member])
         cluster.start(1)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.place(of: cluster[1].member, for: article) == 1)
-        #expect(cluster[1].state.waitQueue.waits.count == 1, "its disk has kept the wish")
+        #expect(cluster[0].state.locking.place(of: cluster[1].member, for: article) == 1)
+        #expect(cluster[1].state.locking.waitQueue.waits.count == 1, "its disk has kept the wish")
         cluster.crash(1)
         cluster.run(.seconds(22))
         cluster[0].release(article)
@@ -97,7 +97,7 @@ import Wire
         #expect(holder(cluster[3]) == cluster[2].member)
         cluster.start(1)
         cluster.run(.seconds(3))
-        #expect(cluster[1].state.place(of: cluster[1].member, for: article) == 1)
+        #expect(cluster[1].state.locking.place(of: cluster[1].member, for: article) == 1)
         cluster[2].release(article)
         cluster.run(.seconds(2))
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[1].member })
@@ -123,7 +123,7 @@ import Wire
         cluster.run(.seconds(10))
         #expect(Set(cluster.nodes.map(\.digest)).count == 1)
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[2].member })
-        #expect(cluster[0].state.place(of: cluster[1].member, for: article) == 1)
+        #expect(cluster[0].state.locking.place(of: cluster[1].member, for: article) == 1)
         cluster[2].unwait(article)
         cluster.settle()
     }
@@ -149,8 +149,9 @@ import Wire
         cluster.start(1)
         cluster.run(.seconds(4))
         #expect(
-            cluster[1].state.lockTable.contests[article] == nil, "it has heard of nobody's claim")
-        #expect(!cluster[1].state.detector.isVerified)
+            cluster[1].state.locking.lockTable.contests[article] == nil,
+            "it has heard of nobody's claim")
+        #expect(!cluster[1].state.peers.detector.isVerified)
         cluster.heal()
         cluster.run(.seconds(5))
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[0].member })
@@ -165,7 +166,7 @@ import Wire
         cluster[1].wait(for: article, session: session)
         cluster[2].wait(for: article)
         cluster.run(.seconds(1))
-        #expect(cluster[0].state.place(of: cluster[2].member, for: article) == 2)
+        #expect(cluster[0].state.locking.place(of: cluster[2].member, for: article) == 2)
         cluster.dispatch(.sessionClosed(session), to: 1)
         cluster.run(.seconds(5))
         cluster[0].release(article)
@@ -173,7 +174,7 @@ import Wire
         #expect(holder(cluster[0]) == nil, "it may come back for its turn")
         cluster.run(.seconds(3))
         #expect(cluster.nodes.allSatisfy { holder($0) == cluster[2].member })
-        #expect(cluster[1].state.waitQueue.waits.isEmpty)
+        #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
         cluster.settle()
     }
 
@@ -207,7 +208,7 @@ import Wire
         cluster[0].answer(article, .declined)
         cluster.run(.seconds(130))
         #expect(holder(cluster[2]) == cluster[0].member)
-        #expect(cluster[1].state.waitQueue.waits.isEmpty)
+        #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
         cluster.settle()
     }
 
@@ -224,7 +225,7 @@ import Wire
         cluster.arrive(0, 1)
         cluster.run(.seconds(130))
         #expect(holder(cluster[2]) == cluster[0].member)
-        #expect(cluster[1].state.waitQueue.waits.isEmpty)
+        #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
     }
 
     @Test func wrongUsesAreAnsweredAndChangeNothing() {

@@ -20,7 +20,7 @@ import Wire
 
     /// A released claim of the first term, from a new run of a stopped node.
     private func rivalEntries(of rival: Node) -> [NewsroomEntry] {
-        let instance = Instance(start: cluster[1].state.clock.now, nonce: 1)
+        let instance = Instance(start: cluster[1].state.node.clock.now, nonce: 1)
         let stamp = instance.start.advanced()
         let claim = Claim(
             article: article, id: StampID(lamport: stamp, member: rival.member),
@@ -41,8 +41,9 @@ import Wire
         cluster.run(.seconds(124))
         let holder = cluster[1]
         let held = try #require(holder.lock(article)?.claim)
-        let wish = try #require(holder.state.openAsks(about: article).first)
-        let due = holder.state.now.monotonic + (try #require(holder.state.timeLeft(for: wish)))
+        let wish = try #require(holder.state.locking.openAsks(about: article).first)
+        let due =
+            holder.state.now.monotonic + (try #require(holder.state.locking.timeLeft(for: wish)))
         // The rival arrives after the ask has timed out, and before the next tick.
         cluster.run(due - holder.host.clock.time(at: cluster.simulation.now).monotonic)
         cluster.run(.milliseconds(1))
@@ -74,7 +75,7 @@ import Wire
         cluster[0].take(article)
         cluster.run(.seconds(2))
         #expect(cluster[1].losses.map(\.reason) == [.takenOver])
-        #expect(cluster[1].state.unseenNotices.isEmpty)
+        #expect(cluster[1].state.locking.unseenNotices.isEmpty)
         cluster.crash(1)
         cluster.rates.diskRefusals = 0
         cluster.start(1)
@@ -85,13 +86,15 @@ import Wire
     @Test func aRemovalThatACrashForgotIsLearnedAgainAndReportedOnce() {
         cluster.setDiskDelay(.milliseconds(500))
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
-        for _ in 0..<1_000 where !cluster[1].state.isOutsider { cluster.run(.milliseconds(1)) }
-        #expect(cluster[1].state.isOutsider && cluster[1].losses.isEmpty)
+        for _ in 0..<1_000 where !cluster[1].state.membership.isOutsider {
+            cluster.run(.milliseconds(1))
+        }
+        #expect(cluster[1].state.membership.isOutsider && cluster[1].losses.isEmpty)
         cluster.crash(1)
         cluster.start(1)
-        #expect(!cluster[1].state.isOutsider)
+        #expect(!cluster[1].state.membership.isOutsider)
         cluster.settle()
-        #expect(cluster[1].state.isOutsider)
+        #expect(cluster[1].state.membership.isOutsider)
         #expect(cluster[1].losses.map(\.reason) == [.removed])
     }
 }

@@ -18,7 +18,7 @@ import Wire
     }
 
     private func status(of index: Int) -> PeerStatus? {
-        cluster[0].state.detector.peers[cluster[index].member]?.status
+        cluster[0].state.peers[cluster[index].member]?.status
     }
 
     @Test func aDaemonThatIsStoppedSaysGoodbye() {
@@ -41,7 +41,7 @@ import Wire
             if case .claimed(let claim) = $0 { claim.article == article } else { false }
         }
         let caughtUp = told.indices.filter { told[$0] == .caughtUp }
-        #expect(caughtUp.count == 1 && cluster[0].state.detector.isCaughtUp)
+        #expect(caughtUp.count == 1 && cluster[0].state.peers.detector.isCaughtUp)
         #expect(try #require(claimed) < #require(caughtUp.first))
     }
 
@@ -50,10 +50,10 @@ import Wire
         cluster.partition([0], [1, 2])
         cluster.start(0)
         cluster.run(.seconds(20))
-        #expect(!cluster[0].state.detector.isCaughtUp)
+        #expect(!cluster[0].state.peers.detector.isCaughtUp)
         cluster.heal()
         cluster.run(.seconds(12))
-        #expect(cluster[0].state.detector.isCaughtUp)
+        #expect(cluster[0].state.peers.detector.isCaughtUp)
     }
 
     @Test func aMachineWithoutPowerIsGoneAfterFiveSecondsOfSilence() {
@@ -71,7 +71,7 @@ import Wire
     @Test func theGraceCountsFromTheLastSignOfLife() throws {
         cluster.cutPower(2)
         cluster.run(.seconds(6))
-        let peer = try #require(cluster[0].state.detector.peers[cluster[2].member])
+        let peer = try #require(cluster[0].state.peers[cluster[2].member])
         let heard = try #require(peer.heard)
         #expect(peer.goneSince == heard + NewsroomLimits.goneAfter)
         cluster.run(.milliseconds(14_240))
@@ -92,16 +92,17 @@ import Wire
         let state = cluster[0].state
         let hello = Hello(
             tag: Hello.tag(
-                of: state.newsroom, from: member, to: state.member, hash: cluster[0].signer.hash),
+                of: state.membership.newsroom, from: member, to: state.member,
+                hash: cluster[0].signer.hash),
             instance: run, lamport: run.start,
             factsDigest: state.facts.digest, port: 7947, digestHint: 0)
         let endpoint = Endpoint(host: "10.0.0.3", port: 40_000)
         cluster.dispatch(.linkUp(link, member, endpoint, isDialled: false), to: 0)
         cluster.dispatch(.message(link, .hello(hello)), to: 0)
-        #expect(cluster[0].state.detector.peers[member]?.instance == run)
+        #expect(cluster[0].state.peers[member]?.instance == run)
         cluster.dispatch(.linkDown(link), to: 0)
         cluster.run(.seconds(8))
-        #expect(cluster[0].state.detector.peers[member]?.instance == cluster[2].state.instance)
+        #expect(cluster[0].state.peers[member]?.instance == cluster[2].state.node.instance)
         #expect(status(of: 2) == .here)
         cluster.settle()
     }

@@ -23,12 +23,12 @@ import Testing
         for node in rest {
             #expect(node.lock(article) == nil)
             #expect(node.state.roster.orderedIDs.count == 2)
-            #expect(node.state.keyring.newsroomKey?.generation == 2)
+            #expect(node.state.membership.keyring.newsroomKey?.generation == 2)
         }
-        #expect(cluster[2].state.isOutsider && cluster[2].claim(article) == .forbidden)
+        #expect(cluster[2].state.membership.isOutsider && cluster[2].claim(article) == .forbidden)
         #expect(cluster[2].losses.map(\.reason) == [.removed])
         // It knows that it left, so the only notice is about the article.
-        #expect(cluster[2].state.unseen.count == 1)
+        #expect(cluster[2].state.locking.unseen.count == 1)
     }
 
     @Test func whoLeftUnheardIsHeardLater() throws {
@@ -50,11 +50,11 @@ import Testing
         cluster.run(.seconds(3))
         cluster.setWallClock(of: 1, by: .days(31))
         cluster.run(.seconds(1))
-        #expect(cluster[1].state.adminsMissingSince == nil, "the founder is here")
+        #expect(cluster[1].state.peers.adminsMissingSince == nil, "the founder is here")
         cluster.crash(0)
         cluster.run(.seconds(10))
-        #expect(cluster[1].state.adminsMissingSince != nil)
-        #expect(cluster[2].state.adminsMissingSince == nil, "that was a moment ago")
+        #expect(cluster[1].state.peers.adminsMissingSince != nil)
+        #expect(cluster[2].state.peers.adminsMissingSince == nil, "that was a moment ago")
     }
 
     @Test func aNewNameIsToldToEverybodyOnce() throws {

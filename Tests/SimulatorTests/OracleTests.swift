@@ -2,6 +2,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 @testable import Simulator
 
 /// Compares the production rules with an oracle that is written independently from the design, for

@@ -22,7 +22,7 @@ import Testing
 
     /// Returns how `listener` hears `other`, according to the first member.
     private func path(from other: Int, to listener: Int) -> Path? {
-        cluster[0].state.path(from: cluster[other].member, to: cluster[listener].member)
+        cluster[0].state.peers.path(from: cluster[other].member, to: cluster[listener].member)
     }
 
     @Test func `on a healthy network all hear all by multicast without loss`() {
@@ -92,33 +92,34 @@ import Testing
     @Test func `a member that hears nobody still reports that`() {
         cluster.block(datagrams: true, streams: true, towards: 1)
         start(for: .seconds(15))
-        #expect(!cluster[0].state.membersHere.contains(cluster[1].member))
+        #expect(!cluster[0].state.peers.membersHere.contains(cluster[1].member))
         #expect(path(from: 1, to: 0)?.kind == .multicast && path(from: 0, to: 1)?.kind == .unheard)
     }
 
     @Test func `members that are heard but cannot be dialled are reported until a link is up`() {
         cluster.block(streams: true)
         start(for: .seconds(8))
-        #expect(cluster[0].state.unsyncableMembers.isEmpty)
+        #expect(cluster[0].state.peers.unsyncableMembers.isEmpty)
         cluster.run(.seconds(12))
-        #expect(Set(cluster[0].state.unsyncableMembers) == [cluster[1].member, cluster[2].member])
+        #expect(
+            Set(cluster[0].state.peers.unsyncableMembers) == [cluster[1].member, cluster[2].member])
         #expect(path(from: 2, to: 1)?.isDialFailing == true)
         cluster.heal()
         cluster.run(.seconds(6))
-        #expect(cluster.nodes.allSatisfy { $0.state.unsyncableMembers.isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.unsyncableMembers.isEmpty })
     }
 
     @Test func `a member that cannot be dialled is reported only once its claim is missed`() throws
     {
         cluster.block(streams: true, towards: 1)
         start(for: .seconds(20))
-        #expect(cluster[0].state.unsyncableMembers.isEmpty)
+        #expect(cluster[0].state.peers.unsyncableMembers.isEmpty)
         cluster.rates.loss = 1_000
         cluster[1].claim(try ArticleID("front-page"))
         cluster.run(.milliseconds(500))
         cluster.rates.loss = 0
         cluster.run(.seconds(13))
-        #expect(cluster[0].state.unsyncableMembers == [cluster[1].member])
+        #expect(cluster[0].state.peers.unsyncableMembers == [cluster[1].member])
         cluster.settle()
     }
 }

@@ -70,24 +70,30 @@ private struct RandomRemovals {
         for node in cluster.nodes {
             let state = node.state
             guard roster.members[node.member] != nil else {
-                if !state.isOutsider { faults.append("\(node.index) takes itself for a member") }
-                if state.keyring.newsroomKey == founder.state.keyring.newsroomKey {
+                if !state.membership.isOutsider {
+                    faults.append("\(node.index) takes itself for a member")
+                }
+                if state.membership.keyring.newsroomKey
+                    == founder.state.membership.keyring.newsroomKey
+                {
                     faults.append("\(node.index) has the key, and should not")
                 }
                 continue
             }
             if node.digest != founder.digest { faults.append("\(node.index) holds something else") }
             if state.roster != roster { faults.append("\(node.index) knows another roster") }
-            if state.keyring.newsroomKey != founder.state.keyring.newsroomKey
-                || state.keyring.newsroomKey == nil
+            if state.membership.keyring.newsroomKey != founder.state.membership.keyring.newsroomKey
+                || state.membership.keyring.newsroomKey == nil
             {
                 faults.append("\(node.index) has another key")
             }
             if state.facts.needsRotation { faults.append("\(node.index) misses a rotation") }
-            if state.lock(of: article)?.claim.id != founder.lock(article)?.claim.id {
+            if state.locking.lock(of: article)?.claim.id != founder.lock(article)?.claim.id {
                 faults.append("\(node.index) shows another holder")
             }
-            if let holder = state.lock(of: article)?.claim.member, roster.members[holder] == nil {
+            if let holder = state.locking.lock(of: article)?.claim.member,
+                roster.members[holder] == nil
+            {
                 faults.append("\(node.index) shows a holder that is no member")
             }
         }

@@ -149,7 +149,9 @@ final class RecordDraw {
             term: Term(clamping: UInt64(1 + number(9))),
             supersedes: (0..<number(3)).map { _ in id(stamp: UInt64(1 + number(30))) },
             status: number(2) == 0 ? .held : .released,
-            note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes), since: time())
+            metadata: ClaimMetadata(
+                note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes)),
+            since: time())
         if !claim.isHeld && number(2) == 0 {
             claim.offer = Offer(to: member(), wish: number(2) == 0 ? nil : stamp())
         }
@@ -164,7 +166,8 @@ final class RecordDraw {
     private func wait() -> Wait {
         let wish = WaitEntry(
             article: article(), lamport: stamp(), member: founded.identities[0].member,
-            note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes))
+            metadata: ClaimMetadata(
+                note: try? Text("note \(number(9))", limit: NewsroomLimits.noteBytes)))
         return Wait(
             wish: wish, session: number(3) == 0 ? nil : session(), isLasting: number(2) == 0,
             deadline: number(2) == 0 ? nil : time(), askDeadline: number(2) == 0 ? nil : time())

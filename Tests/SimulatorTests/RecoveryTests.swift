@@ -11,7 +11,7 @@ import Wire
         let founded = TestNewsroom.advisory
         let grant = try Wire.Founding.recovery(
             code: founded.recovery, .grant(Grant(member: node.member)), in: founded.newsroom,
-            lamport: node.state.clock.now.advanced())
+            lamport: node.state.node.clock.now.advanced())
         #expect(node.ask(.adopt(grant)) == .adopted)
     }
 
@@ -25,10 +25,10 @@ import Wire
         cluster.run(.seconds(4))
         #expect(
             cluster[2].state.roster.orderedIDs == [cluster[1].member, cluster[2].member].sorted())
-        #expect(cluster[2].state.keyring.newsroomKey?.generation == 2)
+        #expect(cluster[2].state.membership.keyring.newsroomKey?.generation == 2)
         cluster.start(0)
         cluster.run(.seconds(5))
-        #expect(cluster[0].state.isOutsider)
+        #expect(cluster[0].state.membership.isOutsider)
     }
 
     /// The founder's machine and the owner of the recovery code remove each other.
@@ -43,7 +43,7 @@ import Wire
         cluster.run(.seconds(2))
         cluster.heal()
         cluster.run(.seconds(30))
-        #expect(cluster[0].state.isOutsider && !cluster[1].state.isOutsider)
+        #expect(cluster[0].state.membership.isOutsider && !cluster[1].state.membership.isOutsider)
         for node in cluster.nodes {
             #expect(node.state.roster.includes(cluster[1].member), "node \(node.index)")
             #expect(!node.state.roster.includes(cluster[0].member), "node \(node.index)")

@@ -39,7 +39,7 @@ import Testing
         cluster.run(.seconds(1))
         for node in [0, 1, 3, 4].map({ cluster[$0] }) {
             #expect(!node.state.roster.includes(thief) && node.lock(mine) == nil)
-            #expect(!node.state.linkTable.links.values.contains { $0.member == thief })
+            #expect(!node.state.peers.linkTable.links.values.contains { $0.member == thief })
         }
         #expect(cluster[2].claim(mine) == .forbidden)
         cluster[3].claim(taken)
@@ -49,7 +49,7 @@ import Testing
         for node in [0, 1, 3, 4, next].map({ cluster[$0] }) {
             #expect(node.lock(mine)?.claim.member == cluster[next].member, "node \(node.index)")
             #expect(node.lock(taken)?.claim.member == cluster[3].member, "node \(node.index)")
-            #expect(node.state.isSameEditor(cluster[1].member, cluster[next].member))
+            #expect(node.state.locking.isSameEditor(cluster[1].member, cluster[next].member))
         }
         // It does not claim a released article again at its next start.
         cluster[next].release(mine)
@@ -64,7 +64,7 @@ import Testing
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
         func refusal(_ other: Int, by asker: Int) -> RosterRefusal? {
-            cluster[asker].state.refusal(of: .rekeying, of: cluster[other].member)
+            cluster[asker].state.membership.refusal(of: .rekeying, of: cluster[other].member)
         }
         #expect(refusal(0, by: 1) == .isSenior && refusal(1, by: 1) == .oneself)
         #expect(refusal(0, by: 3) == .notAdmin)
@@ -72,6 +72,6 @@ import Testing
         cluster.start(next)
         cluster.run(.seconds(5))
         #expect(cluster[0].state.roster.members[cluster[next].member]?.role == .admin)
-        #expect(cluster[1].state.isOutsider)
+        #expect(cluster[1].state.membership.isOutsider)
     }
 }

@@ -11,7 +11,7 @@ import Testing
         let cluster = Cluster(3)
         let (before, front) = (try ArticleID("before"), try ArticleID("front-page"))
         cluster.run(.seconds(3))
-        let links = cluster[1].state.linkTable.links
+        let links = cluster[1].state.peers.linkTable.links
         let link = try #require(
             links.keys.sorted().first { links[$0]?.member == cluster[2].member })
         let lie = NewsroomDelta(
@@ -65,22 +65,22 @@ import Testing
         cluster.run(.seconds(3))
         cluster[0].claim(try ArticleID("front-page"))
         cluster.run(.seconds(1))
-        let links = cluster[1].state.linkTable.links
+        let links = cluster[1].state.peers.linkTable.links
         let link = try #require(
             links.keys.sorted().first { links[$0]?.member == cluster[2].member })
-        var stale = cluster[1].state.replica.digest
+        var stale = cluster[1].state.log.replica.digest
         let run = try #require(stale.members[cluster[0].member]?.instance)
         stale.members[cluster[0].member] = Progress(instance: run, version: Version(1))
         let facts = cluster[1].state.facts.digest
         for second in 0..<33 {
-            #expect(cluster[1].state.membersWithStalledSync.isEmpty || second > 30)
+            #expect(cluster[1].state.log.membersWithStalledSync.isEmpty || second > 30)
             cluster.dispatch(.message(link, .digest(stale, factsDigest: facts)), to: 1)
             cluster.run(.seconds(1))
         }
-        #expect(cluster[1].state.membersWithStalledSync == [cluster[2].member])
+        #expect(cluster[1].state.log.membersWithStalledSync == [cluster[2].member])
         cluster.run(.seconds(10))
-        #expect(cluster[1].state.membersWithStalledSync.isEmpty)
+        #expect(cluster[1].state.log.membersWithStalledSync.isEmpty)
         cluster.settle()
-        #expect(cluster.nodes.allSatisfy { $0.state.membersWithStalledSync.isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.log.membersWithStalledSync.isEmpty })
     }
 }

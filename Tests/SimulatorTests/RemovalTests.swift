@@ -13,7 +13,7 @@ import Wire
     }
 
     private func keys(_ nodes: [Node]) -> Set<NewsroomKey?> {
-        Set(nodes.map(\.state.keyring.newsroomKey))
+        Set(nodes.map(\.state.membership.keyring.newsroomKey))
     }
 
     @Test func whatARemovedMemberHoldsIsFreeAndItsLinksAreCutWithinASecond() throws {
@@ -28,14 +28,14 @@ import Wire
         for node in cluster.nodes.prefix(3) {
             #expect(node.lock(article) == nil)
             #expect(node.state.roster.members[gone] == nil)
-            #expect(!node.state.linkTable.links.values.contains { $0.member == gone })
+            #expect(!node.state.peers.linkTable.links.values.contains { $0.member == gone })
             #expect(node.announcements.contains(.memberGone(gone)))
             #expect(
                 node.announcements.contains {
                     if case .released(let claim) = $0 { claim.member == gone } else { false }
                 })
         }
-        #expect(cluster[3].state.isOutsider)
+        #expect(cluster[3].state.membership.isOutsider)
         #expect(cluster[3].lock(article) == nil)
         #expect(cluster[3].claim(article) == .forbidden)
         guard case .held? = cluster[1].claim(article) else {
@@ -68,28 +68,28 @@ import Wire
             #expect(removals.map(\.reason) == [reason], "node \(node.index)")
         }
         #expect(cluster[2].losses.map(\.reason) == [.removed])
-        let unseen = cluster[2].state.unseen
-        #expect(unseen.count == 2 && cluster[1].state.unseen.isEmpty)
+        let unseen = cluster[2].state.locking.unseen
+        #expect(unseen.count == 2 && cluster[1].state.locking.unseen.isEmpty)
         guard case .membership(_, let fact)? = unseen.first else {
             Issue.record("the removal is no notice")
             return
         }
         cluster.crash(2)
         cluster.start(2)
-        #expect(cluster[2].state.unseen.count == 2)
+        #expect(cluster[2].state.locking.unseen.count == 2)
         cluster[2].ask(.see([fact.notice]))
         cluster.run(.seconds(1))
-        #expect(cluster[2].state.unseen.count == 1)
+        #expect(cluster[2].state.locking.unseen.count == 1)
         cluster.crash(2)
         cluster.start(2)
-        #expect(cluster[2].state.unseen.count == 1)
+        #expect(cluster[2].state.locking.unseen.count == 1)
     }
 
     @Test func eachRefusalHasItsCause() throws {
         let cluster = Cluster(4, founded: .withAdmins)
         cluster.run(.seconds(3))
         func refusal(_ change: RosterChange, _ other: Int, by asker: Int) -> RosterRefusal? {
-            cluster[asker].state.refusal(of: change, of: cluster[other].member)
+            cluster[asker].state.membership.refusal(of: change, of: cluster[other].member)
         }
         #expect(refusal(.removal, 0, by: 1) == .isSenior)
         #expect(refusal(.removal, 1, by: 1) == .oneself)
@@ -104,15 +104,15 @@ import Wire
     @Test func theKeyIsRotatedForEveryoneButTheRemoved() throws {
         let cluster = Cluster(4)
         cluster.run(.seconds(3))
-        let first = cluster[3].state.keyring.newsroomKey
+        let first = cluster[3].state.membership.keyring.newsroomKey
         #expect(first?.generation == 1 && keys(cluster.nodes).count == 1)
         #expect(cluster[0].ask(.remove(cluster[3].member)) == .adopted)
         cluster.run(.seconds(3))
         let rest = Array(cluster.nodes.prefix(3))
         #expect(keys(rest).count == 1)
-        let key = try #require(cluster[0].state.keyring.newsroomKey)
+        let key = try #require(cluster[0].state.membership.keyring.newsroomKey)
         #expect(key.generation == 2 && key.secret != first?.secret)
-        #expect(cluster[3].state.keyring.newsroomKey == first)
+        #expect(cluster[3].state.membership.keyring.newsroomKey == first)
         let rotations = cluster[0].state.facts.ordered.filter {
             if case .newsroomKey = $0.body { true } else { false }
         }
@@ -120,7 +120,7 @@ import Wire
         // A packet that is encrypted with the new key cannot be read with the old one.
         let sender = cluster[1]
         let sealer = Sealer(
-            newsroom: sender.newsroom, member: sender.member, instance: sender.state.instance,
+            newsroom: sender.newsroom, member: sender.member, instance: sender.state.node.instance,
             key: key)
         let packet = try sealer.seal([1, 2, 3])
         var stranger = Opener(newsroom: sender.newsroom, key: try #require(first))
@@ -151,9 +151,9 @@ import Wire
         for node in cluster.nodes.prefix(3) {
             #expect(node.lock(article) == nil)
             #expect(node.state.facts == before)
-            #expect(node.state.replica.namespaces[cluster[3].member] == nil)
+            #expect(node.state.log.replica.namespaces[cluster[3].member] == nil)
         }
-        #expect(cluster[3].state.isOutsider)
+        #expect(cluster[3].state.membership.isOutsider)
         #expect(cluster[3].claim(article) == .forbidden)
     }
 
@@ -165,18 +165,18 @@ import Wire
         #expect(cluster[1].ask(.remove(cluster[3].member)) == .adopted)
         #expect(cluster[2].ask(.remove(cluster[4].member)) == .adopted)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.keyring.newsroomKey?.generation == 2)
-        #expect(cluster[5].state.keyring.newsroomKey?.generation == 2)
-        let used = cluster.nodes.map(\.state.keyring.newsroomKey)
+        #expect(cluster[0].state.membership.keyring.newsroomKey?.generation == 2)
+        #expect(cluster[5].state.membership.keyring.newsroomKey?.generation == 2)
+        let used = cluster.nodes.map(\.state.membership.keyring.newsroomKey)
         cluster.heal()
         cluster.run(.seconds(20))
         let rest = [0, 1, 2, 5].map { cluster[$0] }
         #expect(keys(rest).count == 1)
-        let key = try #require(cluster[0].state.keyring.newsroomKey)
+        let key = try #require(cluster[0].state.membership.keyring.newsroomKey)
         #expect(key.generation == 3 && !used.contains(key))
         for removed in [3, 4] {
-            #expect(cluster[removed].state.keyring.newsroomKey != key)
-            #expect(cluster[removed].state.isOutsider)
+            #expect(cluster[removed].state.membership.keyring.newsroomKey != key)
+            #expect(cluster[removed].state.membership.isOutsider)
         }
         #expect(Set(rest.map(\.digest)).count == 1)
         #expect(rest.allSatisfy { !$0.state.facts.needsRotation })
@@ -189,9 +189,11 @@ import Wire
         cluster.run(.seconds(3))
         cluster.start(4)
         cluster.run(.seconds(5))
-        #expect(cluster[4].state.keyring.newsroomKey == cluster[0].state.keyring.newsroomKey)
-        #expect(cluster[4].state.keyring.newsroomKey?.generation == 2)
-        #expect(cluster[1].state.membersHere.count == 4)
+        #expect(
+            cluster[4].state.membership.keyring.newsroomKey
+                == cluster[0].state.membership.keyring.newsroomKey)
+        #expect(cluster[4].state.membership.keyring.newsroomKey?.generation == 2)
+        #expect(cluster[1].state.peers.membersHere.count == 4)
     }
 
     @Test func aRefusalAloneRemovesNobody() throws {
@@ -203,7 +205,7 @@ import Wire
         cluster.dispatch(.message(link, .refused(.removed)), to: 1)
         cluster[0].ask(.remove(cluster[3].member))
         cluster.run(.seconds(5))
-        #expect(!cluster[1].state.isOutsider)
+        #expect(!cluster[1].state.membership.isOutsider)
         #expect(cluster[0].lock(article)?.claim.member == cluster[1].member)
         #expect(cluster[1].lock(article)?.condition == .held)
     }
@@ -217,10 +219,10 @@ import Wire
         #expect(cluster[1].ask(.remove(cluster[3].member)) == .adopted)
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
         cluster.run(.seconds(2))
-        #expect(cluster[3].state.isOutsider)
+        #expect(cluster[3].state.membership.isOutsider)
         cluster.heal()
         cluster.run(.seconds(40))
-        #expect(cluster[1].state.isOutsider && !cluster[3].state.isOutsider)
+        #expect(cluster[1].state.membership.isOutsider && !cluster[3].state.membership.isOutsider)
         guard case .held? = cluster[3].claim(article) else {
             Issue.record("not held")
             return
@@ -234,22 +236,22 @@ import Wire
     @Test func aKeyThatTheFactsDoNotCallForIsNotTaken() throws {
         let cluster = Cluster(3)
         cluster.run(.seconds(3))
-        let key = cluster[1].state.keyring.newsroomKey
+        let key = cluster[1].state.membership.keyring.newsroomKey
         let link = try #require(cluster[1].links.first)
         let false1 = NewsroomKey(generation: 1, secret: .zero)
         let false9 = NewsroomKey(generation: 9, secret: .zero)
         cluster.dispatch(.message(link, .newsroomKey(false1)), to: 1)
         cluster.dispatch(.message(link, .newsroomKey(false9)), to: 1)
-        #expect(cluster[1].state.keyring.newsroomKey == key)
+        #expect(cluster[1].state.membership.keyring.newsroomKey == key)
         cluster[0].ask(.remove(cluster[2].member))
         cluster.run(.seconds(3))
-        let next = try #require(cluster[1].state.keyring.newsroomKey)
+        let next = try #require(cluster[1].state.membership.keyring.newsroomKey)
         #expect(next.generation == 2)
         let left = try #require(cluster[1].links.first)
         cluster.dispatch(
             .message(left, .newsroomKey(NewsroomKey(generation: 2, secret: .zero))), to: 1)
         if let key { cluster.dispatch(.message(left, .newsroomKey(key)), to: 1) }
-        #expect(cluster[1].state.keyring.newsroomKey == next)
+        #expect(cluster[1].state.membership.keyring.newsroomKey == next)
     }
 
     @Test func whoWasAwayOpensItsOwnBoxAndKeepsTheKeyOverARestart() throws {
@@ -260,16 +262,20 @@ import Wire
         cluster.run(.seconds(3))
         cluster.start(1)
         cluster.run(.seconds(5))
-        #expect(cluster[1].state.keyring.newsroomKey == cluster[0].state.keyring.newsroomKey)
+        #expect(
+            cluster[1].state.membership.keyring.newsroomKey
+                == cluster[0].state.membership.keyring.newsroomKey)
         cluster.crash(1)
         cluster.start(1)
-        #expect(cluster[1].state.keyring.newsroomKey == cluster[0].state.keyring.newsroomKey)
+        #expect(
+            cluster[1].state.membership.keyring.newsroomKey
+                == cluster[0].state.membership.keyring.newsroomKey)
         // The removed member restarts without its locks.
         cluster.crash(3)
         cluster.start(3)
-        #expect(cluster[3].state.isOutsider && cluster[3].state.locks.isEmpty)
+        #expect(cluster[3].state.membership.isOutsider && cluster[3].state.locking.locks.isEmpty)
         cluster.run(.seconds(3))
-        #expect(cluster[3].state.replica.namespaces[cluster[3].member] == nil)
+        #expect(cluster[3].state.log.replica.namespaces[cluster[3].member] == nil)
     }
 
     @Test func onlyAdminsNameAdminsAndRemoveAndNobodyRemovesASenior() throws {
@@ -285,14 +291,16 @@ import Wire
         #expect(cluster[1].ask(.remove(cluster[2].member)) == .adopted)
         cluster.run(.seconds(4))
         let rest = [0, 1, 3].map { cluster[$0] }
-        #expect(keys(rest).count == 1 && cluster[0].state.keyring.newsroomKey?.generation == 2)
+        #expect(
+            keys(rest).count == 1
+                && cluster[0].state.membership.keyring.newsroomKey?.generation == 2)
         // A removed admin's removals stay in effect, and the members that it invited remain.
         #expect(cluster[0].ask(.remove(cluster[1].member)) == .adopted)
         cluster.run(.seconds(4))
         #expect(cluster[3].state.roster.orderedIDs.count == 2)
         #expect(cluster[3].state.roster.removed.count == 2)
         #expect(keys([cluster[0], cluster[3]]).count == 1)
-        #expect(cluster[0].state.keyring.newsroomKey?.generation == 3)
+        #expect(cluster[0].state.membership.keyring.newsroomKey?.generation == 3)
     }
 
     @Test func whoAnAdminInvitedJoinsWithNothingButItsCode() throws {
@@ -300,8 +308,10 @@ import Wire
         cluster.start(4)
         cluster.run(.seconds(5))
         #expect(cluster[4].state.roster.orderedIDs.count == 5)
-        #expect(cluster[4].state.keyring.newsroomKey == cluster[0].state.keyring.newsroomKey)
-        #expect(cluster[2].state.membersHere.count == 5)
+        #expect(
+            cluster[4].state.membership.keyring.newsroomKey
+                == cluster[0].state.membership.keyring.newsroomKey)
+        #expect(cluster[2].state.peers.membersHere.count == 5)
     }
 
     @Test func theGuestOfARemovedAdminIsOutIfItCameUnseen() throws {
@@ -320,10 +330,11 @@ import Wire
             #expect(cluster[index].lock(article) == nil)
         }
         for index in [1, 4] {
-            #expect(cluster[index].state.isOutsider)
+            #expect(cluster[index].state.membership.isOutsider)
             #expect(cluster[index].claim(article) == .forbidden)
             #expect(
-                cluster[index].state.keyring.newsroomKey != cluster[0].state.keyring.newsroomKey)
+                cluster[index].state.membership.keyring.newsroomKey
+                    != cluster[0].state.membership.keyring.newsroomKey)
         }
     }
 

@@ -27,7 +27,7 @@ extension Node {
         for step in run.steps {
             try key.replay(step.given) { _ = reducer.reduce(&replayed, step.action) }
         }
-        #expect(replayed.digest(hash: signer.hash) == digest, sourceLocation: sourceLocation)
+        #expect(replayed.log.digest(hash: signer.hash) == digest, sourceLocation: sourceLocation)
         // The newsroom key's secret is never recorded.
         let others = Inspection.changes(from: state, to: replayed).filter {
             !$0.path.contains(".secret")

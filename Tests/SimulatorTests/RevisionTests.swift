@@ -11,7 +11,7 @@ import Testing
     init() throws { article = try ArticleID("front-page") }
 
     private func forks(of node: Node) -> [String] {
-        node.state.unseen.compactMap { announcement in
+        node.state.locking.unseen.compactMap { announcement in
             guard case .revisionForked(let fork) = announcement else { return nil }
             return "\(fork.own.revision.name) \(fork.other.revision.name)"
         }
@@ -157,7 +157,9 @@ import Testing
             of: cluster[2].host.journal?.entries ?? [], under: LockPolicy.advisory.rules)
         #expect(
             Set(tenures.compactMap { $0.end?.revision?.description }) == ["41", "left", "right"])
-        guard case .revisionForked(let fork)? = cluster[0].state.unseen.first else { return }
+        guard case .revisionForked(let fork)? = cluster[0].state.locking.unseen.first else {
+            return
+        }
         cluster[0].ask(.see([fork.own.id]))
         cluster.goHome(0, 1)
         cluster.arrive(0, 1)
@@ -182,14 +184,14 @@ import Testing
         try twoSaves(cluster)
         cluster.leap(.days(1))
         // Expiry is due once the node has listened for the grace period.
-        while !cluster[0].state.membersHere.contains(cluster[1].member) {
+        while !cluster[0].state.peers.membersHere.contains(cluster[1].member) {
             cluster.run(.milliseconds(100))
         }
         cluster.run(.milliseconds(NewsroomLimits.orphanGrace.milliseconds - 1_000))
         cluster.cut([(from: 1, to: 0)])
         cluster.setWallClock(of: 0, by: .days(3_650))
         cluster.run(.seconds(2))
-        #expect(cluster[0].state.connectivity == .connected)
+        #expect(cluster[0].state.peers.connectivity == .connected)
         #expect(cluster[0].lastRevision(article) == "42")
     }
 

@@ -14,7 +14,7 @@ import Wire
 
     /// Returns a member's entry for the article, as a peer has it.
     private func entry(of author: Node, on peer: Node) throws -> NewsroomEntry {
-        let log = peer.state.replica.namespaces[author.member]?.current
+        let log = peer.state.log.replica.namespaces[author.member]?.current
         return try #require(log?.entries[.claim(article)])
     }
 
@@ -35,14 +35,14 @@ import Wire
         cluster.partition([0], [1, 2])
         #expect(cluster[0].ask(.remove(cluster[2].member)) == .adopted)
         cluster.run(.seconds(10))
-        let key = try #require(cluster[0].state.keyring.newsroomKey)
+        let key = try #require(cluster[0].state.membership.keyring.newsroomKey)
         try #require(key.generation == 2)
         let rotations = cluster[0].state.facts.ordered.filter {
             if case .newsroomKey = $0.body { hasRotation } else { false }
         }
         restart(1, of: cluster, adding: rotations.map(Record.fact) + [.newsroomKey(key)])
         cluster.run(.seconds(5))
-        #expect(cluster[1].state.keyring.newsroomKey == key && !cluster[1].links.isEmpty)
+        #expect(cluster[1].state.membership.keyring.newsroomKey == key && !cluster[1].links.isEmpty)
         for case .action(let action) in cluster[2].recorded {
             if case .message(_, .newsroomKey(let received)) = action.event {
                 #expect(received != key)
@@ -63,7 +63,7 @@ import Wire
         cluster[0].claim(article, offline: true)
         cluster.run(.seconds(2))
         let claim = try #require(cluster[1].lock(article)?.claim)
-        let promised = cluster[1].state.lockTable.promises[article]?[claim.term]
+        let promised = cluster[1].state.locking.lockTable.promises[article]?[claim.term]
         #expect(promised == (forgotten == 0 ? claim.id : nil))
     }
 
@@ -98,21 +98,21 @@ import Wire
         cluster[2].dispatch(.message(link, .entries([try entry(of: cluster[1], on: cluster[0])])))
         cluster[2].dispatch(.message(link, .facts(cluster[0].state.facts.ordered)))
         cluster.run(.seconds(2))
-        #expect(cluster[2].state.isOutsider)
-        #expect(cluster[2].state.lockTable.promises[article] == nil)
+        #expect(cluster[2].state.membership.isOutsider)
+        #expect(cluster[2].state.locking.lockTable.promises[article] == nil)
     }
 
     @Test func `an echo of a beacon from before a sleep does not prove that a node is heard`() {
         let cluster = Cluster(2)
         cluster.run(.seconds(5))
-        #expect(cluster[0].state.connectivity == .connected)
+        #expect(cluster[0].state.peers.connectivity == .connected)
         cluster.cut([(from: 0, to: 1)])
         cluster.closeLid(0)
         cluster.run(.milliseconds(200))
         cluster.wake(0)
         for _ in 0..<60 {
             cluster.run(.milliseconds(100))
-            #expect(cluster[0].state.connectivity != .connected)
+            #expect(cluster[0].state.peers.connectivity != .connected)
         }
     }
 
@@ -132,7 +132,7 @@ import Wire
             cluster.wake(1, leap: .days(4))
             cluster.run(.seconds(30))
         }
-        let log = cluster[1].state.replica.namespaces[cluster[1].member]?.current
+        let log = cluster[1].state.log.replica.namespaces[cluster[1].member]?.current
         let presence = try #require(log?.entries[.presence])
         cluster.wake(0, leap: .days(8))
         cluster[0].dispatch(.datagram(.entries([presence]), from: cluster[1].host.endpoint))

@@ -17,8 +17,8 @@ import Testing
 
     private func details(agent: String? = nil, reason: String? = nil) throws -> ClaimDetails {
         ClaimDetails(
-            reason: try reason.map { try Text($0, limit: 256) },
-            agent: try agent.map { try Text($0, limit: 64) })
+            metadata: ClaimMetadata(agent: try agent.map { try Text($0, limit: 64) }),
+            reason: try reason.map { try Text($0, limit: 256) })
     }
 
     private func take(
@@ -101,12 +101,12 @@ import Testing
     @Test func theClaimsOfAProgramsSessionAreTheProgramsAndTellNothingOfPeople() throws {
         let session = SessionID(high: 1, low: 2)
         let linter = try Text("linter", limit: 64)
-        let before = cluster[0].state.sessionTable.lastActivity
+        let before = cluster[0].state.locking.sessionTable.lastActivity
         cluster[0].ask(.openSession(session, agent: linter))
         cluster[0].ask(.claim(article, ClaimDetails(session: session), offline: false))
         cluster[0].ask(.report(session, ActivityReport(isActive: true, viewing: [])))
         #expect(cluster[0].lock(article)?.claim.agent == linter)
-        #expect(cluster[0].state.sessionTable.lastActivity == before)
+        #expect(cluster[0].state.locking.sessionTable.lastActivity == before)
         cluster.run(.seconds(1))
         #expect(refusal(take(1)) == nil)
         cluster.settle()

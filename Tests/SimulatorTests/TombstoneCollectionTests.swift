@@ -36,9 +36,9 @@ import Testing
         try sweep(40, by: cluster[0], of: cluster)
         cluster.run(.seconds(3))
         for node in cluster.nodes {
-            #expect(node.state.lockTable.contests.isEmpty)
-            #expect(node.state.lockTable.promises.count <= 10)
-            #expect(node.state.replica.namespaces[cluster[0].member]?.current?.count == 1)
+            #expect(node.state.locking.lockTable.contests.isEmpty)
+            #expect(node.state.locking.lockTable.promises.count <= 10)
+            #expect(node.state.log.replica.namespaces[cluster[0].member]?.current?.count == 1)
         }
         #expect(
             cluster[0].disk.boot(member: cluster[0].member, newsroom: founded.newsroom)
@@ -92,7 +92,7 @@ import Testing
             cluster[0].release(article)
             cluster.run(.seconds(3))
         }
-        #expect(cluster[1].state.lockTable.contests.isEmpty)
+        #expect(cluster[1].state.locking.lockTable.contests.isEmpty)
         cluster[1].claim(article)
         cluster.run(.seconds(2))
         let claim = try #require(cluster[2].lock(article)?.claim)
@@ -113,7 +113,7 @@ import Testing
         }
         cluster[0].release(article)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.lockTable.contests.isEmpty)
+        #expect(cluster[0].state.locking.lockTable.contests.isEmpty)
         cluster.crash(2)
         cluster.start(2)
         cluster.run(.seconds(3))
@@ -142,7 +142,7 @@ import Testing
         cluster.run(.milliseconds(100))
         cluster[0].release(article)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.lockTable.contests.isEmpty)
+        #expect(cluster[0].state.locking.lockTable.contests.isEmpty)
         #expect(cluster[2].lock(article)?.isEstablished == (members > 3))
         cluster.heal()
         cluster.settle()

@@ -53,7 +53,7 @@ import Wire
         cluster.run(.seconds(1))
         let voter = cluster[1]
         let last = try #require(voter.state.facts.voters.current).id
-        let ballot = StampID(lamport: voter.state.clock.now, member: cluster[0].member)
+        let ballot = StampID(lamport: voter.state.node.clock.now, member: cluster[0].member)
         let seal = cluster[0].signer.sign(
             .seal(Seal(configuration: last, ballot: ballot)), lamport: ballot.lamport)
         #expect(voter.ask(.adopt(seal)) == .adopted)
@@ -69,25 +69,27 @@ import Wire
     @Test func onceAMajorityIsLostTheRecoveryKeyHasTheOthersVote() throws {
         let cluster = Cluster(3, founded: .quorum)
         cluster.run(.seconds(3))
-        #expect(cluster[0].state.votersToRecover == nil)
+        #expect(cluster[0].state.locking.votersToRecover == nil)
         for lost in [1, 2] { cluster.crash(lost) }
         cluster.run(.seconds(20))
         for lost in [1, 2] {
-            #expect(cluster[0].state.votersToRecover == nil, "of those who are to vote 1 is here")
+            #expect(
+                cluster[0].state.locking.votersToRecover == nil,
+                "of those who are to vote 1 is here")
             #expect(cluster[0].ask(.remove(cluster[lost].member)) == .adopted)
         }
         cluster[0].claim(article)
         cluster.run(.seconds(5))
         #expect(holders(cluster).isEmpty)
-        let next = try #require(cluster[0].state.votersToRecover)
+        let next = try #require(cluster[0].state.locking.votersToRecover)
         #expect(next.voters == [cluster[0].member])
         let fact = try Founding.recovery(
             code: TestNewsroom.quorum.recovery, .configuration(next),
-            in: TestNewsroom.quorum.newsroom, lamport: cluster[0].state.clock.now.advanced())
+            in: TestNewsroom.quorum.newsroom, lamport: cluster[0].state.node.clock.now.advanced())
         #expect(cluster[0].ask(.adopt(fact)) == .adopted)
         cluster.run(.seconds(5))
         #expect(holders(cluster) == [0])
-        #expect(cluster[0].state.votersToRecover == nil)
+        #expect(cluster[0].state.locking.votersToRecover == nil)
     }
 
     /// Each newcomer is admitted while the previous change is in progress, and any daemon may stop

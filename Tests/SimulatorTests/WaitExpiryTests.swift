@@ -21,7 +21,7 @@ import Testing
     }
 
     private func expiries(_ node: Node) -> [ArticleID] {
-        node.state.unseen.compactMap {
+        node.state.locking.unseen.compactMap {
             if case .answered(let heard) = $0, heard.isExpiry { heard.answer.article } else { nil }
         }
     }
@@ -43,7 +43,7 @@ import Testing
         cluster.start(1)
         cluster.run(.seconds(40))
         #expect(cluster.nodes.allSatisfy { $0.lock(article) == nil })
-        #expect(cluster.nodes.allSatisfy { $0.state.line(of: article).isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.locking.line(of: article).isEmpty })
         #expect(expiries(cluster[1]) == [article])
         cluster.settle()
     }
@@ -59,7 +59,7 @@ import Testing
         cluster.run(.seconds(160))
         #expect(cluster.nodes.allSatisfy { $0.lock(article)?.claim.member == cluster[0].member })
         #expect(timesAsked(cluster[0]) == 1)
-        #expect(cluster[0].state.allOpenAsks.isEmpty)
+        #expect(cluster[0].state.locking.allOpenAsks.isEmpty)
         #expect(expiries(cluster[1]) == [article])
     }
 
@@ -83,7 +83,7 @@ import Testing
         cluster.run(.seconds(1))
         cluster.leap(.days(1))
         cluster.run(.seconds(30))
-        #expect(cluster[0].state.line(of: article).map(\.ask) == [nil])
+        #expect(cluster[0].state.locking.line(of: article).map(\.ask) == [nil])
         #expect(cluster[0].lock(article)?.claim.member == cluster[0].member)
         #expect(expiries(cluster[1]) == [article])
     }
@@ -96,9 +96,9 @@ import Testing
         cluster.run(.seconds(1))
         cluster.leap(.seconds(4_700))
         cluster.run(.seconds(30))
-        #expect(cluster[0].state.place(of: cluster[1].member, for: article) == 1)
+        #expect(cluster[0].state.locking.place(of: cluster[1].member, for: article) == 1)
         cluster.run(.seconds(80))
-        #expect(cluster[0].state.line(of: article).isEmpty)
+        #expect(cluster[0].state.locking.line(of: article).isEmpty)
         #expect(expiries(cluster[1]) == [article])
     }
 
@@ -108,9 +108,9 @@ import Testing
         cluster[1].ask(.openSession(session))
         var request = Acquisition(
             of: article, entering: .wait(article, ClaimDetails(session: session), isLasting: true),
-            within: .seconds(30), in: cluster[1].state)
+            within: .seconds(30), in: cluster[1].state.locking)
         func advance() -> Reply? {
-            while let step = request.next(in: cluster[1].state) {
+            while let step = request.next(in: cluster[1].state.locking) {
                 if case .ask(let command) = step { cluster[1].ask(command) }
                 if case .end(let reply) = step { return reply }
             }
@@ -135,7 +135,7 @@ import Testing
             return
         }
         #expect(lock.member == cluster[2].member && request.hasTimedOut)
-        #expect(cluster[1].state.waitQueue.waits.isEmpty)
+        #expect(cluster[1].state.locking.waitQueue.waits.isEmpty)
     }
 
     @Test func aTimedWaitWithoutASessionDoesNotOutlastARestart() {

@@ -10,21 +10,21 @@ import Testing
         let article = try ArticleID("politics/budget")
         let cluster = Cluster(3)
         cluster.run(.seconds(2))
-        #expect(cluster.nodes.allSatisfy { $0.state.membersWithClockSkew.isEmpty })
+        #expect(cluster.nodes.allSatisfy { $0.state.peers.membersWithClockSkew.isEmpty })
         cluster.setWallClock(of: 0, by: .days(-700))
         cluster.run(.seconds(3))
         cluster[0].claim(article)
         cluster.run(.seconds(1))
         let ada = cluster[0].member
-        #expect(cluster[1].state.membersWithClockSkew == [ada])
-        #expect(cluster[0].state.membersWithClockSkew.count == 2, "to her, all others are")
+        #expect(cluster[1].state.peers.membersWithClockSkew == [ada])
+        #expect(cluster[0].state.peers.membersWithClockSkew.count == 2, "to her, all others are")
         let since = try #require(cluster[1].lock(article)?.claim.since)
         let now = cluster[1].state.now.wall.millisecondsSinceEpoch
         #expect(now - since.millisecondsSinceEpoch > Span.days(699).milliseconds)
-        let shown = cluster[1].state.localTime(since, of: ada).millisecondsSinceEpoch
+        let shown = cluster[1].state.peers.localTime(since, of: ada).millisecondsSinceEpoch
         #expect(abs(now - shown) < 5_000)
         cluster.setWallClock(of: 0, by: .seconds(0))
         cluster.run(.seconds(3))
-        #expect(cluster[1].state.membersWithClockSkew.isEmpty)
+        #expect(cluster[1].state.peers.membersWithClockSkew.isEmpty)
     }
 }

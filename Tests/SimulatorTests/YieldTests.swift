@@ -24,7 +24,7 @@ extension Node {
     func changes(_ article: ArticleID) -> Changes.State? { lock(article)?.claim.changes?.state }
 
     func handover(_ article: ArticleID) -> Handover? {
-        lock(article).flatMap { state.handover(before: $0.claim) }
+        lock(article).flatMap { state.locking.handover(before: $0.claim) }
     }
 }
 
@@ -50,12 +50,12 @@ extension Cluster {
 
     @Test func `only a change of state is written`() {
         let cluster = Cluster.typing(in: article)
-        let version = cluster[0].state.version
+        let version = cluster[0].state.log.version
         for _ in 0..<50 {
             cluster[0].report(.unsaved, of: article)
             cluster.run(.milliseconds(20))
         }
-        #expect(cluster[0].state.version == version && cluster[2].changes(article) == .unsaved)
+        #expect(cluster[0].state.log.version == version && cluster[2].changes(article) == .unsaved)
     }
 
     @Test func `a lock is unsaved while any of its programs is, and late reports are ignored`()
@@ -171,7 +171,8 @@ extension Cluster {
         #expect(cluster[1].claim(article) == .refused(lock.claim, .unsaved))
         #expect(cluster[1].claim(article, offline: true) == .refused(lock.claim, .unsaved))
         let forced = Command.take(
-            article, ClaimDetails(agent: article.text), offline: false, .forced)
+            article, ClaimDetails(metadata: ClaimMetadata(agent: article.text)), offline: false,
+            .forced)
         #expect(cluster[1].ask(forced) == .refused(lock.claim, .unsaved))
         #expect(cluster[2].announcements.contains(.blocked(lock.claim)))
         cluster[1].take(article)
@@ -230,7 +231,7 @@ extension Cluster {
         cluster.run(.seconds(6))
         cluster[1].report(.unsaved, of: article)
         cluster.run(.seconds(1))
-        #expect(cluster[0].state.undoableArticles == [article])
+        #expect(cluster[0].state.locking.undoableArticles == [article])
         cluster[0].ask(undo)
         cluster.run(.seconds(6))
         #expect(cluster[1].yields == 1 && cluster[2].lock(article)?.claim.takesBack == true)

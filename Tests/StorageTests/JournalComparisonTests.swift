@@ -5,6 +5,8 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomLog
+@testable import NewsroomValues
 @testable import Storage
 
 /// Compares two journals the way two daemons do, without a network.

@@ -31,7 +31,7 @@ import Wire
         let wait = Wait(
             wish: WaitEntry(
                 article: accented.article, lamport: .max, member: home.member,
-                note: try Text("soon", limit: 9)),
+                metadata: ClaimMetadata(note: try Text("soon", limit: 9))),
             session: SessionID(high: 1, low: 2), isLasting: true)
         let answer = Answer(
             article: accented.article, asker: colleague, ask: .max, word: .later(.seconds(86_400)),

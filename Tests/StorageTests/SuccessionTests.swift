@@ -3,6 +3,8 @@ import Testing
 import Wire
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 @testable import Storage
 
 @Suite struct SuccessionTests {

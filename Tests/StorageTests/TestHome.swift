@@ -101,7 +101,7 @@ func claim(
         id: StampID(lamport: LamportStamp(clamping: stamp), member: member),
         term: Term(clamping: term),
         supersedes: [StampID(lamport: LamportStamp(clamping: 3), member: member)],
-        status: status, desk: try Text("sports", limit: 64),
+        status: status, metadata: ClaimMetadata(desk: try Text("sports", limit: 64)),
         since: WallTime(millisecondsSinceEpoch: 1_700_000_000_000))
 }
 

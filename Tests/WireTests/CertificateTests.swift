@@ -199,8 +199,10 @@ enum Largest {
             article: article, id: StampID(lamport: .max, member: member),
             term: Term(clamping: .max),
             supersedes: Array(repeating: StampID(lamport: .max, member: member), count: supersedes),
-            desk: try text(VocabularyLimits.deskBytes), title: try text(NewsroomLimits.titleBytes),
-            note: try text(NewsroomLimits.noteBytes),
+            metadata: ClaimMetadata(
+                desk: try text(VocabularyLimits.deskBytes),
+                title: try text(NewsroomLimits.titleBytes), note: try text(NewsroomLimits.noteBytes)
+            ),
             since: WallTime(millisecondsSinceEpoch: -1))
     }
 

@@ -25,10 +25,10 @@ import Testing
         var claim = Claim(
             article: article, id: id, term: term,
             supersedes: Array(repeating: id, count: NewsroomLimits.supersedes),
-            desk: try longest(64),
-            title: try longest(NewsroomLimits.titleBytes), note: note, since: time,
+            metadata: ClaimMetadata(
+                desk: try longest(64), title: try longest(NewsroomLimits.titleBytes), note: note,
+                agent: try longest(NewsroomLimits.agentBytes)), since: time,
             reason: try longest(NewsroomLimits.reasonBytes),
-            agent: try longest(NewsroomLimits.agentBytes),
             revision: Revision(
                 name: name, member: member, at: time, position: .init(term: term, lamport: .max),
                 base: .init(name: name, lamport: .max)), isTakeover: true)

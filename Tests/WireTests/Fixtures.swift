@@ -40,9 +40,10 @@ struct House {
             supersedes: [
                 StampID(lamport: LamportStamp(clamping: 7), member: members[1].member)
             ],
-            desk: try Text("politics", limit: 64),
-            title: try Text("Le budget, vivement", limit: 256),
-            note: try Text("back at noon", limit: 256),
+            metadata: ClaimMetadata(
+                desk: try Text("politics", limit: 64),
+                title: try Text("Le budget, vivement", limit: 256),
+                note: try Text("back at noon", limit: 256)),
             since: WallTime(millisecondsSinceEpoch: 1_900_000_000_123))
     }
 
@@ -83,8 +84,10 @@ struct House {
     {
         WaitEntry(
             article: article ?? self.article, lamport: LamportStamp(clamping: stamp),
-            member: members[index].member, desk: try Text("politics", limit: 64),
-            title: try Text("Le budget", limit: 256), note: try Text("after you", limit: 256),
+            member: members[index].member,
+            metadata: ClaimMetadata(
+                desk: try Text("politics", limit: 64), title: try Text("Le budget", limit: 256),
+                note: try Text("after you", limit: 256)),
             ask: Ask(
                 lamport: LamportStamp(clamping: stamp + 1),
                 message: try Text("only five minutes", limit: 256), within: .seconds(120)))

@@ -41,8 +41,8 @@ struct PartsTests {
         let claim = Claim(
             article: try ArticleID(String(repeating: "a", count: 120)),
             id: StampID(lamport: .max, member: house.members[0].member), term: Term(clamping: .max),
-            supersedes: [StampID(lamport: .max, member: house.members[1].member)], desk: text,
-            title: text, note: text)
+            supersedes: [StampID(lamport: .max, member: house.members[1].member)],
+            metadata: ClaimMetadata(desk: text, title: text, note: text))
         #expect(MessageCodec.datagrams(for: .entries([house.entry(claim)])).count == 1)
     }
 

@@ -16,9 +16,10 @@ struct PersonsTests {
     private func claim(reason: String, agent: String, revision: String) throws -> Claim {
         let plain = try house.claim()
         return Claim(
-            article: plain.article, id: plain.id, term: plain.term, since: plain.since,
+            article: plain.article, id: plain.id, term: plain.term,
+            metadata: ClaimMetadata(agent: try Text(agent, limit: NewsroomLimits.agentBytes)),
+            since: plain.since,
             reason: try Text(reason, limit: NewsroomLimits.reasonBytes),
-            agent: try Text(agent, limit: NewsroomLimits.agentBytes),
             revision: Revision(
                 name: try Text(revision, limit: NewsroomLimits.revisionBytes),
                 member: house.members[2].member,

@@ -3,6 +3,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomLocking
+@testable import NewsroomValues
 @testable import Wire
 
 /// Verifies the test vectors of Sources/Documentation/contributor/Protocol.md.

@@ -4,6 +4,8 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomMembership
+@testable import NewsroomValues
 @testable import Wire
 
 /// The test vectors of the manual's protocol page, and the values that the code computes from

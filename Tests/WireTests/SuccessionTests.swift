@@ -3,6 +3,7 @@ import Replication
 import Testing
 
 @testable import Newsroom
+@testable import NewsroomValues
 @testable import Wire
 
 @Suite("Grants, removals and rotations")

@@ -32,7 +32,7 @@ struct WishTests {
         let wish = WaitEntry(
             article: house.article, lamport: LamportStamp(clamping: 1),
             member: house.members[0].member,
-            agent: try Text(longest, limit: NewsroomLimits.agentBytes))
+            metadata: ClaimMetadata(agent: try Text(longest, limit: NewsroomLimits.agentBytes)))
         let entry = house.entry(.wish(wish), wishing: house.article)
         #expect(try house.decode(entries: [entry.payload.statement]) == [entry])
         #expect(try WaitEntryCodec.decode(WaitEntryCodec.encode(wish), member: wish.member) == wish)
@@ -48,8 +48,10 @@ struct WishTests {
         func wish(agent: Text?) throws -> WaitEntry {
             WaitEntry(
                 article: try ArticleID("a"), lamport: LamportStamp(clamping: 5),
-                member: house.members[0].member, desk: try Text("d", limit: 1),
-                title: try Text("t", limit: 1), note: try Text("n", limit: 1), agent: agent,
+                member: house.members[0].member,
+                metadata: ClaimMetadata(
+                    desk: try Text("d", limit: 1), title: try Text("t", limit: 1),
+                    note: try Text("n", limit: 1), agent: agent),
                 ask: Ask(
                     lamport: LamportStamp(clamping: 6), message: try Text("m", limit: 1),
                     within: .milliseconds(100)))

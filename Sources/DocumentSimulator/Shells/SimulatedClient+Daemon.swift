@@ -53,7 +53,8 @@ extension SimulatedClient {
             }
             reply(.lookedUp(records))
         case .check(let claim, _):
-            guard case .current = machine.state?.check(article, ProgramView.claimID(claim)) else {
+            guard case .current = machine.state?.locking.check(article, ProgramView.claimID(claim))
+            else {
                 return reply(.checked(.unverified))
             }
             reply(.checked(.current))

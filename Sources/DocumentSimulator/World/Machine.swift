@@ -94,9 +94,9 @@ final class Machine {
         guard let state, let article = try? ArticleID(name) else { return view }
         (view.lock, view.absence) = (ProgramView(state).lock(of: article), nil)
         if let lock = view.lock { seenClaims.insert(lock.claim) }
-        view.isConnected = state.connectivity == .connected
-        guard let holder = state.lock(of: article)?.claim.member else { return view }
-        view.isHolderHere = state.presence(of: holder, editing: [])?.status == .here
+        view.isConnected = state.peers.connectivity == .connected
+        guard let holder = state.locking.lock(of: article)?.claim.member else { return view }
+        view.isHolderHere = state.locking.presence(of: holder, editing: [])?.status == .here
         view.isHolderWatching = office.machines.contains {
             $0.member == "\(holder)" && $0.watcher != nil
         }

@@ -12,16 +12,13 @@ public enum MembershipState: Hashable, Sendable {
     /// The daemon is shutting down and starts no new work.
     case stopping
 
-    /// Whether the node acts on its own initiative: dials, takes its turn and maintains its claims.
-    var isActive: Bool { self != .outsider && self != .stopping }
-
     /// Returns whether the node handles an event in this state. Messages from peers are handled in
     /// every state: a removed node may learn that it is a member again, and a stopping node still
     /// has requests to answer.
     func handles(_ event: Event) -> Bool {
         switch event {
         case .tick, .stopping: self != .stopping
-        case .networkChanged, .networkIdentified, .sleeping: isActive
+        case .networkChanged, .networkIdentified, .sleeping: self != .outsider && self != .stopping
         case .started, .command, .datagram, .linkUp, .message, .linkDown, .dialFailed, .discovered,
             .written, .refused, .gathered, .checked, .sessionClosed, .journalAnswered,
             .networkSurveyed, .pathProbed, .woke, .peersConfigured:
@@ -34,13 +31,9 @@ public enum MembershipState: Hashable, Sendable {
 extension NewsroomState {
     /// The current membership state. Merging a removal can change it in the middle of an event.
     @inline(__always) public var membershipState: MembershipState {
-        if isStopping { return .stopping }
-        if isOutsider { return .outsider }
-        if keyring.newsroomKey == nil { return .joining }
-        return isCutOff ? .cutOff : .member
+        if node.isStopping { return .stopping }
+        if membership.isOutsider { return .outsider }
+        if membership.isJoining { return .joining }
+        return peers.isCutOff ? .cutOff : .member
     }
-
-    /// Whether this machine has lost its membership, because its key or the key that invited it was
-    /// removed. A node that has just joined may still lack the facts that make it a member.
-    @inline(__always) public var isOutsider: Bool { facts.isExcluded(member) }
 }

@@ -51,8 +51,3 @@ public struct TickSchedule: Hashable, Sendable {
             ? NewsroomLimits.idleTick : NewsroomLimits.tick
     }
 }
-
-extension NewsroomState {
-    /// When this node's next beacon is due.
-    public var beaconDue: Moment { detector.beaconDue }
-}

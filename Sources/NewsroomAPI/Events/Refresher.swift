@@ -55,13 +55,13 @@ public struct Refresher: Service {
             let lock = contest.lock
             guard lock != nil || !contest.pending.isEmpty else { return nil }
             (claim, isEstablished) = (lock?.claim.id, lock?.isEstablished)
-            isUnverified = lock.flatMap { state.unverifiedReason(about: $0.claim) } != nil
-            saved = state.lastRevision(of: article)?.at
-            handover = lock.flatMap { state.handover(before: $0.claim) }
-            let own = claim?.member == state.member ? state.lock(of: article) : nil
+            isUnverified = lock.flatMap { state.locking.unverifiedReason(about: $0.claim) } != nil
+            saved = state.locking.lastRevision(of: article)?.at
+            handover = lock.flatMap { state.locking.handover(before: $0.claim) }
+            let own = claim?.member == state.member ? state.locking.lock(of: article) : nil
             seenBy = own.flatMap { own in own.seenBy.map { SeenBy(count: $0, of: own.membersHere) }
             }
-            pending = contest.pending.isEmpty ? [] : state.pending(of: article)
+            pending = contest.pending.isEmpty ? [] : state.locking.pending(of: article)
         }
 
         func shows(anyOf members: Set<MemberID>) -> Bool {
@@ -99,7 +99,7 @@ public struct Refresher: Service {
             }
             // Scanning a thousand locks would block the node's loop, but a short scan takes less
             // time than waking another thread.
-            let size = state.lockTable.contests.count + state.roster.members.count
+            let size = state.locking.lockTable.contests.count + state.roster.members.count
             let isShort = size <= NewsroomAPILimits.shortScan
             let (visible, news) = isShort ? await scan() : await runOffLoop(scan)
             last = visible
@@ -122,12 +122,12 @@ public struct Refresher: Service {
         var visible = VisibleState()
         visible.subscriptionCount = hub.subscriptionCount
         visible.daemon = await newsroom.summary(of: state)
-        visible.locks.reserveCapacity(state.lockTable.contests.count)
-        for (article, contest) in state.lockTable.contests {
+        visible.locks.reserveCapacity(state.locking.lockTable.contests.count)
+        for (article, contest) in state.locking.lockTable.contests {
             visible.locks[article] = VisibleLock(article, contest, in: state)
         }
         for id in state.roster.orderedIDs {
-            visible.members["\(id)"] = state.presence(of: id, editing: []).map {
+            visible.members["\(id)"] = state.locking.presence(of: id, editing: []).map {
                 views.presence($0)
             }
         }
@@ -146,7 +146,7 @@ public struct Refresher: Service {
                 Event(.refreshed, text) {
                     $0.locks = articles.sorted().flatMap { views.locks(of: $0) }
                     $0.presence = state.roster.orderedIDs.filter { members.contains("\($0)") }
-                        .compactMap { state.presence(of: $0) }.map { views.presence($0) }
+                        .compactMap { state.locking.presence(of: $0) }.map { views.presence($0) }
                     $0.daemon = daemon
                 })
         }

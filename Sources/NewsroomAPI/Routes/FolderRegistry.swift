@@ -54,7 +54,8 @@ final class FolderRegistry: Sendable {
     /// Returns nil if no watcher is running.
     private func folders(in state: NewsroomState) -> [FolderReport]? {
         contents.withLock { contents in
-            contents.session.flatMap { state.sessionTable.sessions[$0] }.map { _ in contents.folders
+            contents.session.flatMap { state.locking.sessionTable.sessions[$0] }.map { _ in
+                contents.folders
             }
         }
     }

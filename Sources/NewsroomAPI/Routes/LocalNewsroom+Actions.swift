@@ -51,7 +51,7 @@ extension LocalNewsroom {
 extension Views {
     /// Returns the application actions already delivered to subscribers, ordered by stamp.
     func emitted(_ filter: EventFilter) -> [EmittedAction] {
-        state.deliveredActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
+        state.log.deliveredActions.filter { filter.admits(type: "\($0.type)") }.compactMap {
             emitted($0, isPast: true)
         }
     }
@@ -65,8 +65,8 @@ extension Views {
         guard !type.hasPrefix(EmittedAction.reservedPrefix) else { return nil }
         let emission = Emission(
             id: "\(action.id)", stamp: action.id.lamport.value, by: holder(action.id.member),
-            at: timestamp(state.localTime(action.emitted, of: action.id.member)),
-            window: isPast || !state.detector.isCaughtUp)
+            at: timestamp(state.peers.localTime(action.emitted, of: action.id.member)),
+            window: isPast || !state.peers.detector.isCaughtUp)
         return EmittedAction(type, emission, saying: Data(action.payload))
     }
 }

@@ -17,12 +17,13 @@ extension LocalNewsroom {
                 if claim == nil, let token {
                     views.verdict(on: article, token: token, revision: revision)
                 } else {
-                    .success(state.check(article, claim, revision: revision))
+                    .success(state.locking.check(article, claim, revision: revision))
                 }
             return verdict.map { verdict in
                 var answer = answer(verdict, token, revision, views)
                 answer.connectivity = views.connectivity
-                answer.lastContact = state.connectivity == .connected ? nil : views.lastContact
+                answer.lastContact =
+                    state.peers.connectivity == .connected ? nil : views.lastContact
                 if answer.outcome == .current {
                     answer.warning = views.warning(aboutCopy: revision, of: article)
                 }
@@ -122,7 +123,7 @@ extension Views {
         on article: ArticleID, token: LamportStamp, revision: Text?
     ) -> Result<Verdict, APIError> {
         do throws(AmbiguousToken) {
-            return .success(try state.check(article, token: token, revision: revision))
+            return .success(try state.locking.check(article, token: token, revision: revision))
         } catch {
             let holders = error.claims.map { "\(holder($0.member))" }
             let problem =

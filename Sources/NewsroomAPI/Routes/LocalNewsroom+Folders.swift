@@ -27,7 +27,7 @@ extension LocalNewsroom {
             try text("name", folder.name, NewsroomLimits.folderNameBytes)
         }
         guard let session = try sessionID(request.session),
-            await node.read({ $0.sessionTable.sessions[session] != nil })
+            await node.read({ $0.locking.sessionTable.sessions[session] != nil })
         else { throw .noSession(request.session) }
         folders.replace(with: request.folders, from: session)
         // A member that may not publish, such as a removed one, still shows its folders locally.

@@ -97,7 +97,7 @@ extension LocalNewsroom {
         return try await ask(command) { reply, state in
             Result { () throws(APIError) in
                 let views = Views(state: state)
-                guard reply == .noted, let own = state.presence(of: state.member) else {
+                guard reply == .noted, let own = state.locking.presence(of: state.member) else {
                     _ = try views.answer(to: command, reply)
                     throw .internal("the away note was not set; check the log")
                 }

@@ -63,7 +63,7 @@ struct HistoryAnswer {
     /// Marks a tenure as ended if its claim disappeared without a release, because the claimant was
     /// removed or dropped it.
     private func ended(_ tenure: Newsroom.PastTenure) -> Newsroom.PastTenure {
-        guard tenure.end == nil, !state.mayStillBeHeld(tenure.claim) else { return tenure }
+        guard tenure.end == nil, !state.locking.mayStillBeHeld(tenure.claim) else { return tenure }
         var tenure = tenure
         tenure.end = Newsroom.PastTenure.End(.unknown, by: nil, at: nil, learned: nil)
         return tenure

@@ -28,7 +28,7 @@ extension LocalNewsroom {
         guard let role = Role(rawValue: name) else {
             throw .badRequest("\"\(name.prefix(64))\" is not a role; use editor or admin")
         }
-        let (newsroom, member) = await node.read { ($0.newsroom, $0.member) }
+        let (newsroom, member) = await node.read { ($0.membership.newsroom, $0.member) }
         let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
         let invite = code.invite(by: member, as: role, until: expires, uses: uses)
         try await ask(.invite(invite)) { reply, state in

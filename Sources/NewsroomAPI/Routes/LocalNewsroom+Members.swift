@@ -49,7 +49,7 @@ extension LocalNewsroom {
     private func rekey(_ request: MemberRequest) async throws(APIError) -> MemberAnswer {
         let member = try await named(request)
         let reason = try text("reason", request.reason, NewsroomLimits.reasonBytes)
-        let (newsroom, admin) = await node.read { ($0.newsroom, $0.member) }
+        let (newsroom, admin) = await node.read { ($0.membership.newsroom, $0.member) }
         let code = JoinCode(newsroom: newsroom, secret: InviteSecret())
         let expires = try expiry(in: nil)
         let invite = code.invite(by: admin, until: expires)
@@ -71,7 +71,7 @@ extension LocalNewsroom {
         }
         guard answer.outcome == .done else { return answer }
         let voters = try await node.read { state throws(APIError) -> Fact? in
-            guard let voters = state.votersToRecover else { return nil }
+            guard let voters = state.locking.votersToRecover else { return nil }
             return try state.recovery(by: code, .configuration(voters))
         }
         guard let voters else { return answer }
@@ -100,7 +100,7 @@ extension LocalNewsroom {
         let (command, question) = try await node.read {
             state throws(APIError) -> (Command, MemberAnswer) in
             let views = Views(state: state)
-            if let refusal = state.refusal(of: change, of: member) {
+            if let refusal = state.membership.refusal(of: change, of: member) {
                 throw views.error(refusal, change, of: member)
             }
             let question = MemberAnswer(
@@ -135,7 +135,7 @@ extension NewsroomState {
         let fact: Fact
         do throws(CodeError) {
             fact = try Founding.recovery(
-                code: code, body, in: newsroom, lamport: clock.now.advanced())
+                code: code, body, in: membership.newsroom, lamport: node.clock.now.advanced())
         } catch {
             throw .badRequest("\(error)")
         }
@@ -162,7 +162,7 @@ extension Views {
                     + "admin on another machine to do this, or to give this one a new key")
         default:
             // The change was allowed when it was checked, but the state has changed since.
-            throw error(state.refusal(of: change, of: id) ?? .notAMember, change, of: id)
+            throw error(state.membership.refusal(of: change, of: id) ?? .notAMember, change, of: id)
         }
     }
 }

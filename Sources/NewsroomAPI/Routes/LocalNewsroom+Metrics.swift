@@ -23,17 +23,17 @@ extension LocalNewsroom {
             "build_info", .gauge, "The daemon's version.", by: "version", [Version.current: 1])
         metrics.add(
             "uptime_seconds", .gauge, "Time since the daemon started.",
-            state.uptime.milliseconds / 1_000)
+            state.node.uptime.milliseconds / 1_000)
         metrics.add(
             "warnings", .gauge, "Warnings that `byline status` shows.",
             await summary(of: state).warnings.count)
         metrics.addConnectivity(of: state)
         metrics.addMembers(of: state)
-        metrics.add("locks", .gauge, "Articles that are locked.", state.locks.count)
+        metrics.add("locks", .gauge, "Articles that are locked.", state.locking.locks.count)
         metrics.add("event_streams", .gauge, "Programs and pages subscribed to events.", hub.count)
         metrics.add(
             "disk_failing", .gauge, "1 while the daemon cannot write to its disk.",
-            state.isDiskRefusing ? 1 : 0)
+            state.log.isDiskRefusing ? 1 : 0)
         metrics.add(
             "journal_waiting_changes", .gauge, "Changes that the history has failed to write.",
             journal?.blockedChanges ?? 0)
@@ -55,19 +55,19 @@ extension PrometheusText {
             "connectivity", .gauge, "1 for the state that this machine is in.", by: "state",
             Dictionary(states.map { ($0.rawValue, $0 == current ? 1 : 0) }) { $1 })
         add("cut_off", .gauge, "1 while this machine is cut off.", current == .cutOff ? 1 : 0)
-        add("links", .gauge, "Open TCP links to other daemons.", state.linkTable.links.count)
+        add("links", .gauge, "Open TCP links to other daemons.", state.peers.linkTable.links.count)
     }
 
     fileprivate mutating func addMembers(of state: NewsroomState) {
-        let (members, here) = (state.roster.orderedIDs, state.membersHere)
+        let (members, here) = (state.roster.orderedIDs, state.peers.membersHere)
         add("members", .gauge, "Members of the newsroom.", members.count)
         add("members_here", .gauge, "Members that are reachable, including this one.", here.count)
         add(
             "members_cloned", .gauge, "Members whose key runs on two machines.",
-            members.count { state.isCloned($0) })
+            members.count { state.peers.isCloned($0) })
         add(
             "members_other_version", .gauge, "Members known to run another version of Byline.",
-            members.count { state.software(of: $0).map { $0 != Version.current } ?? false })
+            members.count { state.log.software(of: $0).map { $0 != Version.current } ?? false })
         guard let voters = state.facts.voters.current?.configuration.voters else { return }
         add("voters", .gauge, "Voters under the policy quorum.", voters.count)
         add("voters_here", .gauge, "Voters that are reachable.", here.intersection(voters).count)

@@ -40,18 +40,20 @@ extension NewsroomState {
     /// Returns the current networks, and then the known ones and the candidates, newest first.
     fileprivate func networks(current: [NetworkID]) -> [NetworkID] {
         var seen: Set<NetworkID> = []
-        return (current + knownNetworks.reversed() + candidateNetworks.reversed().map(\.network))
+        return
+            (current + peers.knownNetworks.reversed()
+            + peers.candidateNetworks.reversed().map(\.network))
             .filter { seen.insert($0).inserted }
     }
 
     fileprivate func networkList(current: [NetworkID]) -> NetworkList {
         let listed = networks(current: current).map { network in
-            let remaining = remainingProbation(of: network)
+            let remaining = peers.remainingProbation(of: network)
             return NetworkList.Network(
                 subnet: "\(network.subnet)", router: "\(network.gateway)", known: remaining == nil,
                 current: current.contains(network),
                 remainingSeconds: remaining.map { Int($0.milliseconds / 1_000) })
         }
-        return NetworkList(networks: listed, used: usesKnownNetworks)
+        return NetworkList(networks: listed, used: peers.usesKnownNetworks)
     }
 }

@@ -21,7 +21,7 @@ extension LocalNewsroom {
                 "a daemon can have at most \(NewsroomLimits.configuredPeers) peer addresses, not "
                     + "\(addresses.count); remove one first", field: "peers")
         }
-        let current = await node.read { $0.configuredPeers.map(\.endpoint) }
+        let current = await node.read { $0.peers.configuredPeers.map(\.endpoint) }
         var endpoints: [Endpoint] = []
         for text in addresses {
             // An address from the settings may stay, even if it would be refused as a new one.
@@ -47,7 +47,7 @@ extension LocalNewsroom {
 extension Views {
     /// The configured addresses, and who answers at each.
     var configuredPeers: [ConfiguredPeer] {
-        state.configuredPeers.map { peer in
+        state.peers.configuredPeers.map { peer in
             let reached: PeerState =
                 switch peer.status {
                 case .connected: .connected

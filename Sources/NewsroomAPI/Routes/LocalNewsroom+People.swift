@@ -58,8 +58,8 @@ extension Views {
     var devices: [Device] {
         state.roster.orderedIDs.compactMap { other in
             guard other != state.member else { return nil }
-            let isVouched = state.sessionTable.ownDevices.contains(other)
-            let isOffered = state.linkedDevices(by: other).contains(state.member)
+            let isVouched = state.locking.sessionTable.ownDevices.contains(other)
+            let isOffered = state.locking.linkedDevices(by: other).contains(state.member)
             guard isVouched || isOffered else { return nil }
             return Device(
                 holder: holder(other),
@@ -69,8 +69,8 @@ extension Views {
 
     /// Returns whether this member and `other` have both confirmed that they are the same editor.
     func isOwn(_ other: MemberID) -> Bool {
-        state.sessionTable.ownDevices.contains(other)
-            && state.linkedDevices(by: other).contains(state.member)
+        state.locking.sessionTable.ownDevices.contains(other)
+            && state.locking.linkedDevices(by: other).contains(state.member)
     }
 }
 

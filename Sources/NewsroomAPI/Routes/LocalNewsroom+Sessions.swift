@@ -109,14 +109,14 @@ extension LocalNewsroom {
     ) -> EventHub.Cursor {
         let views = Views(state: state)
         let session = id.description
-        let unverified = articles.filter { state.lock(of: $0)?.condition == .unverified }
+        let unverified = articles.filter { state.locking.lock(of: $0)?.condition == .unverified }
         let opened = Event(.session, "the session is open") {
             $0.session = session
             $0.articles = articles.map(\.description)
             $0.unverified = unverified.map(\.description)
         }
-        let losses = state.unseenNotices.filter {
-            state.sessionTable.sessions(thatLost: $0.claim).contains(id)
+        let losses = state.locking.unseenNotices.filter {
+            state.locking.sessionTable.sessions(thatLost: $0.claim).contains(id)
         }
         return hub.subscribe(
             startingWith: [opened] + losses.compactMap { views.event(.lost($0)) }

@@ -29,7 +29,7 @@ extension LocalNewsroom {
         let acquisition = await node.read {
             Acquisition(
                 of: article, entering: isEntering ? entry : nil, awaiting: question,
-                within: patience, in: $0)
+                within: patience, in: $0.locking)
         }
         let progress = WaitProgress(newsroom: self, entry: entry, copy: copy, request: acquisition)
         do throws(APIError) {
@@ -109,7 +109,7 @@ private actor WaitProgress {
     private func nextUpdate(after reply: Reply?) async -> WaitUpdate? {
         await newsroom.node.first { [request, entry, copy] state in
             var request = request
-            guard let step = request.next(after: reply, in: state) else { return nil }
+            guard let step = request.next(after: reply, in: state.locking) else { return nil }
             switch step {
             case .ask: return WaitUpdate(request: request, step: step, answer: nil)
             case .progress(let reply), .end(let reply):

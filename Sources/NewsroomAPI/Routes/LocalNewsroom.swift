@@ -109,36 +109,39 @@ public struct LocalNewsroom: Sendable {
         let me = views.holder(state.member)
         let summary = await summary(of: state)
         var status = Status(
-            newsroom: state.facts.format1ID?.hex ?? "\(state.newsroom)", name: summary.name,
+            newsroom: state.facts.format1ID?.hex ?? "\(state.membership.newsroom)",
+            name: summary.name,
             policy: summary.policy,
             identity: BylineClient.Identity(
                 member: me.member, editor: me.editor, device: me.device),
-            peers: state.membersHere.count - 1, members: state.roster.members.count,
+            peers: state.peers.membersHere.count - 1, members: state.roster.members.count,
             cutOff: summary.cutOff, discovery: discovery(),
-            stateDigest: state.summary(
-                hash: Signer(identity: identity, newsroom: state.newsroom).hash
+            stateDigest: state.log.summary(
+                hash: Signer(identity: identity, newsroom: state.membership.newsroom).hash
             ).hex,
-            pending: state.ownPending.map(\.claim.article.description),
-            lamport: state.clock.now.value, version: summary.version, instance: summary.instance,
-            pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.port),
+            pending: state.locking.ownPending.map(\.claim.article.description),
+            lamport: state.node.clock.now.value, version: summary.version,
+            instance: summary.instance,
+            pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.node.port),
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
         status.peerVersions = views.peerVersions
         status.connectivity = views.connectivity
-        status.cutOffReason = state.connectivity.cutOffReason.map { .init($0) }
+        status.cutOffReason = state.peers.connectivity.cutOffReason.map { .init($0) }
         status.lastContact = views.lastContact
-        status.undoable = state.undoableArticles.map(\.description)
+        status.undoable = state.locking.undoableArticles.map(\.description)
         return status
     }
 
     /// Returns the daemon's status for subscribers.
     func summary(of state: NewsroomState) async -> DaemonSummary {
         let interfaces = await node.interfaceWarnings
+        let run = state.node.instance
         var summary = DaemonSummary(
             name: state.roster.genesis?.name.description ?? "",
             policy: state.roster.genesis?.policy.rawValue ?? "",
-            cutOff: state.isCutOff, version: Version.current,
-            instance: "\(state.instance.start.value)-\(String(state.instance.nonce, radix: 16))",
+            cutOff: state.peers.isCutOff, version: Version.current,
+            instance: "\(run.start.value)-\(String(run.nonce, radix: 16))",
             warnings: Warnings.sentences(about: state) + journalWarnings
                 + interfaces + sinks.hooks.problems + board.warnings
                 + portWarnings() + folders.warnings(in: state))
@@ -209,11 +212,12 @@ public struct LocalNewsroom: Sendable {
     /// Parses the details of an immediate or queued claim.
     func details(_ request: LockRequest) throws(APIError) -> ClaimDetails {
         var details = ClaimDetails(
-            desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
-            title: try text("title", request.title, NewsroomLimits.titleBytes),
-            note: try note(request.note),
-            session: try sessionID(request.session),
-            agent: try text("agent", request.agent, NewsroomLimits.agentBytes))
+            metadata: ClaimMetadata(
+                desk: try text("desk", request.desk, VocabularyLimits.deskBytes),
+                title: try text("title", request.title, NewsroomLimits.titleBytes),
+                note: try note(request.note),
+                agent: try text("agent", request.agent, NewsroomLimits.agentBytes)),
+            session: try sessionID(request.session))
         details.revision = try revision(request.revision)
         guard request.above ?? 0 <= LamportStamp.max.value else {
             throw .badRequest(
@@ -285,10 +289,12 @@ public struct LocalNewsroom: Sendable {
     func counters(_ state: NewsroomState) async -> [String: UInt64] {
         var counters: [String: UInt64] = [:]
         // order-free: keys of a dictionary
-        for (drop, count) in state.drops { counters["drop.\(drop.rawValue)"] = count }
-        for (quota, count) in state.overQuota { counters["drop.quota.\(quota.rawValue)"] = count }
+        for (drop, count) in state.node.drops { counters["drop.\(drop.rawValue)"] = count }
+        for (quota, count) in state.log.overQuota {
+            counters["drop.quota.\(quota.rawValue)"] = count
+        }
         for (drop, count) in await node.drops { counters["drop.wire.\(drop.rawValue)"] = count }
-        counters["unknown.relayed"] = state.unknownStatements
+        counters["unknown.relayed"] = state.log.unknownStatements
         counters["unknown.skipped"] = await node.skippedStatements
         guard let traffic = await node.traffic else { return counters }
         for (drop, count) in traffic.drops { counters["drop.transport.\(drop.rawValue)"] = count }
@@ -301,11 +307,11 @@ public struct LocalNewsroom: Sendable {
         counters.merge(sinks.counters) { $1 }
         if let dropped = journal?.dropped, dropped > 0 { counters["drop.journal"] = dropped }
         if let refused = journal?.blockedChanges { counters["journal.waiting"] = UInt64(refused) }
-        for (member, advance) in state.clockPushes.totals {  // order-free: as above
+        for (member, advance) in state.node.clockPushes.totals {  // order-free: as above
             counters["\(Self.clockAdvancePrefix)\(member)"] = advance
         }
-        counters["links"] = UInt64(state.linkTable.links.count)
-        counters["clones"] = UInt64(state.roster.orderedIDs.count { state.isCloned($0) })
+        counters["links"] = UInt64(state.peers.linkTable.links.count)
+        counters["clones"] = UInt64(state.roster.orderedIDs.count { state.peers.isCloned($0) })
         return counters
     }
 }

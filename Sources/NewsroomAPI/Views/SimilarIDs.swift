@@ -79,9 +79,9 @@ extension Views {
         let id = article.description
         var similar: [Claim] = []
         // The ids are compared first, because copying every contest would take longer than that.
-        for other in state.lockTable.contests.keys  // order-free: sorted below
+        for other in state.locking.lockTable.contests.keys  // order-free: sorted below
         where SimilarIDs.match(id, other.description) && other != article {
-            guard let contest = state.lockTable.contests[other],
+            guard let contest = state.locking.lockTable.contests[other],
                 let claim = contest.lock?.claim ?? contest.pending.first,
                 claim.member != state.member
             else { continue }

@@ -95,7 +95,7 @@ extension Views {
         let lock = lock(claim)
         let suffix = lock.state == .unverified ? ", unverified" : ""
         let why =
-            state.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
+            state.locking.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
             ?? aloneNote
         // `byline` finds this time by the words "by NAME at", and converts it to its own time zone.
         let last = lock.lastRevision.map {
@@ -169,8 +169,8 @@ extension Views {
         let lock = lock(for: command)
         let ahead = lock?.line.prefix(place - 1).last.map { ", after \($0.who)" } ?? ""
         let holder =
-            command.requirements.article.flatMap { state.lock(of: $0)?.claim }.map {
-                state.isUnsavedOrphan($0)
+            command.requirements.article.flatMap { state.locking.lock(of: $0)?.claim }.map {
+                state.locking.isUnsavedOrphan($0)
                     ? "; " + blockage(by: $0)
                     : "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
             } ?? lock.map { "; \($0.holder) has a pending claim on it" }
@@ -181,12 +181,14 @@ extension Views {
 
     private func asked(_ claim: Claim) -> LockAnswer {
         let (article, lock) = (claim.article, lock(claim))
-        let ask = state.waitQueue.waits[article]?.wish.ask
+        let ask = state.locking.waitQueue.waits[article]?.wish.ask
         let seconds = ask.map { Int($0.within.milliseconds / 1_000) }
         let time = seconds.map(Self.length(seconds:)) ?? "some time"
-        let isByAgent = state.waitQueue.waits[article].map { state.isAgentRequest($0.wish) } == true
+        let isByAgent =
+            state.locking.waitQueue.waits[article].map { state.locking.isAgentRequest($0.wish) }
+            == true
         let outlook =
-            isByAgent && !state.isAgentClaim(claim)
+            isByAgent && !state.locking.isAgentClaim(claim)
             ? "a person keeps the lock unless they give it to the agent"
             : claim.isUnsaved
                 ? "they may have unsaved changes, so without an answer they keep the lock until "
@@ -195,7 +197,7 @@ extension Views {
         return LockAnswer(
             .asked,
             "you asked \(lock.holder) for \(article); they have \(time) to answer; \(outlook)",
-            lock: lock, place: state.place(of: state.member, for: article),
+            lock: lock, place: state.locking.place(of: state.member, for: article),
             question: ask.map { "\(StampID(lamport: $0.lamport, member: state.member))" },
             seconds: seconds)
     }
@@ -290,7 +292,8 @@ extension Views {
                 "several colleagues are asking for \(article); specify which one to "
                     + "answer: \(names)")
         case .notAsked:
-            let askers = command.requirements.article.map { state.openAsks(about: $0) } ?? []
+            let askers =
+                command.requirements.article.map { state.locking.openAsks(about: $0) } ?? []
             let names = askers.map { "\(holder($0.member))" }.joined(separator: ", ")
             let text =
                 names.isEmpty

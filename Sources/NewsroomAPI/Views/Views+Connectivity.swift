@@ -5,32 +5,33 @@ internal import Replication
 /// Whether the daemon is connected, alone or cut off, and why a lock is unverified.
 extension Views {
     var connectivity: Connectivity {
-        switch state.connectivity {
+        switch state.peers.connectivity {
         case .connected: .connected
         case .alone: .alone
         case .cutOff: .cutOff
         }
     }
 
-    var lastContact: Timestamp? { state.lastContact.map(timestamp) }
+    var lastContact: Timestamp? { state.peers.lastContact.map(timestamp) }
 
     /// A note that the editor is alone, with the time since the last contact. Nil if the editor is
     /// not alone, or the newsroom has no other members.
     var aloneNote: String? {
-        guard state.connectivity == .alone, state.roster.members.count > 1 else { return nil }
-        let age = state.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
+        guard state.peers.connectivity == .alone, state.roster.members.count > 1 else { return nil }
+        let age = state.peers.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
         return "you are alone in the office\(age ?? "")"
     }
 
     /// The warning for `status`; nil during the few seconds that connecting takes.
     var connectivityWarning: String? {
-        switch state.connectivity.cutOffReason {
+        switch state.peers.connectivity.cutOffReason {
         case nil, .listening, .sleeping: return nil
-        case .syncing where state.detector.isCaughtUp || state.uptime < NewsroomLimits.goneAfter:
+        case .syncing
+        where state.peers.detector.isCaughtUp || state.node.uptime < NewsroomLimits.goneAfter:
             return nil
         case let reason?:
             let recovery =
-                reason == .noMajority && state.votersToRecover != nil
+                reason == .noMajority && state.locking.votersToRecover != nil
                 ? """
                 . If the missing machines are lost for good, run `byline recover` with the \
                 newsroom's recovery code, so that the remaining members can form a majority
@@ -78,7 +79,7 @@ extension Views {
 
     /// Returns why a colleague's article cannot be claimed without `offline`.
     func offlineRefusal(of lock: Claim) -> String {
-        guard let reason = state.connectivity.cutOffReason else {
+        guard let reason = state.peers.connectivity.cutOffReason else {
             return "\(lastKnown(lock)); wait for a colleague, or take it over anyway"
         }
         return """
@@ -89,7 +90,7 @@ extension Views {
     }
 
     private func lastKnown(_ lock: Claim) -> String {
-        let heard = state.detector.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
+        let heard = state.peers[lock.member]?.heardWall.map { " (\(ago($0)))" }
         return "\(holder(of: lock)) held \(lock.article) when last seen\(heard ?? ""), "
             + "and may still be working on it"
     }
@@ -116,7 +117,7 @@ extension Views {
         case .awaitingGateway:
             "this machine cannot reach any colleague and is waiting for the router to answer"
         case .hearsNobody:
-            switch state.networkFinding {
+            switch state.peers.networkFinding {
             case nil: "this machine cannot reach any other member"
             case .blocked: "a firewall or VPN on this machine blocks the local network"
             case .unknownNetwork:
@@ -127,7 +128,7 @@ extension Views {
 
     /// Returns the next step for an editor whose save is refused.
     private func advice(_ reason: Newsroom.CutOffReason) -> String {
-        switch (reason, state.networkFinding) {
+        switch (reason, state.peers.networkFinding) {
         case (.listening, _), (.syncing, _), (.awaitingGateway, _): "try again in a moment"
         case (.noMajority, _): "save once more colleagues' daemons are running"
         case (_, .blocked): "allow LAN access in the VPN client, or run `byline doctor`"
@@ -143,7 +144,7 @@ extension Views {
 
     private func remedy(_ reason: Newsroom.CutOffReason) -> String {
         switch reason {
-        case .hearsNobody where state.networkFinding == .unknownNetwork:
+        case .hearsNobody where state.peers.networkFinding == .unknownNetwork:
             "If \(Self.trustAdvice). Otherwise run `byline doctor`"
         case .listening, .sleeping, .awaitingGateway: "This takes less than a minute"
         case .unheard, .syncing, .unreachable, .hearsNobody: "Run `byline doctor` to find the cause"

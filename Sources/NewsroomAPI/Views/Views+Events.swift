@@ -29,7 +29,9 @@ extension Views {
         case .verified(let claim): return change(.verified, claim)
         case .withdrawn(let claim): return change(.withdrawn, claim, by: holder(of: claim))
         case .pending(let claim):
-            let view = state.pending(of: claim.article).first { $0.claim.member == claim.member }
+            let view = state.locking.pending(of: claim.article).first {
+                $0.claim.member == claim.member
+            }
             return view.map {
                 .change(
                     .pending, of: "\(claim.article)", desk: claim.desk?.description, lock: lock($0))
@@ -83,12 +85,12 @@ extension Views {
     func initialEvents(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
         let snapshot = snapshot(filter, of: daemon, isGap: isGap)
         guard filter.hasNews else { return [snapshot] }
-        return [snapshot] + unseen + state.allOpenAsks.map(question)
-            + (state.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
+        return [snapshot] + unseen + state.locking.allOpenAsks.map(question)
+            + (state.peers.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
 
     /// The unseen notices, oldest first.
-    var unseen: [Event] { state.unseen.compactMap(event) }
+    var unseen: [Event] { state.locking.unseen.compactMap(event) }
 
     private func snapshot(
         _ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool
@@ -147,7 +149,7 @@ extension Views {
     }
 
     private func unverified(_ claim: Claim) -> Event {
-        guard let uncertainty = state.unverifiedReason(about: claim) else {
+        guard let uncertainty = state.locking.unverifiedReason(about: claim) else {
             return change(.unverified, claim)
         }
         let why = explanation(of: uncertainty, about: claim)
@@ -161,7 +163,7 @@ extension Views {
         let names = waiters.map { "\($0.who)\($0.asks ? " (asks)" : "")" }
         let who = names.isEmpty ? "nobody" : names.joined(separator: ", ")
         return Event(.line, "in line for \(article): \(who)", of: "\(article)") {
-            $0.desk = state.lockTable.contests[article]?.deciding?.claim.desk?.description
+            $0.desk = state.locking.lockTable.contests[article]?.deciding?.claim.desk?.description
             $0.line = waiters
             $0.lock = lock(of: article)
         }
@@ -184,26 +186,27 @@ extension Views {
     }
 
     private func member(_ id: MemberID, isHere: Bool) -> Event? {
-        state.presence(of: id).map { .member(presence($0), isHere: isHere) }
+        state.locking.presence(of: id).map { .member(presence($0), isHere: isHere) }
     }
 
     // MARK: Asks
 
     private func question(_ wish: WaitEntry) -> Event {
         let asker = holder(wish.member, agent: wish.agent?.description)
-        let isYielded = state.yieldsToPerson(wish)
-        let time = isYielded ? NewsroomLimits.yieldDeadline : state.timeLeft(for: wish)
+        let isYielded = state.locking.yieldsToPerson(wish)
+        let time = isYielded ? NewsroomLimits.yieldDeadline : state.locking.timeLeft(for: wish)
         let seconds = time.map { Int(($0.milliseconds + 999) / 1_000) }
         let within = seconds.map { " within \(Self.length(seconds: $0))" } ?? ""
         let request = "for \(wish.article)\(quoted(wish.ask?.message))"
         let isFromPerson =
-            state.lock(of: wish.article).map { !state.isAgentClaim($0.claim) } ?? true
+            state.locking.lock(of: wish.article).map { !state.locking.isAgentClaim($0.claim) }
+            ?? true
         let text =
             if isYielded {
                 "\(asker) asks your agent \(request); the lock passes to them\(within)"
-            } else if state.isAgentRequest(wish), isFromPerson {
+            } else if state.locking.isAgentRequest(wish), isFromPerson {
                 "\(asker) asks you \(request); you keep it unless you give it"
-            } else if state.lock(of: wish.article)?.claim.isUnsaved == true {
+            } else if state.locking.lock(of: wish.article)?.claim.isUnsaved == true {
                 "\(asker) asks you \(request); you keep it while you may have unsaved changes, "
                     + "so give it or close the document when you have finished"
             } else {
@@ -227,8 +230,9 @@ extension Views {
         switch answer.word {
         case .declined:
             (word, text) = (.decline, "\(holder) declines to hand over \(article)\(said)")
-        case .busy where state.lock(of: answer.article)?.claim.isUnsaved == true:
-            let verb = state.lock(of: answer.article)?.claim.mayHave(or: "has") ?? "may have"
+        case .busy where state.locking.lock(of: answer.article)?.claim.isUnsaved == true:
+            let verb =
+                state.locking.lock(of: answer.article)?.claim.mayHave(or: "has") ?? "may have"
             word = .busy
             text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
         case .busy:
@@ -237,7 +241,8 @@ extension Views {
             let count = Int(span.milliseconds / 1_000)
             let time = Self.length(seconds: count)
             seconds = count
-            let line = state.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
+            let line =
+                state.locking.waitQueue.waits[answer.article] == nil ? "" : "; you stay in line"
             (word, text) = (.later, "\(holder) will hand over \(article) in \(time)\(said)\(line)")
         }
         return Event(.answered, text, of: article) {
@@ -256,19 +261,20 @@ extension Views {
     private func loss(_ notice: Notice) -> Event {
         let winner = notice.winner
         let who = winner.map(holder(of:)) ?? recipient(of: notice)
-        let since = winner.map { timestamp(state.localTime($0.since, of: $0.member)) }
+        let since = winner.map { timestamp(state.peers.localTime($0.since, of: $0.member)) }
         let text = text(of: notice, to: who, since: since) + aftermath(of: notice)
-        let own = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
+        let own = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return Event(.lost, text, of: "\(notice.article)") {
             if own?.id == notice.claim {
-                $0.undoUntil = state.undoDeadline(of: notice.article).map(timestamp)
+                $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }
             $0.lock = lock(of: notice.article)
             $0.by = who
             $0.reason = .init(notice.reason)
             $0.why = winner?.reason?.description
             $0.since = since
-            $0.sessions = state.sessionTable.sessions(thatLost: notice.claim).map(\.description)
+            $0.sessions = state.locking.sessionTable.sessions(thatLost: notice.claim).map(
+                \.description)
             $0.session = $0.sessions?.first
             $0.notice = "\(notice.claim)"
             $0.at = timestamp(notice.at)
@@ -303,7 +309,7 @@ extension Views {
 
     /// Returns the member to whom this daemon handed the article after an unanswered ask.
     private func recipient(of notice: Notice) -> Holder? {
-        let last = state.lockTable.contests[notice.article]?.contenders[state.member]?.claim
+        let last = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return last?.id == notice.claim ? last?.offer.map { holder($0.member) } : nil
     }
 
@@ -311,7 +317,7 @@ extension Views {
         let member = notice.id.member
         return Event(.cloned, Warnings.clone(of: member, in: state)) {
             $0.by = holder(member)
-            $0.hosts = state.hosts(ofCloned: member)
+            $0.hosts = state.peers.hosts(ofCloned: member)
             $0.notice = "\(notice.id)"
             $0.at = timestamp(notice.at)
         }

@@ -8,13 +8,13 @@ extension Views {
     func expiry(_ heard: ReceivedAnswer) -> Event {
         let article = heard.answer.article
         let lock = lock(of: article)
-        let isInLine = state.waitQueue.waits[article] != nil
+        let isInLine = state.locking.waitQueue.waits[article] != nil
         var text = "your request for \(article) expired"
         if lock?.holder.isSelf != true {
             text += isInLine ? ", but you are still in line" : ", and you are no longer in line"
         }
-        let detector = state.detector
-        if detector.isVerified, detector.isCaughtUp, state.connectivity.cutOffReason == nil {
+        let detector = state.peers.detector
+        if detector.isVerified, detector.isCaughtUp, state.peers.connectivity.cutOffReason == nil {
             text += "; " + (lock.map(Self.holding) ?? "it is free now")
         }
         return Event(.answered, text, of: "\(article)") {

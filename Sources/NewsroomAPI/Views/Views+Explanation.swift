@@ -5,15 +5,15 @@ internal import Replication
 /// The answer to `byline why`.
 extension Views {
     func explanation(of article: ArticleID) -> Explanation {
-        let claim = state.lock(of: article)?.claim
-        let decision = state.decision(of: article)
+        let claim = state.locking.lock(of: article)?.claim
+        let decision = state.locking.decision(of: article)
         let (outcome, permission) = permission(toSave: article)
         var sentences = claim.map(holding) ?? vacancy(of: article)
         if let claim, let decision {
             sentences.insert(reason(decision.rule, for: claim), at: 1)
             sentences += decision.losers.map { loss(of: $0, to: claim) }
         }
-        sentences += state.pending(of: article).map {
+        sentences += state.locking.pending(of: article).map {
             "the claim by \(holder(of: $0.claim)) is waiting for a majority"
         }
         let waiters = line(of: article).map { "\($0.who)" }
@@ -30,19 +30,21 @@ extension Views {
 
     private func holding(_ claim: Claim) -> [String] {
         let who = holder(of: claim)
-        let since = ago(state.localTime(claim.since, of: claim.member))
+        let since = ago(state.peers.localTime(claim.since, of: claim.member))
         let verb = who.isSelf && who.agent == nil ? "hold" : "holds"
         var sentences = [
             "\(who)\(awayRemark(claim.member)) \(verb) \(claim.article), claimed \(since) "
                 + "(token \(claim.id.lamport.value))"
         ]
-        if let handover = state.handover(before: claim) { sentences.append(report(handover).text) }
+        if let handover = state.locking.handover(before: claim) {
+            sentences.append(report(handover).text)
+        }
         if claim.isUnsaved { sentences.append(unsavedChanges(in: claim)) }
         if let changes = claim.changes, changes.state == .saved {
-            let time = ago(state.localTime(changes.since, of: claim.member))
+            let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")
         }
-        if state.lock(of: claim.article)?.condition == .orphaned {
+        if state.locking.lock(of: claim.article)?.condition == .orphaned {
             sentences.append(
                 claim.isUnsaved
                     ? "the holder is gone, and because of those changes the lock moves "
@@ -53,14 +55,14 @@ extension Views {
     }
 
     private func vacancy(of article: ArticleID) -> [String] {
-        let heir = state.heir(of: article).map {
+        let heir = state.locking.heir(of: article).map {
             "it is reserved for \(holder($0)), who is next in line"
         }
-        let saved = state.lastRevision(of: article).map {
+        let saved = state.locking.lastRevision(of: article).map {
             "\(author(of: $0, article)) saved the last revision, \($0.name), "
-                + ago(state.localTime($0.at, of: $0.member))
+                + ago(state.peers.localTime($0.at, of: $0.member))
         }
-        let note = state.lockTable.contests[article]?.deciding.flatMap { last in
+        let note = state.locking.lockTable.contests[article]?.deciding.flatMap { last in
             last.claim.handoverNote.map { "\(holder(of: last.claim)) left a note: \"\($0)\"" }
         }
         return ["nobody holds \(article)"] + [heir, saved, note].compactMap(\.self)
@@ -100,8 +102,8 @@ extension Views {
 
     private func permission(toSave article: ArticleID) -> (CheckOutcome, String) {
         let no = "this machine may not save"
-        let agent = state.lock(of: article)?.claim.agent
-        return switch state.check(article, nil) {
+        let agent = state.locking.lock(of: article)?.claim.agent
+        return switch state.locking.check(article, nil) {
         case .current where agent != nil:
             (.current, "only your agent may save, because it holds the article")
         case .current, .staleCopy:
@@ -109,7 +111,7 @@ extension Views {
                 .current,
                 "this machine may save, because you hold the article and "
                     + (aloneNote
-                        ?? (state.connectivity == .alone
+                        ?? (state.peers.connectivity == .alone
                             ? "have no colleagues" : "are connected to your colleagues"))
             )
         case .stale, .otherClaim, .orphaned: (.stale, no + ", because you do not hold the article")

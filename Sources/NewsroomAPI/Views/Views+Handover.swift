@@ -6,7 +6,8 @@ internal import Replication
 extension Views {
     func changes(_ changes: Changes, of member: MemberID) -> ChangeStatus {
         ChangeStatus(
-            .init(changes.state), since: timestamp(state.localTime(changes.since, of: member)),
+            .init(changes.state),
+            since: timestamp(state.peers.localTime(changes.since, of: member)),
             revision: changes.revision?.description)
     }
 
@@ -18,8 +19,9 @@ extension Views {
     }
 
     func away(_ member: MemberID) -> AwayNote? {
-        state.away(of: member).map {
-            AwayNote(note: "\($0.note)", since: timestamp(state.localTime($0.since, of: member)))
+        state.locking.away(of: member).map {
+            AwayNote(
+                note: "\($0.note)", since: timestamp(state.peers.localTime($0.since, of: member)))
         }
     }
 
@@ -27,12 +29,12 @@ extension Views {
 
     /// Returns a remark such as ` (away: "lunch")`, or an empty string.
     func awayRemark(_ member: MemberID) -> String {
-        state.away(of: member).map { " (away: \"\($0.note)\")" } ?? ""
+        state.locking.away(of: member).map { " (away: \"\($0.note)\")" } ?? ""
     }
 
     /// Returns a remark such as "; Ada on host-1 saved it as revision 42", or an empty string.
     func handoverRemark(_ claim: Claim) -> String {
-        state.handover(before: claim).map { "; " + report($0).text } ?? ""
+        state.locking.handover(before: claim).map { "; " + report($0).text } ?? ""
     }
 
     /// Returns a message such as "Ada has unsaved changes in budget on host-1 since 14:03 (3 min
@@ -41,7 +43,7 @@ extension Views {
         let who = holder(of: lock)
         let verb = lock.mayHave(or: who.isSelf && who.agent == nil ? "have" : "has")
         let since = lock.changes.map { changes in
-            let time = state.localTime(changes.since, of: lock.member)
+            let time = state.peers.localTime(changes.since, of: lock.member)
             return " since \(timestamp(time).minute(now: timestamp(state.now.wall))) (\(ago(time)))"
         }
         return
@@ -58,11 +60,11 @@ extension Views {
     /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
     /// who has saved it since.
     func aftermath(of notice: Notice) -> String {
-        let contenders = state.lockTable.contests[notice.article]?.contenders
+        let contenders = state.locking.lockTable.contests[notice.article]?.contenders
         guard let mine = contenders?[state.member]?.claim, mine.id == notice.claim, !mine.isHeld
         else { return "" }
         var saved: String?
-        if let last = state.lastRevision(of: mine.article), last.member != state.member,
+        if let last = state.locking.lastRevision(of: mine.article), last.member != state.member,
             last != mine.revision
         {
             let what = "\(last.name)".isFileRevision ? "it" : "revision \(last.name)"
@@ -89,7 +91,8 @@ extension Views {
             $0.seconds = seconds
             $0.lock = self.lock(of: lock.article)
             $0.sessions =
-                state.sessionTable.claimOwners[lock.article]?.sessions.map(\.description) ?? []
+                state.locking.sessionTable.claimOwners[lock.article]?.sessions.map(\.description)
+                ?? []
         }
     }
 

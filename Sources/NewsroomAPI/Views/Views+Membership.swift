@@ -83,7 +83,7 @@ extension Views {
             return "\(who) would become the most senior admin, and could remove any other "
                 + "admin\(recoveredVoters)"
         case .removal, .rekeying, .departure:
-            let held = state.presence.first { $0.member.id == id }?.editing ?? []
+            let held = state.locking.presence.first { $0.member.id == id }?.editing ?? []
             let locks =
                 held.isEmpty
                 ? "" : "; released immediately: \(Self.list(held.map(\.description), "articles"))"
@@ -119,7 +119,7 @@ extension Views {
     private func blockedClaims(without id: MemberID) -> String? {
         guard let current = state.facts.voters.current?.configuration else { return nil }
         let voters = current.voters.filter { $0 != id && state.roster.members[$0] != nil }
-        let here = state.membersHere
+        let here = state.peers.membersHere
         let absent = voters.filter { !here.contains($0) }
         let missing = current.majority - (voters.count - absent.count)
         guard missing > 0, missing <= absent.count else { return nil }
@@ -134,7 +134,7 @@ extension Views {
 
     /// A warning that recovery will replace the voters; empty unless their majority is lost.
     private var recoveredVoters: String {
-        guard let voters = state.votersToRecover?.voters.count else { return "" }
+        guard let voters = state.locking.votersToRecover?.voters.count else { return "" }
         return """
             ; because a majority of the voters is not reachable, all \(voters) members would \
             become voters. If a missing machine is still running somewhere, two editors may hold \
@@ -167,7 +167,7 @@ extension Views {
     func error(_ refusal: RosterRefusal, _ change: RosterChange, of id: MemberID) -> APIError {
         let who = holder(id)
         switch refusal {
-        case .notAdmin where state.isOutsider:
+        case .notAdmin where state.membership.isOutsider:
             return .forbidden(
                 "this machine is no longer a member of the newsroom; ask an admin for an "
                     + "invite code, move the home directory aside, and join again")

@@ -7,21 +7,21 @@ extension Views {
     func revision(_ revision: Newsroom.Revision, of article: ArticleID) -> BylineClient.Revision {
         BylineClient.Revision(
             revision: revision.name.description, by: author(of: revision, article),
-            at: timestamp(state.localTime(revision.at, of: revision.member)))
+            at: timestamp(state.peers.localTime(revision.at, of: revision.member)))
     }
 
     /// Names an agent for as long as the claim under which it saved is its member's latest.
     func author(of revision: Newsroom.Revision, _ article: ArticleID) -> Holder {
-        let claim = state.lockTable.contests[article]?.contenders[revision.member]?.claim
+        let claim = state.locking.lockTable.contests[article]?.contenders[revision.member]?.claim
         let isUnderClaim = claim?.term == revision.position?.term
         return holder(revision.member, agent: isUnderClaim ? claim?.agent?.description : nil)
     }
 
     func revisions(of article: ArticleID) -> RevisionList {
         var list = RevisionList(
-            last: state.lastRevision(of: article).map { revision($0, of: article) },
-            known: state.knownRevisions(of: article).map(\.description))
-        list.saves = state.savedRevisions(of: article).map { revision($0, of: article) }
+            last: state.locking.lastRevision(of: article).map { revision($0, of: article) },
+            known: state.locking.knownRevisions(of: article).map(\.description))
+        list.saves = state.locking.savedRevisions(of: article).map { revision($0, of: article) }
         return list
     }
 
@@ -33,7 +33,7 @@ extension Views {
             "\(holder(last.member)) saved revision \(last.name) of \(article), but you "
                 + "have \(copy); fetch the latest revision before you edit"
         }
-        switch state.status(ofCopy: copy, of: article) {
+        switch state.locking.status(ofCopy: copy, of: article) {
         case .current: return nil
         case .superseded(let last): return saved(last)
         case .unknown(let last):

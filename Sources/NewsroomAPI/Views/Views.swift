@@ -60,7 +60,7 @@ struct Views {
 
     /// Returns the members waiting for the article, in queue order.
     func line(of article: ArticleID) -> [Waiter] {
-        state.line(of: article).map { wish in
+        state.locking.line(of: article).map { wish in
             Waiter(
                 who: holder(wish.member, agent: wish.agent?.description),
                 note: wish.note?.description, asks: wish.ask != nil)
@@ -70,7 +70,9 @@ struct Views {
     /// Returns the lock for a claim. The lock is unverified if the claim no longer decides, which
     /// can happen while the response waits for a disk write.
     func lock(_ claim: Claim) -> Lock {
-        if let view = state.lock(of: claim.article), view.claim.id == claim.id { return lock(view) }
+        if let view = state.locking.lock(of: claim.article), view.claim.id == claim.id {
+            return lock(view)
+        }
         return lock(claim, .unverified, false)
     }
 
@@ -93,20 +95,22 @@ struct Views {
             article: claim.article.description, desk: claim.desk?.description,
             title: claim.title?.description, state: condition, holder: holder(of: claim),
             term: claim.term.number, token: claim.id.lamport.value, claim: "\(claim.id)",
-            since: timestamp(state.localTime(claim.since, of: claim.member)),
+            since: timestamp(state.peers.localTime(claim.since, of: claim.member)),
             note: claim.note?.description,
             established: isEstablished,
-            seenBy: seenBy ?? leastSeenBy(claim, of: state.membersHere.count), missing: missing,
-            reason: claim.reason?.description, activity: activity(state.activity(of: claim.member)),
-            lastActive: state.lastActive(claim.member).map(timestamp),
-            lastRevision: state.lastRevision(of: claim.article).map {
+            seenBy: seenBy ?? leastSeenBy(claim, of: state.peers.membersHere.count),
+            missing: missing,
+            reason: claim.reason?.description,
+            activity: activity(state.locking.activity(of: claim.member)),
+            lastActive: state.locking.lastActive(claim.member).map(timestamp),
+            lastRevision: state.locking.lastRevision(of: claim.article).map {
                 revision($0, of: claim.article)
             }, line: line)
         lock.changes = claim.changes.map { changes($0, of: claim.member) }
-        lock.handover = state.handover(before: claim).map(report)
+        lock.handover = state.locking.handover(before: claim).map(report)
         lock.away = away(claim.member)
         if claim.member == state.member,
-            state.sessionTable.claimOwners[claim.article]?.isLasting ?? true
+            state.locking.sessionTable.claimOwners[claim.article]?.isLasting ?? true
         {
             lock.lasting = true
         }
@@ -121,7 +125,7 @@ struct Views {
     private func leastSeenBy(_ claim: Claim, of membersHere: Int) -> SeenBy {
         let signers = claim.certificate?.acks.map(\.member) ?? []
         let others = Set(signers + [claim.member]).count {
-            $0 != state.member && state.detector.peers[$0]?.status == .here
+            $0 != state.member && state.peers[$0]?.status == .here
         }
         return SeenBy(atLeast: min(1 + others, membersHere), of: membersHere)
     }
@@ -131,28 +135,30 @@ struct Views {
     }
 
     func lock(of article: ArticleID) -> Lock? {
-        state.lock(of: article).map { lock($0) }
+        state.locking.lock(of: article).map { lock($0) }
     }
 
     /// Returns the article's lock, or else its first pending claim.
     func lockOrPending(of article: ArticleID) -> Lock? {
-        lock(of: article) ?? state.pending(of: article).first.map { lock($0) }
+        lock(of: article) ?? state.locking.pending(of: article).first.map { lock($0) }
     }
 
     /// Returns the locks and pending claims of a desk, or of all articles if `desk` is nil.
     func locks(desk: String? = nil) -> [Lock] {
-        let all = state.lockTable.contests.keys.sorted().flatMap { locks(of: $0) }
+        let all = state.locking.lockTable.contests.keys.sorted().flatMap { locks(of: $0) }
         return desk.map { desk in all.filter { $0.desk == desk } } ?? all
     }
 
     /// Returns the article's lock and its pending claims.
     func locks(of article: ArticleID) -> [Lock] {
-        (lock(of: article).map { [$0] } ?? []) + state.pending(of: article).map { lock($0) }
+        (lock(of: article).map { [$0] } ?? []) + state.locking.pending(of: article).map { lock($0) }
     }
 
     /// Returns this member's pending claim of an article.
     func ownPending(of article: ArticleID) -> Lock? {
-        state.pending(of: article).first { $0.claim.member == state.member }.map { lock($0) }
+        state.locking.pending(of: article).first { $0.claim.member == state.member }.map {
+            lock($0)
+        }
     }
 
     func presence(
@@ -163,19 +169,20 @@ struct Views {
         // A machine without a person or an article, such as an always-on member, is neither active
         // nor idle.
         let isUnattended =
-            state.isAgent(member) && view.editing.isEmpty && view.activity?.viewing.isEmpty != false
+            state.membership.isAgent(member) && view.editing.isEmpty
+            && view.activity?.viewing.isEmpty != false
         var presence = BylineClient.Presence(
             holder(member), state: .init(view.status), editing: editing.map(\.description),
             lastHeard: view.heard.map(timestamp),
             activity: isUnattended ? nil : activity(view.activity),
-            lastActive: isUnattended ? nil : state.lastActive(member).map(timestamp),
+            lastActive: isUnattended ? nil : state.locking.lastActive(member).map(timestamp),
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
         presence.away = away(member)
-        let folders = state.folders(of: member).map(\.description)
+        let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
-            state.lockTable.contests[article]?.lock?.claim.changes
+            state.locking.lockTable.contests[article]?.lock?.claim.changes
                 .map { ("\(article)", changes($0, of: member)) }
         }
         if !reports.isEmpty { presence.changes = Dictionary(reports) { first, _ in first } }
@@ -186,7 +193,9 @@ struct Views {
     private func agents(_ articles: [ArticleID]) -> [BylineClient.Presence.AgentWork] {
         var work: [String: [String]] = [:]
         for article in articles {
-            guard let agent = state.lockTable.contests[article]?.lock?.claim.agent else { continue }
+            guard let agent = state.locking.lockTable.contests[article]?.lock?.claim.agent else {
+                continue
+            }
             work[agent.description, default: []].append(article.description)
         }
         return work.sorted { $0.key < $1.key }
@@ -196,10 +205,10 @@ struct Views {
     /// Returns the members editing a desk's articles, with those articles, or all members if `desk`
     /// is nil.
     func presence(desk: String? = nil) -> [BylineClient.Presence] {
-        state.presence.compactMap { view in
+        state.locking.presence.compactMap { view in
             guard let desk else { return presence(view) }
             let editing = view.editing.filter {
-                state.lockTable.contests[$0]?.lock?.claim.desk?.description == desk
+                state.locking.lockTable.contests[$0]?.lock?.claim.desk?.description == desk
             }
             return editing.isEmpty ? nil : presence(view, editing: editing)
         }
@@ -212,15 +221,16 @@ struct Views {
                 joined: member.joined == .unknown ? nil : timestamp(member.joined),
                 provisional: member.isProvisional,
                 votes: state.facts.voters.current?.configuration.includes(member.id))
-            shown.version = state.software(of: member.id)
-            shown.tooOld = state.isTooOld(member.id) ? true : nil
+            shown.version = state.log.software(of: member.id)
+            shown.tooOld = state.peers.isTooOld(member.id) ? true : nil
             return shown
         }
     }
 
     var peerVersions: [PeerVersion] {
         state.roster.orderedIDs.filter { $0 != state.member }.map {
-            PeerVersion(holder($0), version: state.software(of: $0), tooOld: state.isTooOld($0))
+            PeerVersion(
+                holder($0), version: state.log.software(of: $0), tooOld: state.peers.isTooOld($0))
         }
     }
 

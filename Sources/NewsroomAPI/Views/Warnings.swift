@@ -6,7 +6,7 @@ internal import Replication
 public enum Warnings {
     static func sentences(about state: NewsroomState) -> [String] {
         var sentences = outdatedMembers(in: state)
-        if let newcomer = state.outdatedNewcomer {
+        if let newcomer = state.peers.outdatedNewcomer {
             sentences.append(
                 """
                 the machine at \(newcomer.host) could not join, because its Byline is too old \
@@ -15,7 +15,7 @@ public enum Warnings {
                 """)
         }
         if let warning = Views(state: state).connectivityWarning { sentences.append(warning) }
-        if state.votersToRecover != nil && state.connectivity == .connected {
+        if state.locking.votersToRecover != nil && state.peers.connectivity == .connected {
             sentences.append(
                 """
                 claims are blocked, because members who were chosen as the next voters have \
@@ -27,7 +27,7 @@ public enum Warnings {
         case .outsider: sentences.append(exclusion(in: state))
         case .joining, .member, .cutOff, .stopping: break
         }
-        for view in state.ownPending {
+        for view in state.locking.ownPending {
             let missing = Views(state: state).lock(view).missing
             sentences.append(
                 "your claim of \(view.claim.article) is waiting for \(acks(missing)). If "
@@ -39,20 +39,20 @@ public enum Warnings {
                 "\(name) claims to be one of your devices. If it is, run `byline devices "
                     + "--add \(device.holder.member.prefix(12))`; if not, tell an admin")
         }
-        if let since = state.adminsMissingSince {
+        if let since = state.peers.adminsMissingSince {
             sentences.append(admins(in: state, missingSince: since))
         }
-        sentences += state.equivocatingMembers.prefix(NewsroomAPILimits.namedMembers).map {
+        sentences += state.log.equivocatingMembers.prefix(NewsroomAPILimits.namedMembers).map {
             fork(by: $0, in: state)
         }
         sentences += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
         sentences += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
         if let warning = unsyncable(in: state) { sentences.append(warning) }
-        if state.isDiskRefusing {
+        if state.log.isDiskRefusing {
             sentences.append(
                 "this machine cannot write to its disk; free some space and check the log. "
                     + "Until then, new claims are unverified, because a restart would lose them"
-                    + (state.isMute
+                    + (state.log.isMute
                         ? ". Colleagues also receive nothing from this machine, and may "
                             + "claim the articles that you hold" : ""))
         }
@@ -61,11 +61,13 @@ public enum Warnings {
 
     /// Returns warnings about members whose daemons are too old to work with this one.
     private static func outdatedMembers(in state: NewsroomState) -> [String] {
-        state.roster.orderedIDs.filter(state.isTooOld).prefix(NewsroomAPILimits.namedMembers).map {
+        let outdated = state.roster.orderedIDs.filter(state.peers.isTooOld)
+        return outdated.prefix(NewsroomAPILimits.namedMembers).map {
             let who = Views(state: state).holder($0)
             return
-                "\(who.editor) on \(who.device) runs a Byline that is too old for this one, so you "
-                + "cannot see each other's locks. Install Byline 0.2.0 or later on that machine"
+                "\(who.editor) on \(who.device) runs a Byline that is too old for this one, "
+                + "so you cannot see each other's locks. Install Byline 0.2.0 or later "
+                + "on that machine"
         }
     }
 
@@ -74,7 +76,7 @@ public enum Warnings {
         guard let current = state.facts.voters.current?.configuration,
             let member = state.roster.members[state.member], !current.includes(member.id)
         else { return nil }
-        let here = state.membersHere.intersection(current.voters).count
+        let here = state.peers.membersHere.intersection(current.voters).count
         let reason =
             member.isProvisional
             ? "no admin's machine has admitted it"
@@ -98,12 +100,13 @@ public enum Warnings {
     /// Returns warnings about members with large clock skew. If most members are skewed, the
     /// warning blames this machine's clock.
     private static func clocks(in state: NewsroomState) -> [String] {
-        let off = state.membersWithClockSkew
+        let off = state.peers.membersWithClockSkew
         guard let first = off.first else { return [] }
         let views = Views(state: state)
-        if off.count > 1, off.count * 2 > state.membersHere.count - 1 {
+        if off.count > 1, off.count * 2 > state.peers.membersHere.count - 1 {
             let lead =
-                state.clockLead(of: first).map { difference(-max($0.milliseconds, -.max)) } ?? ""
+                state.peers.clockLead(of: first).map { difference(-max($0.milliseconds, -.max)) }
+                ?? ""
             return [
                 "this machine's clock is \(lead) most other members' clocks; correct it, "
                     + "for example with `timedatectl`"
@@ -111,7 +114,7 @@ public enum Warnings {
         }
         return off.prefix(NewsroomAPILimits.namedMembers).map { other in
             let who = views.holder(other)
-            let lead = state.clockLead(of: other).map { difference($0.milliseconds) } ?? ""
+            let lead = state.peers.clockLead(of: other).map { difference($0.milliseconds) } ?? ""
             return
                 """
                 the clock of \(who.editor) on \(who.device) is \(lead) this machine's; have it \
@@ -125,7 +128,7 @@ public enum Warnings {
     /// machine's clock if it is too far ahead for the others to follow.
     private static func logicalClocks(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
-        var sentences = state.clockDrivers.prefix(NewsroomAPILimits.namedMembers).map {
+        var sentences = state.node.clockDrivers.prefix(NewsroomAPILimits.namedMembers).map {
             other, advance in
             let who = views.holder(other)
             return
@@ -137,7 +140,7 @@ public enum Warnings {
                 join it again
                 """
         }
-        if state.isFarAhead {
+        if state.peers.isFarAhead {
             sentences.append(
                 """
                 this machine's logical clock is far ahead of the other members' clocks. They \
@@ -152,7 +155,8 @@ public enum Warnings {
     /// Returns warnings about members that exceed their quotas.
     private static func quotas(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
-        return state.membersOverQuota.prefix(NewsroomAPILimits.namedMembers).map { other, quotas in
+        return state.log.membersOverQuota.prefix(NewsroomAPILimits.namedMembers).map {
+            other, quotas in
             let who = views.holder(other)
             let names = quotas.map(\.rawValue).joined(separator: ", ")
             return
@@ -176,7 +180,8 @@ public enum Warnings {
     /// Returns warnings about members whose state does not converge with this node's.
     private static func differences(in state: NewsroomState) -> [String] {
         let views = Views(state: state)
-        return state.membersWithStalledSync.prefix(NewsroomAPILimits.namedMembers).map { other in
+        return state.log.membersWithStalledSync.prefix(NewsroomAPILimits.namedMembers).map {
+            other in
             let who = views.holder(other)
             return
                 """
@@ -190,10 +195,10 @@ public enum Warnings {
 
     /// Returns a warning about the members that are heard, but with which no sync is possible.
     private static func unsyncable(in state: NewsroomState) -> String? {
-        let members = state.unsyncableMembers
+        let members = state.peers.unsyncableMembers
         guard !members.isEmpty else { return nil }
         let names = members.prefix(NewsroomAPILimits.namedMembers).map { other in
-            let address = state.addresses(of: other).first.map { " (\($0))" } ?? ""
+            let address = state.peers.addresses(of: other).first.map { " (\($0))" } ?? ""
             return "\(Views(state: state).holder(other))\(address)"
         }
         let rest = members.count > names.count ? " and \(members.count - names.count) others" : ""
@@ -220,7 +225,7 @@ public enum Warnings {
 
     /// Returns warnings about members whose key is in use on two machines.
     private static func clones(in state: NewsroomState) -> [String] {
-        state.roster.orderedIDs.filter { state.isCloned($0) }.map { clone(of: $0, in: state) }
+        state.roster.orderedIDs.filter { state.peers.isCloned($0) }.map { clone(of: $0, in: state) }
     }
 
     /// Returns the warning about a member that signed two different entries with one version.
@@ -238,7 +243,7 @@ public enum Warnings {
     /// Returns the warning for a machine whose own key is duplicated, shown in `status` and on a
     /// claim.
     private static func ownClone(in state: NewsroomState) -> String {
-        let host = state.hosts(ofCloned: state.member).first.map { " at \($0)" } ?? ""
+        let host = state.peers.hosts(ofCloned: state.member).first.map { " at \($0)" } ?? ""
         return """
             this machine and another\(host) are using the same key, probably because a home \
             directory or a disk was copied. They cannot be told apart, so neither may claim or \
@@ -250,7 +255,7 @@ public enum Warnings {
     static func clone(of member: MemberID, in state: NewsroomState) -> String {
         guard member != state.member else { return ownClone(in: state) }
         let who = Views(state: state).holder(member)
-        let hosts = state.hosts(ofCloned: member)
+        let hosts = state.peers.hosts(ofCloned: member)
         let places = hosts.isEmpty ? "" : ", at \(hosts.joined(separator: " and "))"
         return
             """

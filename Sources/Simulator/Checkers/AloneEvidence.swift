@@ -24,15 +24,15 @@ final class AloneEvidence: Checker {
                 }
             crashes[host.index] = [:]
         case .reduced(let host, .command(_, .setNetwork(_, isKnown: true)), _):
-            allowedNetworks[host.index] = host.process?.state.knownNetworks.count
+            allowedNetworks[host.index] = host.process?.state.peers.knownNetworks.count
         case .reduced(let host, .networkIdentified, _):
             // No run is long enough for a second network to become known.
-            let known = host.process?.state.knownNetworks ?? []
+            let known = host.process?.state.peers.knownNetworks ?? []
             guard known.count > max(1, allowedNetworks[host.index] ?? 0) else { return }
             simulation.fail(.savePermission, "node \(host.index) trusts a second network too soon")
         case .reduced(let host, .dialFailed(let endpoint, _), let effects):
             guard effects.contains(.probePath(endpoint)), let state = host.process?.state,
-                let member = state.linkTable.addresses.addresses[endpoint]?.member
+                let member = state.peers.linkTable.addresses.addresses[endpoint]?.member
             else { return }
             suspects[host.index, default: []].insert(member)
         case .reduced(let host, .pathProbed(let endpoint, _), _):
@@ -49,8 +49,8 @@ final class AloneEvidence: Checker {
 
     private func checkCrash(at endpoint: Endpoint, _ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state,
-            let member = state.linkTable.addresses.addresses[endpoint]?.member,
-            suspects[host.index]?.remove(member) != nil, let peer = state.detector.peers[member],
+            let member = state.peers.linkTable.addresses.addresses[endpoint]?.member,
+            suspects[host.index]?.remove(member) != nil, let peer = state.peers[member],
             peer.isDown, departed[host.index]?.contains(member) != true
         else { return }
         if simulation.connectivity.firewalls[host.index] == .local {
@@ -61,7 +61,7 @@ final class AloneEvidence: Checker {
         let isSecond = crashes[host.index]?.contains { other, time in
             other != member && now - time < .seconds(10)
                 && departed[host.index]?.contains(other) != true
-                && state.detector.peers[other]?.isDown == true
+                && state.peers[other]?.isDown == true
         }
         if isSecond == true {
             simulation.fail(.savePermission, "node \(host.index) counts two crashes within 10 s")

@@ -12,9 +12,10 @@ final class Caps: Checker {
         // No run is long enough to get here legitimately: a higher clock accepted an unbounded jump
         // from one message.
         let reach = LamportStamp(clamping: NewsroomLimits.clockAdvance * 1_000)
-        if process.state.clock.now > reach {
+        if process.state.node.clock.now > reach {
             simulation.fail(
-                .caps, "the clock of node \(host.index) is at \(process.state.clock.now.value)")
+                .caps, "the clock of node \(host.index) is at \(process.state.node.clock.now.value)"
+            )
         }
         if case .tick = event { checkLimits(at: process, of: host, simulation) }
     }
@@ -26,12 +27,13 @@ final class Caps: Checker {
             }
         }
         check(
-            process.state.linkTable.links.count,
+            process.state.peers.linkTable.links.count,
             NewsroomLimits.links + NewsroomLimits.strangersLinks, "links")
         check(
-            process.state.linkTable.addresses.addresses.count, NewsroomLimits.addresses, "addresses"
+            process.state.peers.linkTable.addresses.addresses.count, NewsroomLimits.addresses,
+            "addresses"
         )
-        check(process.state.inbox.notices.count, NewsroomLimits.notices, "notices")
+        check(process.state.locking.inbox.notices.count, NewsroomLimits.notices, "notices")
         if exchange(&facts[host.index], with: process.state.facts.digest)
             != process.state.facts.digest
         {
@@ -48,12 +50,12 @@ final class Caps: Checker {
         }
         check(process.state.roster.members.count, NewsroomLimits.members, "members")
         // Above the limit, each claimant's newest promise is still kept.
-        for terms in process.state.lockTable.promises.values  // order-free: any of them
+        for terms in process.state.locking.lockTable.promises.values  // order-free: any of them
         where terms.count > NewsroomLimits.promisedTerms {
             let claimants = Set(terms.values.map(\.member)).count
             check(terms.count, NewsroomLimits.promisedTerms + claimants, "promises per article")
         }
-        for namespace in process.state.replica.namespaces.values {  // order-free: any of them
+        for namespace in process.state.log.replica.namespaces.values {  // order-free: any of them
             check(
                 namespace.current?.count ?? 0, ReplicationLimits.entriesPerMember,
                 "entries of a member")
@@ -62,10 +64,10 @@ final class Caps: Checker {
                 "incoming entries of a member")
         }
         check(
-            process.state.detector.peers.count, NewsroomLimits.members + 1, "peers")
+            process.state.peers.detector.peers.count, NewsroomLimits.members + 1, "peers")
         // order-free: any of them
-        for article in process.state.lockTable.acknowledged.keys
-        where process.state.lockTable.contests[article]?.lock == nil {
+        for article in process.state.locking.lockTable.acknowledged.keys
+        where process.state.locking.lockTable.contests[article]?.lock == nil {
             simulation.fail(
                 .caps, "node \(host.index) counts acks of \(article), which is free")
         }

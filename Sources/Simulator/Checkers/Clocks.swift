@@ -9,9 +9,9 @@ final class Clocks: Checker {
             return
         }
         for entry in event.entries where entry.member != host.member {
-            let clock = process.state.clock.now
+            let clock = process.state.node.clock.now
             guard entry.lamport > clock,
-                let held = process.state.replica.entry(entry.member, entry.key),
+                let held = process.state.log.replica.entry(entry.member, entry.key),
                 // A Byzantine member can sign two entries with the same version.
                 held.payload.statement == entry.payload.statement
             else { continue }

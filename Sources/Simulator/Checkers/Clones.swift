@@ -28,7 +28,7 @@ final class Clones: Checker {
 
     private func begin(_ simulation: Simulation) {
         let running = simulation.newsroomHosts
-        let active = running.filter { $0.process?.state.isOutsider == false }
+        let active = running.filter { $0.process?.state.membership.isOutsider == false }
         // A machine that believes itself removed is silent and holds nothing. If the removal was
         // overruled, colleagues dial it only once its active copy is gone.
         let hosts = running.filter { host in
@@ -36,7 +36,7 @@ final class Clones: Checker {
         }
         members = Set(hosts.map(\.index))
         let made = Set(hosts.flatMap(claims))
-        for host in hosts where host.process?.state.drops[.farAhead] != nil {
+        for host in hosts where host.process?.state.node.drops[.farAhead] != nil {
             deferred[host.index] = made.subtracting(claims(at: host))
         }
         for host in hosts {
@@ -44,8 +44,8 @@ final class Clones: Checker {
                 hosts.contains(where: { $0 !== host && $0.member == host.member })
             else { continue }
             cloned.insert(host.member)
-            runs[host.index] = state.instance
-            for other in hosts where other.process?.state.isCloned(host.member) != true {
+            runs[host.index] = state.node.instance
+            for other in hosts where other.process?.state.peers.isCloned(host.member) != true {
                 simulation.fail(
                     .clones, "node \(other.index) does not know that node \(host.index) is cloned")
             }
@@ -54,7 +54,7 @@ final class Clones: Checker {
     }
 
     private func claims(at host: Host) -> [StampID] {
-        guard let table = host.process?.state.lockTable else { return [] }
+        guard let table = host.process?.state.locking.lockTable else { return [] }
         // order-free: its caller makes sets
         return table.contests.values.flatMap { $0.contenders.values.map(\.claim.id) }
     }
@@ -64,11 +64,11 @@ final class Clones: Checker {
     }
 
     private func checkClones(at state: NewsroomState, of host: Host, _ simulation: Simulation) {
-        if cloned.contains(host.member), let run = runs[host.index], run != state.instance {
+        if cloned.contains(host.member), let run = runs[host.index], run != state.node.instance {
             simulation.fail(.clones, "node \(host.index) started a new instance while cloned")
         }
         // order-free: any of them
-        for contest in state.lockTable.contests.values {
+        for contest in state.locking.lockTable.contests.values {
             guard let lock = contest.lock?.claim, cloned.contains(lock.member),
                 simulation.permits(lock.article, lock.id, on: state)
             else { continue }

@@ -24,8 +24,8 @@ final class Exclusivity: Checker {
             ?? foreignEffect(event, effects, state, before: owners[host.index] ?? [:])
             ?? lossToAgent(effects, state)
         if let failure { simulation.fail(.agents, "node \(host.index) \(failure)") }
-        waits[host.index] = state.waitQueue.waits
-        owners[host.index] = state.sessionTable.claimOwners
+        waits[host.index] = state.locking.waitQueue.waits
+        owners[host.index] = state.locking.sessionTable.claimOwners
     }
 
     private func isExclusive(_ sessions: SessionID?...) -> Bool {
@@ -34,7 +34,7 @@ final class Exclusivity: Checker {
 
     private func sharedClaim(_ state: NewsroomState) -> String? {
         // order-free: a minimum
-        let shared = state.sessionTable.claimOwners.filter { _, owners in
+        let shared = state.locking.sessionTable.claimOwners.filter { _, owners in
             (owners.isLasting || owners.sessions.count > 1)
                 && owners.sessions.contains(where: exclusive.contains)
         }.keys.min()
@@ -43,7 +43,7 @@ final class Exclusivity: Checker {
 
     private func sharedWait(_ state: NewsroomState, before: [ArticleID: Wait]) -> String? {
         // order-free: a minimum
-        let shared = state.waitQueue.waits.filter { article, wait in
+        let shared = state.locking.waitQueue.waits.filter { article, wait in
             guard let last = before[article], last.wish.lamport == wait.wish.lamport else {
                 return wait.isLasting && isExclusive(wait.session)
             }
@@ -64,7 +64,8 @@ final class Exclusivity: Checker {
             where isExclusive(id) && before[article]?.sessions != [id]:
                 return "released another program's claim of \(article) for an exclusive session"
             case (.ask(let article, let question), .asked):
-                guard let wait = state.waitQueue.waits[article], wait.session != question.session,
+                guard let wait = state.locking.waitQueue.waits[article],
+                    wait.session != question.session,
                     isExclusive(wait.session, question.session)
                 else { continue }
                 return "added an ask to another program's wait for \(article)"
@@ -79,7 +80,7 @@ final class Exclusivity: Checker {
             for case .ownClaim(let claim, _) in records
             where claim.loss?.reason == .unanswered && claim.agent == nil {
                 guard claim.loss?.at == state.now.wall, let heir = claim.offer?.member,
-                    let ask = state.waitQueue.lines[claim.article]?[heir]?.ask,
+                    let ask = state.locking.waitQueue.lines[claim.article]?[heir]?.ask,
                     ask.message == AgentWorkload.message
                 else { continue }
                 return "gave a person's lock on \(claim.article) to an agent that asked"

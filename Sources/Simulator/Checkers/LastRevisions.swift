@@ -27,7 +27,8 @@ final class LastRevisions: Checker {
             var mine = known[host.index].take() ?? Known()
             note(effects, in: &mine)
             process.ask { compare(&mine, with: $0, of: host, simulation) }
-            if case .written(let write, _) = event, !process.state.isAwaiting(write: write + 1) {
+            if case .written(let write, _) = event, !process.state.log.isAwaiting(write: write + 1)
+            {
                 mine.durable = mine.last
             }
             known[host.index] = mine
@@ -47,8 +48,8 @@ final class LastRevisions: Checker {
     private func compare(
         _ known: inout Known, with state: NewsroomState, of host: Host, _ simulation: Simulation
     ) {
-        for article in Set(known.last.keys).union(state.lockTable.contests.keys).sorted() {
-            let (before, now) = (known.last[article], state.lastRevision(of: article))
+        for article in Set(known.last.keys).union(state.locking.lockTable.contests.keys).sorted() {
+            let (before, now) = (known.last[article], state.locking.lastRevision(of: article))
             guard now != before else { continue }
             known.last[article] = now
             if let now, saved[now] == nil { saved[now] = simulation.now }

@@ -64,30 +64,31 @@ final class Lines: Checker {
         }
         guard let waits = waits[host.index], !waits.isEmpty else { return }
         if case .command(_, .wait(let article, _, _)) = event, waits[article] != nil,
-            !process.state.detector.isVerified,
-            let own = process.state.lockTable.contests[article]?.contenders[host.member]?.claim,
+            !process.state.peers.detector.isVerified,
+            let own = process.state.locking.lockTable.contests[article]?.contenders[host.member]?
+                .claim,
             effects.contains(where: { writes(own.id, $0) })
         {
             simulation.fail(
                 .lines, "node \(host.index) claims \(article) before it has synced")
         }
         for article in waits.keys.sorted()
-        where process.state.waitQueue.waits[article] == nil {
+        where process.state.locking.waitQueue.waits[article] == nil {
             checkWaitEnded(article, host, process.state, simulation)
         }
     }
 
     private func trackWaitsAndOffers(_ host: Host, _ process: Process) {
-        if !process.state.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
+        if !process.state.locking.waitQueue.waits.isEmpty || waits[host.index]?.isEmpty == false {
             // order-free: a dictionary comes out
-            waits[host.index] = process.state.waitQueue.waits.mapValues {
+            waits[host.index] = process.state.locking.waitQueue.waits.mapValues {
                 Wait(stamp: $0.wish.lamport)
             }
         }
         let known = offered[host.index] ?? [:]
         for article in known.isEmpty ? [] : known.keys.sorted() {
             let left = known[article]
-            let deciding = process.state.lockTable.contests[article]?.deciding?.claim
+            let deciding = process.state.locking.lockTable.contests[article]?.deciding?.claim
             // An offer lapses if its author claims again and loses.
             if deciding?.id != left?.claim || deciding?.offer != left?.offer {
                 offered[host.index]?[article] = nil
@@ -97,7 +98,7 @@ final class Lines: Checker {
             }
         }
         // order-free: each article on its own
-        for (article, contest) in process.state.lockTable.contests
+        for (article, contest) in process.state.locking.lockTable.contests
         where contest.deciding?.claim.offer != nil && offered[host.index]?[article] == nil {
             guard let claim = contest.deciding?.claim, let offer = claim.offer,
                 answered[host.index]?.contains(claim.id) != true
@@ -113,14 +114,14 @@ final class Lines: Checker {
     private func checkWaitEnded(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
-        guard let wait = waits[host.index]?[article], !state.isOutsider else { return }
-        if state.lockTable.contests[article]?.lock?.claim.member == host.member { return }
-        let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
+        guard let wait = waits[host.index]?[article], !state.membership.isOutsider else { return }
+        if state.locking.lockTable.contests[article]?.lock?.claim.member == host.member { return }
+        let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
         if let own, own.id.lamport > wait.stamp { return }
         let isWithdrawn =
-            state.replica.entry(host.member, .wish(article))?.payload.body == .withdrawnWish
+            state.log.replica.entry(host.member, .wish(article))?.payload.body == .withdrawnWish
         // After the horizon the namespace starts a new instance, without the wait request.
-        let isForgotten = state.replica.entry(host.member, .wish(article)) == nil
+        let isForgotten = state.log.replica.entry(host.member, .wish(article)) == nil
         if isWithdrawn || isForgotten { return }
         simulation.fail(
             .lines, "node \(host.index) stopped waiting for \(article) without getting it")
@@ -164,16 +165,16 @@ final class Lines: Checker {
     private func isWaiting(
         _ offer: Offer, for article: ArticleID, as state: NewsroomState, _ simulation: Simulation
     ) -> Bool {
-        guard state.detector.peers[offer.member]?.status == .here, !state.isCutOff,
+        guard state.peers[offer.member]?.status == .here, !state.peers.isCutOff,
             let other = simulation.hosts.first(where: { $0.member == offer.member }),
             other.isHonest, !other.isTainted, other.isRunning, let theirs = other.process?.state,
-            !state.isOutsider, !simulation.isRemoved(other)
+            !state.membership.isOutsider, !simulation.isRemoved(other)
         else { return false }
         guard let stamp = offer.wish else { return true }
         // The recipient withdrew its request, but a crash before the write restored it.
-        let written = state.replica.entry(offer.member, .wish(article))?.payload.body
+        let written = state.log.replica.entry(offer.member, .wish(article))?.payload.body
         if written == .withdrawnWish { return false }
-        return theirs.waitQueue.waits[article]?.wish.lamport == stamp
+        return theirs.locking.waitQueue.waits[article]?.wish.lamport == stamp
     }
 
     /// Slightly less than a successor's turn, to allow for one tick and for clock drift.
@@ -186,8 +187,8 @@ final class Lines: Checker {
         guard !hosts.contains(where: \.isTainted) else { return }
         for host in hosts {
             guard let state = host.process?.state else { continue }
-            for article in state.waitQueue.waits.keys.sorted() {
-                guard let wait = state.waitQueue.waits[article] else { continue }
+            for article in state.locking.waitQueue.waits.keys.sorted() {
+                guard let wait = state.locking.waitQueue.waits[article] else { continue }
                 for other in hosts { checkLineOrder(at: other, wait, of: host, simulation) }
                 checkTurn(article, host, state, simulation)
             }
@@ -200,12 +201,12 @@ final class Lines: Checker {
     ) {
         guard let state = other.process?.state, let own = host.process?.state else { return }
         let article = wait.wish.article
-        let line = state.line(of: article).map(\.member)
+        let line = state.locking.line(of: article).map(\.member)
         if !line.contains(host.member) {
             simulation.fail(
                 .lines, "node \(other.index) does not see node \(host.index) wait for \(article)")
         }
-        if line != own.line(of: article).map(\.member) {
+        if line != own.locking.line(of: article).map(\.member) {
             simulation.fail(
                 .lines, "nodes \(other.index) and \(host.index) see different lines for \(article)")
         }
@@ -216,9 +217,9 @@ final class Lines: Checker {
     private func checkTurn(
         _ article: ArticleID, _ host: Host, _ state: NewsroomState, _ simulation: Simulation
     ) {
-        guard state.lock(of: article) == nil, state.pending(of: article).isEmpty,
-            !state.isCutOff,
-            state.line(of: article).first?.member == host.member
+        guard state.locking.lock(of: article) == nil, state.locking.pending(of: article).isEmpty,
+            !state.peers.isCutOff,
+            state.locking.line(of: article).first?.member == host.member
         else { return }
         simulation.fail(
             .lines, "node \(host.index) is first in line for \(article), which is free at the end")

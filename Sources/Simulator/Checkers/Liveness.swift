@@ -46,18 +46,19 @@ final class Liveness: Checker {
 
     private func converged(_ moment: String, _ simulation: Simulation) {
         let hosts = simulation.newsroomHosts
-        let digests = hosts.compactMap { host in host.process?.state.digest(hash: host.signer.hash)
+        let digests = hosts.compactMap { host in
+            host.process?.state.log.digest(hash: host.signer.hash)
         }
         let isBusy = hosts.contains { host in
             guard let state = host.process?.state else { return false }
-            return state.isCollecting || state.facts.voters.isDeciding
+            return state.locking.isCollecting || state.facts.voters.isDeciding
         }
         if Set(digests).count > 1 && !isBusy {
             simulation.fail(
                 .liveness, "nodes have different state \(moment): \(difference(among: hosts))")
         }
         for host in hosts {
-            let here = host.process?.state.membersHere.count ?? 0
+            let here = host.process?.state.peers.membersHere.count ?? 0
             if here != hosts.count {
                 simulation.fail(
                     .liveness, "node \(host.index) sees \(here) of \(hosts.count) members \(moment)"
@@ -72,7 +73,7 @@ final class Liveness: Checker {
         var lines: [String] = []
         for member in members {  // order-free: sorted above
             let seen = hosts.map { host in
-                let log = host.process?.state.replica.namespaces[member]
+                let log = host.process?.state.log.replica.namespaces[member]
                 let digest = (log?.current?.entries(above: .zero) ?? []).reduce(into: Mixer()) {
                     $0.mix($1.payload.statement.content)
                 }
@@ -95,14 +96,15 @@ final class Liveness: Checker {
     private func settled(_ simulation: Simulation) {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state else { continue }
-            if let other = (state.membersWithStalledSync + state.unsyncableMembers).first {
+            if let other = (state.log.membersWithStalledSync + state.peers.unsyncableMembers).first
+            {
                 simulation.fail(
                     .liveness, "node \(host.index) warns about \(TraceText.short(other)) at the end"
                 )
             }
-            for article in state.lockTable.contests.keys.sorted() {
-                let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
-                let lock = state.lock(of: article)
+            for article in state.locking.lockTable.contests.keys.sorted() {
+                let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+                let lock = state.locking.lock(of: article)
                 if own?.isHeld == true && lock?.claim.member != host.member {
                     checkWaiting(article, state, host, simulation)
                 }
@@ -121,7 +123,8 @@ final class Liveness: Checker {
     private func checkWaiting(
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
-        guard let pending = state.pending(of: article).first(where: { $0.missing != nil }) else {
+        guard let pending = state.locking.pending(of: article).first(where: { $0.missing != nil })
+        else {
             // A node that lost its promises with its disk may have let two claims of one term be
             // certified.
             let isExcused =
@@ -132,7 +135,7 @@ final class Liveness: Checker {
                 .liveness, "node \(host.index) still claims \(article), which it lost")
         }
         guard let voters = state.facts.voters.current?.configuration,
-            voters.hasMajority(in: state.membersHere)
+            voters.hasMajority(in: state.peers.membersHere)
         else { return }
         let missing = pending.waitingFor.map(TraceText.short).joined(separator: " ")
         simulation.fail(

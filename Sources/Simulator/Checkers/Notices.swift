@@ -64,7 +64,9 @@ final class Notices: Checker {
             noteWinners(effects, host)
             // A removal ends all tenures and has its own announcement. Another removal can overrule
             // it.
-            if simulation.changedHost != nil, host.process?.ask({ $0.isOutsider }) == true {
+            if simulation.changedHost != nil,
+                host.process?.ask({ $0.membership.isOutsider }) == true
+            {
                 forgetOpenTenures(host)
             }
         case .starts(let host, let boot) where isWatched(host): started(host, boot, simulation)
@@ -79,7 +81,7 @@ final class Notices: Checker {
     /// Adds the peers' locks loaded from disk. They are not announced: subscribers get them from
     /// the snapshot.
     private func watchLastKnownLocks(of host: Host) {
-        for lock in host.process?.state.locks ?? [] where lock.claim.member != host.member {
+        for lock in host.process?.state.locking.locks ?? [] where lock.claim.member != host.member {
             watched[host.index, default: [:]][lock.claim.article] = lock.claim.member
         }
     }
@@ -109,7 +111,7 @@ final class Notices: Checker {
     /// Marks the open tenures as forgotten. A node drops its claims when it is removed or was away
     /// for longer than the horizon.
     private func forgetOpenTenures(_ host: Host) {
-        dropped[host.index] = host.process?.state.instance.start
+        dropped[host.index] = host.process?.state.node.instance.start
         for place in (tenures[host.index] ?? []).indices
         where tenures[host.index]?[place].end == nil {
             tenures[host.index]?[place].end = .forgotten
@@ -333,9 +335,9 @@ final class Notices: Checker {
         let doubted = uncertainArticles[host.index] ?? []
         for article in Set(all.map(\.article)).subtracting(doubted).sorted() {
             let ofArticle = all.filter { $0.article == article && $0.end != .forgotten }
-            let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
+            let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
             let waits = state.policy == .quorum && own?.isHeld == true
-            let holds = waits || state.lock(of: article)?.claim.member == host.member
+            let holds = waits || state.locking.lock(of: article)?.claim.member == host.member
             if let last = ofArticle.last, (last.end == nil) != holds {
                 let end = last.end.map { "\($0)" } ?? "held"
                 simulation.fail(
@@ -351,8 +353,8 @@ final class Notices: Checker {
                         + "claimed at \(open.start.value)")
             }
         }
-        for article in state.lockTable.contests.keys.sorted()
-        where watched[host.index]?[article] != state.lock(of: article)?.claim.member {
+        for article in state.locking.lockTable.contests.keys.sorted()
+        where watched[host.index]?[article] != state.locking.lock(of: article)?.claim.member {
             simulation.fail(
                 .notices, "subscribers of node \(host.index) have the wrong holder of \(article)")
         }

@@ -16,7 +16,7 @@ final class OneHolder: Checker {
 
     private func checkHolders(at process: Process, of host: Host, _ simulation: Simulation) {
         // order-free: any of them
-        for contest in process.state.lockTable.contests.values {
+        for contest in process.state.locking.lockTable.contests.values {
             guard let lock = contest.lock?.claim else { continue }
             if !process.state.roster.includes(lock.member) {
                 simulation.fail(
@@ -29,14 +29,14 @@ final class OneHolder: Checker {
     private func compareViews(of host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state else { return }
         var editing: [ArticleID: [MemberID]] = [:]
-        for view in state.presence {
+        for view in state.locking.presence {
             for article in view.editing { editing[article, default: []].append(view.member.id) }
         }
-        for lock in state.locks where editing[lock.claim.article] != [lock.claim.member] {
+        for lock in state.locking.locks where editing[lock.claim.article] != [lock.claim.member] {
             simulation.fail(
                 .oneHolder, "node \(host.index) shows \(lock.claim.article) with two holders")
         }
-        if editing.count != state.locks.count {
+        if editing.count != state.locking.locks.count {
             simulation.fail(.oneHolder, "node \(host.index) shows an editor without a lock")
         }
     }

@@ -36,11 +36,12 @@ final class Orphans: Checker {
         else { return }
         for named in claim.supersedes where named.member != host.member {
             guard
-                let before = state.lockTable.contests[claim.article]?.contenders[named.member]?
+                let before = state.locking.lockTable.contests[claim.article]?.contenders[
+                    named.member]?
                     .claim,
                 before.id == named, before.isHeld,
                 // An editor may move her own lock between her devices.
-                !state.isSameEditor(named.member, host.member)
+                !state.locking.isSameEditor(named.member, host.member)
             else { continue }
             // If two machines share a key, the link may lead to the other machine.
             for peer in simulation.hosts
@@ -62,7 +63,7 @@ final class Orphans: Checker {
         let oldest = Moment(milliseconds: state.now.monotonic.milliseconds - 4_000)
         return simulation.connectivity.carriesStreams(host, peer)
             && simulation.connectivity.isStable(simulation.now)
-            && state.linkTable.links.values.contains {
+            && state.peers.linkTable.links.values.contains {
                 $0.member == peer.member && $0.isGreeted && !$0.isEnding && $0.since < oldest
             }
     }
@@ -70,7 +71,7 @@ final class Orphans: Checker {
     private func hears(_ peer: Host, _ holder: MemberID, _ simulation: Simulation) -> Bool {
         guard let since = here[PresenceKey(of: holder, by: peer.index)],
             simulation.now - since > .seconds(4), let state = peer.process?.state,
-            let known = state.detector.peers[holder], known.status == .here, let heard = known.heard
+            let known = state.peers[holder], known.status == .here, let heard = known.heard
         else { return false }
         return peer.clock.time(at: simulation.now).monotonic - heard < .seconds(2)
     }

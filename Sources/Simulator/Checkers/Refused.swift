@@ -26,7 +26,7 @@ final class Refused: Checker {
                 }
             }
             progress[host.index] = Progress(
-                instance: process.state.instance, version: process.state.version)
+                instance: process.state.node.instance, version: process.state.log.version)
         case .performs(let host, .answer(let request, .diskRefused(isDone: false))):
             guard host.isHonest, done[host.index]?.remove(request) != nil,
                 let command = host.process?.waiting[request]
@@ -45,10 +45,10 @@ final class Refused: Checker {
     private func hasWritten(
         for command: Command, _ host: Host, _ state: NewsroomState
     ) -> Bool {
-        guard let before = progress[host.index], before.instance == state.instance,
-            before.version < state.version
+        guard let before = progress[host.index], before.instance == state.node.instance,
+            before.version < state.log.version
         else { return false }
-        let new = state.replica.namespaces[host.member]?.current?.entries(above: before.version)
+        let new = state.log.replica.namespaces[host.member]?.current?.entries(above: before.version)
         return (new ?? []).map(\.key).contains { key in
             switch key {
             case .claim(let article), .wish(let article), .answer(let article, _):

@@ -80,10 +80,10 @@ final class ReportedSaves: Checker {
     private func checkTyping(_ host: Host, _ state: NewsroomState, _ simulation: Simulation) {
         guard let all = typing[host.index], !all.isEmpty else { return }
         func claim(of typing: Typing) -> Claim? {
-            state.lockTable.contests[typing.article]?.contenders[host.member]?.claim
+            state.locking.lockTable.contests[typing.article]?.contenders[host.member]?.claim
         }
         let open = all.filter { typing in
-            let sessions = state.sessionTable.claimOwners[typing.article]?.sessions ?? []
+            let sessions = state.locking.sessionTable.claimOwners[typing.article]?.sessions ?? []
             return claim(of: typing).map { $0.isHeld && $0.since == typing.tenure } == true
                 && typing.session.map(sessions.contains) ?? true
         }

@@ -20,7 +20,7 @@ final class Revisions: Checker {
             guard simulation.changedHost != nil, let process = host.process else { return }
             var known = known[host.index].take() ?? Known()
             // order-free: each article on its own
-            for (article, contest) in process.state.lockTable.contests {
+            for (article, contest) in process.state.locking.lockTable.contests {
                 checkArticle(at: article, contest, event, host, process, &known, simulation)
             }
             self.known[host.index] = known
@@ -51,7 +51,8 @@ final class Revisions: Checker {
         }
         guard host.isHonest, known.successors[article] == mine.since,
             // A node that is alone permits a revision that it has never seen.
-            process.state.connectivity == .connected, let older = try? Text("older", limit: 8),
+            process.state.peers.connectivity == .connected,
+            let older = try? Text("older", limit: 8),
             process.ask({ simulation.permits(article, mine.id, revision: older, on: $0) })
         else { return }
         simulation.fail(

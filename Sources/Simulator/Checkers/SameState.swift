@@ -25,7 +25,7 @@ final class SameState: Checker {
         // Most events change neither the inputs nor the derived state.
         let mark = fingerprint(of: process)
         guard exchange(&fingerprints[host.index], with: mark) != mark else { return }
-        for article in process.state.lockTable.contests.keys.sorted() {
+        for article in process.state.locking.lockTable.contests.keys.sorted() {
             check(article, process, host, simulation)
         }
     }
@@ -36,7 +36,7 @@ final class SameState: Checker {
     private func fingerprint(of process: Process) -> UInt64 {
         var sum: UInt64 = 0
         // order-free: a sum
-        for (member, namespace) in process.state.replica.namespaces {
+        for (member, namespace) in process.state.log.replica.namespaces {
             var mixer = Mixer()
             mixer.mix(member.key)
             if let log = namespace.current {
@@ -46,7 +46,7 @@ final class SameState: Checker {
             }
             sum &+= mixer.value
         }
-        for contest in process.state.lockTable.contests.values {  // order-free: a sum
+        for contest in process.state.locking.lockTable.contests.values {  // order-free: a sum
             sum &+= derived(contest)
         }
         var mixer = Mixer(seed: sum)
@@ -74,12 +74,12 @@ final class SameState: Checker {
         if let voters = process.state.facts.voters.current { source.mix(voters.id.digest) }
         source.mix(article.text.utf8)
         for member in process.state.roster.orderedIDs {
-            let log = process.state.replica.namespaces[member]?.current
+            let log = process.state.log.replica.namespaces[member]?.current
             if let signature = log?.entries[.claim(article)]?.payload.statement.signature {
                 source.mix(signature)
             }
         }
-        let derived = derived(process.state.lockTable.contests[article])
+        let derived = derived(process.state.locking.lockTable.contests[article])
         if let before = known[source.value] {
             if before != derived {
                 simulation.fail(
@@ -97,14 +97,14 @@ final class SameState: Checker {
         _ article: ArticleID, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
         let claims = state.roster.orderedIDs.compactMap { member -> Claim? in
-            let entry = state.replica.entry(member, .claim(article))
+            let entry = state.log.replica.entry(member, .claim(article))
             return if case .claim(let claim)? = entry?.payload.body { claim } else { nil }
         }
         let oracle = Oracle(
             policy: state.roster.genesis?.policy ?? .advisory, members: state.roster.orderedIDs,
             voters: state.facts.voters.decided)
         let expected = oracle.deciding(claims)
-        let deciding = state.lockTable.contests[article]?.deciding
+        let deciding = state.locking.lockTable.contests[article]?.deciding
         guard
             deciding?.claim.id != expected?.id || deciding?.claim.isHeld != expected?.isHeld
                 || deciding?.isEstablished != expected.map(oracle.isEstablished)

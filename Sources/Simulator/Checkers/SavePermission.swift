@@ -51,13 +51,13 @@ final class SavePermission: Checker {
             for beacon in beacons { hear(beacon.member) }
         case .linkUp(_, let member, _, _): hear(member)
         case .message(let link, .hello), .message(let link, .facts):
-            if let member = process.state.linkTable.links[link]?.member { hear(member) }
+            if let member = process.state.peers.linkTable.links[link]?.member { hear(member) }
         case .networkChanged:
             runs[host.index]?.isElsewhere = true
             runs[host.index]?.gatewayAnswered = nil
         case .networkSurveyed(let survey):
             // `AloneEvidence` checks how networks become known.
-            let known = process.state.knownNetworks
+            let known = process.state.peers.knownNetworks
             let isKnown = survey.gateways.contains { known.contains($0.network) }
             runs[host.index]?.gatewayAnswered = isKnown ? now : nil
         default: break
@@ -70,7 +70,7 @@ final class SavePermission: Checker {
         let isQuorum = simulation.options.policy == .quorum
         // A node can be alone while a peer has recently heard it, and may then stay alone briefly.
         let isInDoubt =
-            !isHeard || isStarting(host, now) || process.ask(\.connectivity) == .alone
+            !isHeard || isStarting(host, now) || process.ask(\.peers.connectivity) == .alone
         guard isQuorum ? simulation.changedHost != nil : isInDoubt, let run = runs[host.index]
         else { return }
         let state = process.state
@@ -82,7 +82,7 @@ final class SavePermission: Checker {
             if let alone = runs[host.index]?.wasAlone, now - alone <= Self.arrival { return }
         }
         // order-free: any of them
-        let permitted = state.lockTable.contests.values.compactMap(\.lock?.claim).first {
+        let permitted = state.locking.lockTable.contests.values.compactMap(\.lock?.claim).first {
             $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
         }
         guard let permitted else { return }
@@ -112,7 +112,7 @@ final class SavePermission: Checker {
     private func isAlone(_ state: NewsroomState, _ run: Run, at now: Instant) -> Bool {
         let others = state.roster.orderedIDs.filter { $0 != state.member }
         if others.isEmpty { return true }
-        let peers = others.map { state.detector.peers[$0] }
+        let peers = others.map { state.peers[$0] }
         guard now - run.awake >= Self.listening, !peers.contains(where: { $0?.status == .here })
         else { return false }
         if !run.isElsewhere && peers.allSatisfy({ $0?.goneSince != nil }) { return true }

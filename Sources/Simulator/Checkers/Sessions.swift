@@ -152,18 +152,18 @@ final class Sessions: Checker {
     /// Records the claims that the node made when a session's turn came. No reply reports them.
     private func noteTurns(_ effects: [Effect], _ host: Host, _ state: NewsroomState) {
         guard let run = runs[host.index] else { return }
-        let waits = run.waits.merging(state.waitQueue.waits) { $1 }
+        let waits = run.waits.merging(state.locking.waitQueue.waits) { $1 }
         for case .write(_, let records) in effects {
             for case .ownClaim(let claim, _) in records where claim.isHeld {
                 guard claim.since == state.now.wall, claim.since != run.owned[claim.article]?.since,
                     let wait = waits[claim.article], let id = wait.session,
                     !wait.isLasting,
-                    state.sessionTable.claimOwners[claim.article]?.sessions.first == id
+                    state.locking.sessionTable.claimOwners[claim.article]?.sessions.first == id
                 else { continue }
                 claimed(claim, isNew: true, in: id, host)
             }
         }
-        runs[host.index]?.waits = state.waitQueue.waits.filter { $0.value.session != nil }
+        runs[host.index]?.waits = state.locking.waitQueue.waits.filter { $0.value.session != nil }
     }
 
     /// Removes an ended session from all articles. It owns nothing if it reconnects.
@@ -195,12 +195,12 @@ final class Sessions: Checker {
         _ host: Host, _ state: NewsroomState, _ effects: [Effect], isTick: Bool,
         _ simulation: Simulation
     ) {
-        guard host.isHonest, let run = runs[host.index], !state.isStopping,
+        guard host.isHonest, let run = runs[host.index], !state.node.isStopping,
             state.roster.members[host.member] != nil
         else { return }
         for article in run.owned.keys.sorted() {
             guard let owned = run.owned[article],
-                let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
+                let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
             else { continue }
             let isOver = !owned.isLasting && owned.sessions.isEmpty
             let isHeld = own.isHeld && own.since == owned.since
@@ -235,11 +235,11 @@ final class Sessions: Checker {
     /// a session is blamed only for its own releases.
     private func recordHeldClaims(_ host: Host, _ state: NewsroomState) {
         for article in (runs[host.index]?.owned.keys.sorted() ?? []) {
-            let own = state.lockTable.contests[article]?.contenders[host.member]?.claim
+            let own = state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
             let since = runs[host.index]?.owned[article]?.since
             runs[host.index]?.owned[article]?.wasHeld = own?.isHeld == true && own?.since == since
             guard own?.agent != nil else { continue }
-            for wish in state.openAsks(about: article) where wish.agent == nil {
+            for wish in state.locking.openAsks(about: article) where wish.agent == nil {
                 let id = StampID(lamport: wish.lamport, member: wish.member)
                 let asked = runs[host.index]?.owned[article]?.asks[id] ?? state.now.monotonic
                 runs[host.index]?.owned[article]?.asks[id] = asked

@@ -27,21 +27,23 @@ final class SignsOfLife: Checker {
             case .message(let link, .beacons(let beacons)),
                 .message(let link, .heardBeacons(let beacons, _)):
                 checkBeacons(
-                    beacons, process.state.linkTable.links[link]?.member, process, host, simulation)
+                    beacons, process.state.peers.linkTable.links[link]?.member, process, host,
+                    simulation)
             case .message(let link, .hello(let hello)):
-                guard let other = process.state.linkTable.links[link]?.member else { return }
+                guard let other = process.state.peers.linkTable.links[link]?.member else { return }
                 histories[host.index]?[other, default: BeaconHistory()].proven[
                     hello.instance, default: 0] += 0
             case .message, .linkUp, .started: break
             default: return
             }
             var seen = histories[host.index].take() ?? [:]
-            for (member, peer) in process.state.detector.peers {  // order-free: each on its own
+            // order-free: each on its own
+            for (member, peer) in process.state.peers.detector.peers {
                 seen[member, default: BeaconHistory()].heard = peer.heard
             }
             // A node forgets the counters of a removed member, whose removal may be invalidated.
             // order-free: each on its own
-            for member in seen.keys.filter({ process.state.detector.peers[$0] == nil }) {
+            for member in seen.keys.filter({ process.state.peers[$0] == nil }) {
                 if let proven = seen[member]?.proven {
                     seen[member]?.proven = proven.mapValues { _ in 0 }
                 }
@@ -85,7 +87,7 @@ final class SignsOfLife: Checker {
             if beacon.counter > highest || linked == beacon.member { fresh.append(beacon.member) }
             // A beacon that the node ignored, for example during a handshake, may count if it
             // arrives again.
-            let peer = process.state.detector.peers[beacon.member]
+            let peer = process.state.peers[beacon.member]
             let isCounted =
                 peer?.instance == beacon.instance && peer?.counter ?? 0 >= beacon.counter
             histories[host.index]?[beacon.member, default: BeaconHistory()].proven[
@@ -93,7 +95,7 @@ final class SignsOfLife: Checker {
                 isCounted ? max(beacon.counter, highest) : highest
         }
         for beacon in beacons where !fresh.contains(beacon.member) {
-            guard let now = process.state.detector.peers[beacon.member]?.heard,
+            guard let now = process.state.peers[beacon.member]?.heard,
                 now != histories[host.index]?[beacon.member]?.heard
             else { continue }
             simulation.fail(

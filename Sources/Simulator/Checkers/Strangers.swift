@@ -24,30 +24,30 @@ final class Strangers: Checker {
             !process.state.roster.includes(member) && member != host.member
         }
         // order-free: any of them
-        if let stranger = process.state.replica.namespaces.keys.first(where: isStranger) {
+        if let stranger = process.state.log.replica.namespaces.keys.first(where: isStranger) {
             simulation.fail(
                 .strangers,
                 "node \(host.index) keeps entries of non-member \(TraceText.short(stranger))")
         }
         // order-free: any of them
-        if let peer = process.state.detector.peers.keys.first(where: {
-            !process.state.roster.includes($0) && process.state.detector.peers[$0]?.status == .here
+        if let peer = process.state.peers.detector.peers.keys.first(where: {
+            !process.state.roster.includes($0) && process.state.peers[$0]?.status == .here
         }) {
             simulation.fail(
                 .strangers, "node \(host.index) shows \(TraceText.short(peer)) as here")
         }
         // A removed node keeps its links to former peers, so that it can learn of the removal.
         // order-free: any of them
-        let stranger = process.state.linkTable.links.values.first {
+        let stranger = process.state.peers.linkTable.links.values.first {
             isStranger($0.member) && $0.isGreeted && !$0.isEnding
         }
-        if let link = stranger, !process.state.isOutsider {
+        if let link = stranger, !process.state.membership.isOutsider {
             simulation.fail(
                 .strangers,
                 "node \(host.index) has a link to non-member \(TraceText.short(link.member))")
         }
         // order-free: any of them
-        for claim in process.state.lockTable.acknowledged.values {
+        for claim in process.state.locking.lockTable.acknowledged.values {
             // order-free: any of them
             let voter = claim.members.first { !process.state.roster.includes($0) }
             if let voter {
@@ -72,7 +72,8 @@ final class Strangers: Checker {
         }
         for host in simulation.hosts where simulation.isRemoved(host) && !host.isTainted {
             let boot = host.disk.boot(member: host.member, newsroom: host.newsroom)
-            guard let key = host.process?.state.keyring.newsroomKey ?? boot.newsroomKey else {
+            guard let key = host.process?.state.membership.keyring.newsroomKey ?? boot.newsroomKey
+            else {
                 continue
             }
             for rotation in rotations
@@ -91,7 +92,7 @@ final class Strangers: Checker {
         _ entry: NewsroomEntry, _ state: NewsroomState, _ host: Host, _ simulation: Simulation
     ) {
         guard simulation.options.signatures == .keyedHash,
-            state.replica.entry(entry.member, entry.key) == entry
+            state.log.replica.entry(entry.member, entry.key) == entry
         else { return }
         let statement = entry.payload.statement
         let signature = KeyedHash().signature(over: statement.content, by: entry.member)

@@ -50,7 +50,7 @@ final class Tokens: Checker {
 
     private func note(_ process: Process) {
         // order-free: a set
-        for contest in process.state.lockTable.contests.values {
+        for contest in process.state.locking.lockTable.contests.values {
             guard let lock = contest.lock?.claim, lock.member == process.state.member else {
                 continue
             }
@@ -68,7 +68,7 @@ final class Tokens: Checker {
     private func checkEqualTokens(at process: Process, _ simulation: Simulation) {
         // order-free: any of them
         for article in ambiguous {
-            guard let lock = process.state.lockTable.contests[article]?.lock?.claim,
+            guard let lock = process.state.locking.lockTable.contests[article]?.lock?.claim,
                 let others = shown[article]
             else { continue }
             // order-free: any of them
@@ -103,8 +103,9 @@ final class Tokens: Checker {
 
     private func checkFinalState(_ host: Host, _ simulation: Simulation) {
         guard let state = host.process?.state, host.isHonest else { return }
-        for article in state.lockTable.contests.keys.sorted() {
-            guard let contest = state.lockTable.contests[article], let lock = contest.lock?.claim,
+        for article in state.locking.lockTable.contests.keys.sorted() {
+            guard let contest = state.locking.lockTable.contests[article],
+                let lock = contest.lock?.claim,
                 !simulation.hosts.contains(where: \.isTainted)
             else { continue }
             // order-free: sorted below

@@ -34,7 +34,7 @@ final class Unverified: Checker {
             )
             lastEvent[host.index] = simulation.now
         case .reduced(let host, .started, _):
-            runs[host.index]?.known = host.process?.state.instance.start ?? .max
+            runs[host.index]?.known = host.process?.state.node.instance.start ?? .max
         case .stopped(let host): runs[host.index] = nil
         case .wakes(let host):
             // A sleep too short to trigger a timeout is not a suspend. The daemon can detect the
@@ -43,12 +43,12 @@ final class Unverified: Checker {
             guard simulation.now - since > Unverified.undetectedSleep, runs[host.index] != nil
             else { return }
             runs[host.index] = Run(unsyncedSince: since, hasLeftColleagues: leavesColleagues(host))
-            runs[host.index]?.known = host.process?.state.clock.now ?? .max
+            runs[host.index]?.known = host.process?.state.node.clock.now ?? .max
         case .reduced(let host, let event, _):
             recordEvent(event, host, simulation)
             checkOwnClaims(at: host, simulation)
             if runs[host.index]?.unsyncedSince != nil {
-                runs[host.index]?.hint = host.process?.ask { $0.digestHint }
+                runs[host.index]?.hint = host.process?.ask { $0.log.digestHint }
             }
         default: return
         }
@@ -63,7 +63,7 @@ final class Unverified: Checker {
 
     private func recordEvent(_ event: Event, _ host: Host, _ simulation: Simulation) {
         lastEvent[host.index] = simulation.now
-        if host.process?.state.connectivity != .connected {
+        if host.process?.state.peers.connectivity != .connected {
             connectedSince[host.index] = nil
         } else if connectedSince[host.index] == nil {
             connectedSince[host.index] = simulation.now
@@ -94,7 +94,7 @@ final class Unverified: Checker {
         case .beacons(let fresh), .heardBeacons(let fresh, _): beacons = fresh
         default: return
         }
-        let own = [run.hint, host.process?.ask { $0.digestHint }]
+        let own = [run.hint, host.process?.ask { $0.log.digestHint }]
         if beacons.contains(where: { own.contains($0.digestHint) }) { run.unsyncedSince = nil }
     }
 
@@ -103,14 +103,14 @@ final class Unverified: Checker {
             run.unsyncedSince != nil
         else { return }
         let state = process.state
-        let isAlone = state.connectivity == .alone
+        let isAlone = state.peers.connectivity == .alone
         let decidesAlone =
             state.roster.members.count == 1
             || state.facts.voters.current?.configuration.voters == [host.member]
         if decidesAlone { runs[host.index]?.unsyncedSince = nil }
         guard !decidesAlone, !isAlone || run.hasLeftColleagues else { return }
         // order-free: any of them
-        let own = state.lockTable.contests.values.compactMap { $0.lock?.claim }.first {
+        let own = state.locking.lockTable.contests.values.compactMap { $0.lock?.claim }.first {
             $0.member == host.member && simulation.permits($0.article, $0.id, on: state)
                 && !isNew($0, since: run, host) && !(isAlone && run.confirmed.contains($0.article))
         }

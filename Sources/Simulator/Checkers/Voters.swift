@@ -47,7 +47,7 @@ final class Voters: Checker {
     private func settled(_ simulation: Simulation) {
         for host in simulation.newsroomHosts {
             guard let state = host.process?.state, let current = state.facts.voters.current,
-                current.configuration.hasMajority(in: state.membersHere),
+                current.configuration.hasMajority(in: state.peers.membersHere),
                 !simulation.hosts.contains(where: \.isTainted)
             else { continue }
             let voters = current.configuration.voters

@@ -43,7 +43,7 @@ extension Simulation {
 
     private static let acceptingOldInstances: MessageChange = { message, _, state in
         message.changingEntries { entry in
-            guard let run = state.replica.namespaces[entry.member]?.current?.instance,
+            guard let run = state.log.replica.namespaces[entry.member]?.current?.instance,
                 entry.instance < run, entry.member != state.member
             else { return entry }
             return entry.with(instance: run)
@@ -78,7 +78,7 @@ extension Simulation {
     private static let acceptingUnsignedInstances: MessageChange = { message, _, state in
         message.changingDeltas { delta in
             guard delta.entries.isEmpty, delta.member != state.member,
-                let known = state.replica.entry(delta.member, .presence),
+                let known = state.log.replica.entry(delta.member, .presence),
                 delta.instance > known.instance
             else { return delta.entries }
             return [known.with(instance: delta.instance, version: Version(.max))]
@@ -91,7 +91,7 @@ extension Simulation {
             guard let last = delta.entries.last, delta.member != state.member else {
                 return delta.entries
             }
-            var namespace = state.replica.namespaces[delta.member] ?? Namespace()
+            var namespace = state.log.replica.namespaces[delta.member] ?? Namespace()
             for entry in delta.entries { _ = namespace.merge(entry) }
             guard let log = namespace.newest, log.instance == delta.instance else {
                 return delta.entries
@@ -101,7 +101,9 @@ extension Simulation {
     }
 
     private static let droppingRelayedEntries: MessageChange = { message, link, state in
-        guard let link, let author = state.linkTable.links[link]?.member else { return message }
+        guard let link, let author = state.peers.linkTable.links[link]?.member else {
+            return message
+        }
         switch message {
         case .entries(let entries): return .entries(entries.filter { $0.member == author })
         case .deltas(let deltas): return .deltas(deltas.filter { $0.member == author })
@@ -115,7 +117,8 @@ extension Simulation {
         guard let link else { return message }
         switch message {
         case .beacons(let beacons):
-            return .beacons(beacons.filter { $0.member == state.linkTable.links[link]?.member })
+            return .beacons(
+                beacons.filter { $0.member == state.peers.linkTable.links[link]?.member })
         case .heardBeacons(_, let ago): return .heardBeacons([], ago: ago)
         default: return message
         }
@@ -130,7 +133,7 @@ extension Simulation {
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(
             beacons.map { beacon in
-                guard let peer = state.detector.peers[beacon.member],
+                guard let peer = state.peers[beacon.member],
                     beacon.instance == peer.instance,
                     beacon.counter <= peer.counter
                 else { return beacon }
@@ -142,7 +145,7 @@ extension Simulation {
         guard case .beacons(let beacons) = message else { return message }
         return .beacons(
             beacons.map { beacon in
-                guard let peer = state.detector.peers[beacon.member], let run = peer.instance,
+                guard let peer = state.peers[beacon.member], let run = peer.instance,
                     beacon.instance > run
                 else { return beacon }
                 return beacon.with(instance: run, counter: peer.counter + 1)

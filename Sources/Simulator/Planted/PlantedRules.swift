@@ -41,19 +41,19 @@ extension PlantedBug {
             weakenCertificates(&rules) { voters, size in voters * 2 > size }
         case .quorumMinorityCertifies:
             weakenCertificates(&rules) { voters, size in voters * 2 >= size }
-        case .hotspotTakenForOffice: rules.probation = .zero
+        case .hotspotTakenForOffice: rules.connectivity.probation = .zero
         case .doneAnsweredAsRefused: rules.hasRoomForStamps = { _, _ in true }
-        case .rosterChangedBeforeItsDisk: rules.needsStaging = { _, _ in false }
-        case .removedMemberKept: rules.isForgotten = { _, _ in false }
+        case .rosterChangedBeforeItsDisk: rules.membership.needsStaging = { _, _ in false }
+        case .removedMemberKept: rules.membership.isForgotten = { _, _ in false }
         case .clockUnbounded:
             rules.advanceClock = { _, clock, stamp, _, _ in
                 clock.merge(stamp)
                 return true
             }
-        case .factsUnbounded: rules.surplusFacts = { _ in [] }
+        case .factsUnbounded: rules.membership.surplusFacts = { _ in [] }
         case .giftsUnbounded: rules.acceptsGift = { _, _ in true }
-        case .hearingTakenForBeingHeard: rules.isHeard = { _ in true }
-        case .knownNetworksIgnored: rules.networkObstacle = { _ in .hearsNobody }
+        case .hearingTakenForBeingHeard: rules.connectivity.isHeard = { _ in true }
+        case .knownNetworksIgnored: rules.connectivity.networkObstacle = { _, _ in .hearsNobody }
         case .unsavedOrphanClaimed: rules.needsTakeover = { _ in false }
         case .silenceTakenForSave:
             let lockAfterYield = rules.lockAfterYield
@@ -123,12 +123,12 @@ extension Simulation {
     func permits(
         _ article: ArticleID, _ claim: StampID, revision copy: Text? = nil, on state: NewsroomState
     ) -> Bool {
-        let lock = state.lock(of: article)?.claim.id
+        let lock = state.locking.lock(of: article)?.claim.id
         let isTokenAlone = bug == .tokenAloneCompared && lock?.lamport == claim.lamport
-        switch state.check(article, isTokenAlone ? lock : claim, revision: copy) {
+        switch state.locking.check(article, isTokenAlone ? lock : claim, revision: copy) {
         case .current: return true
         case .unverified(let lock?, .cutOff(.hearsNobody)) where bug == .cutOffShownAsHeld:
-            return lock.claim.id == claim && copy == nil && state.detector.isVerified
+            return lock.claim.id == claim && copy == nil && state.peers.detector.isVerified
         default: return false
         }
     }

@@ -46,7 +46,7 @@ extension Simulation {
             var effects = next(action)
             for entry in action.event.receivedMessage?.carriedEntries ?? [] {
                 guard case .claim(let claim) = entry.payload.body, claim.isHeld,
-                    let promised = state().lockTable.promises[claim.article]?[claim.term],
+                    let promised = state().locking.lockTable.promises[claim.article]?[claim.term],
                     promised != claim.id
                 else { continue }
                 let ack = PlainAck(article: claim.article, claim: claim.id)

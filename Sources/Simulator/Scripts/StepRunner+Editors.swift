@@ -68,7 +68,7 @@ extension StepRunner {
             let message = step.has(.agent) ? AgentWorkload.message : nil
             return .ask(article, AskParameters(message: message, within: within, session: session))
         case .answer:
-            let asker = host.process?.state.openAsks(about: article).first?.member
+            let asker = host.process?.state.locking.openAsks(about: article).first?.member
             let later: Answer.AnswerKind? = step.has(.later) ? .later(.seconds(60)) : nil
             return .answer(article, to: asker, step.has(.declined) ? .declined : later, nil)
         case .report:
@@ -116,11 +116,11 @@ extension SessionID {
 extension Host {
     /// Returns this member's latest claim of an article, as its running daemon knows it.
     func lastClaim(of article: ArticleID) -> StampID? {
-        process?.state.lockTable.contests[article]?.contenders[member]?.claim.id
+        process?.state.locking.lockTable.contests[article]?.contenders[member]?.claim.id
     }
 
     /// The deciding claims of this member, as its running daemon knows them.
     var heldClaims: [Claim] {
-        process?.state.locks.map(\.claim).filter { $0.member == member } ?? []
+        process?.state.locking.locks.map(\.claim).filter { $0.member == member } ?? []
     }
 }

@@ -46,7 +46,7 @@ extension StepRunner {
         }
         for host in simulation.hosts where simulation.isOwn(host) {
             // Restart a daemon that was in the middle of stopping.
-            let isStopping = host.process?.state.isStopping ?? false
+            let isStopping = host.process?.state.node.isStopping ?? false
             if host.hasMisbehaved || isStopping { simulation.crash(host) }
             simulation.start(host)
         }

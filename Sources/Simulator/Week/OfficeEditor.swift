@@ -59,7 +59,8 @@ final class OfficeEditor {
         let (copy, earlierLosses) = (store.revision(of: article), losses.notices.count)
         claim(article, from: copy)
         guard
-            host.process?.state.lockTable.contests[article]?.contenders[host.member]?.claim.isHeld
+            host.process?.state.locking.lockTable.contests[article]?.contenders[host.member]?.claim
+                .isHeld
                 == true
         else { return }
         work = Work(article: article, earlierLosses: earlierLosses)
@@ -77,7 +78,8 @@ final class OfficeEditor {
         // The CMS notifies her when the text has changed, and she reloads it.
         let copy = store.revision(of: article)
         simulation.dispatch(.checked(article, revision: copy), to: host)
-        guard let verdict = host.process?.ask({ $0.check(article, nil, revision: copy) }) else {
+        guard let verdict = host.process?.ask({ $0.locking.check(article, nil, revision: copy) })
+        else {
             return
         }
         // Under the policy `quorum` an editor must wait for a majority.
@@ -104,7 +106,8 @@ final class OfficeEditor {
             work = nil
             return nil
         case .staleCopy(_, let last):
-            if case .unknown? = host.process?.ask({ $0.status(ofCopy: copy, of: article) }) {
+            if case .unknown? = host.process?.ask({ $0.locking.status(ofCopy: copy, of: article) })
+            {
                 // Her text is the newest, and the member who saved it is away.
                 simulation.ask(.release(article, revision: copy), host)
                 work = nil

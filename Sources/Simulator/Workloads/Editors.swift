@@ -22,7 +22,7 @@ final class Editors: Workload {
     func begin(on host: Host) {
         repeatAct(on: host, every: 1...(2 * pause)) {
             // A machine that is still joining cannot accept commands yet.
-            if host.process?.state.keyring.newsroomKey != nil { $0.act(host) }
+            if host.process?.state.membership.keyring.newsroomKey != nil { $0.act(host) }
         }
     }
 

@@ -107,18 +107,18 @@ extension Simulation {
             defer { host.misconduct?.random = random }
             let entries = (0..<40).map { _ in
                 let number = UInt64.random(in: 1...100_000, using: &random)
-                let lamport = state.clock.now.advanced()
-                let version = Version(state.version.number + number)
+                let lamport = state.node.clock.now.advanced()
+                let version = Version(state.log.version.number + number)
                 guard let article = try? ArticleID("flood-\(number % 300)"), number % 4 > 0 else {
                     return host.signer.sign(
                         .unknown, key: .other([0x7a, UInt8(truncatingIfNeeded: number)]),
-                        instance: state.instance, version: version, lamport: lamport)
+                        instance: state.node.instance, version: version, lamport: lamport)
                 }
                 let claim = Claim(
                     article: article, id: StampID(lamport: lamport, member: host.member),
                     term: Term(clamping: number))
                 return host.signer.sign(
-                    .claim(claim), key: .claim(article), instance: state.instance,
+                    .claim(claim), key: .claim(article), instance: state.node.instance,
                     version: version, lamport: lamport)
             }
             multicast(.entries(entries), from: host)
@@ -132,7 +132,7 @@ extension Simulation {
         let facts = (0..<3 * NewsroomLimits.factsOfEditor).map { place in
             let nobody = MemberID(host.signer.hash([UInt8(truncatingIfNeeded: place)]))
             return host.signer.sign(
-                .grant(Grant(member: nobody)), lamport: process.state.clock.now.advanced())
+                .grant(Grant(member: nobody)), lamport: process.state.node.clock.now.advanced())
         }
         for link in process.ends.keys.sorted() {
             send(MessageCodec.frames(for: .facts(facts)), over: link, from: host)
@@ -181,8 +181,10 @@ extension Claim {
         var changed = Claim(
             article: article, id: StampID(lamport: lamport ?? id.lamport, member: id.member),
             term: term ?? self.term, supersedes: supersedes, status: status,
-            certificate: certificate, desk: desk, title: title,
-            note: note.flatMap { try? Text($0, limit: NewsroomLimits.noteBytes) } ?? self.note,
+            certificate: certificate,
+            metadata: ClaimMetadata(
+                desk: desk, title: title,
+                note: note.flatMap { try? Text($0, limit: NewsroomLimits.noteBytes) } ?? self.note),
             since: since)
         changed.isEstablished = isEstablished
         return changed

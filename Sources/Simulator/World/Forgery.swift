@@ -30,7 +30,7 @@ extension Simulation {
         let others = hosts.filter { $0.newsroom == host.newsroom && $0.member != host.member }
         guard Int.random(in: 0..<4, using: &random) == 0,
             let other = others.randomElement(using: &random)?.member,
-            let run = host.process?.state.replica.namespaces[other]?.progress?.instance
+            let run = host.process?.state.log.replica.namespaces[other]?.progress?.instance
         else { return nil }
         let isOfKnownRun = Bool.random(using: &random)
         return NewsroomDelta(
@@ -57,18 +57,18 @@ extension Simulation {
     ) -> NewsroomEntry? {
         let victims = hosts.filter { $0.newsroom == host.newsroom && $0.member != host.member }
         guard let victim = victims.randomElement(using: &random),
-            let progress = state.replica.namespaces[victim.member]?.progress,
-            let article = state.lockTable.contests.keys.sorted().randomElement(using: &random)
-                ?? (try? ArticleID("forged"))
+            let progress = state.log.replica.namespaces[victim.member]?.progress,
+            let article = state.locking.lockTable.contests.keys.sorted()
+                .randomElement(using: &random) ?? (try? ArticleID("forged"))
         else { return nil }
         let forger = host.member
         let signer = Signer(
             identity: victim.identity, newsroom: host.newsroom,
             signature: { KeyedHash().signature(over: $0, by: forger) }, opening: { _, _ in nil })
-        let lamport = state.clock.now.advanced()
+        let lamport = state.node.clock.now.advanced()
         let claim = Claim(
             article: article, id: StampID(lamport: lamport, member: victim.member),
-            term: state.lockTable.contests[article]?.highestTerm.next ?? Term.zero.next)
+            term: state.locking.lockTable.contests[article]?.highestTerm.next ?? Term.zero.next)
         return signer.sign(
             .claim(claim), key: .claim(article), instance: progress.instance,
             version: progress.version.next, lamport: lamport)

@@ -16,8 +16,8 @@ extension Simulation {
             defer { host.misconduct?.random = random }
             let others = state.roster.orderedIDs.filter { $0 != host.member }
             guard let heir = others.randomElement(using: &random) else { return }
-            let stamp = state.clock.now.advanced()
-            let version = state.version.number + .random(in: 1_000...1_000_000, using: &random)
+            let stamp = state.node.clock.now.advanced()
+            let version = state.log.version.number + .random(in: 1_000...1_000_000, using: &random)
             let gifts = (0..<3 * NewsroomLimits.openGifts).compactMap { place -> NewsroomEntry? in
                 guard let article = try? ArticleID("\(Simulation.prefix)\(random.next())") else {
                     return nil
@@ -26,7 +26,7 @@ extension Simulation {
                     article: article, id: StampID(lamport: stamp, member: host.member),
                     term: Term(clamping: 1), status: .released, offer: Offer(to: heir, wish: nil))
                 return host.signer.sign(
-                    .claim(claim), key: .claim(article), instance: state.instance,
+                    .claim(claim), key: .claim(article), instance: state.node.instance,
                     version: Version(version + UInt64(place)), lamport: stamp)
             }
             for link in host.process?.ends.keys.sorted() ?? [] {
@@ -40,7 +40,7 @@ extension Simulation {
     static func floodedGiftCounts(_ state: NewsroomState) -> [MemberID: Int] {
         var counts: [MemberID: Int] = [:]
         // order-free: counts
-        for (article, contest) in state.lockTable.contests
+        for (article, contest) in state.locking.lockTable.contests
         where article.text.utf8.starts(with: prefix.utf8)
             && contest.lock?.claim.member == state.member
         {

@@ -107,8 +107,9 @@ final class Process {
     /// Updates the packet codec with the store's roster, instance and key.
     func updateCodec() {
         packets.update(
-            roster: state.facts.rosterDigest, state.roster.orderedIDs, instance: state.instance,
-            key: state.keyring.newsroomKey,
+            roster: state.facts.rosterDigest, state.roster.orderedIDs,
+            instance: state.node.instance,
+            key: state.membership.keyring.newsroomKey,
             at: state.now.monotonic)
     }
 

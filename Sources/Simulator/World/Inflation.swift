@@ -9,7 +9,7 @@ extension Simulation {
     func inflated(
         _ message: Message, _ host: Host, _ random: inout SplitMix64
     ) -> Message {
-        guard let clock = host.process?.state.clock.now else { return message }
+        guard let clock = host.process?.state.node.clock.now else { return message }
         guard case .beacons(let beacons) = message else {
             return tampered(message, host, &random) { claim, random in
                 let lamport = Simulation.ahead(of: clock, &random)

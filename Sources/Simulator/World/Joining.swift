@@ -16,7 +16,7 @@ extension Simulation {
         let terms = code.invite(
             by: admin.member, until: WallTime(millisecondsSinceEpoch: .max / 2))
         ask(inviting(terms), admin)
-        let isSigned = admin.process?.state.stagedFacts.contains { fact in
+        let isSigned = admin.process?.state.membership.stagedFacts.contains { fact in
             guard case .invite(let invite) = fact.body else { return false }
             return invite.inviteKey == terms.inviteKey
         }

@@ -20,16 +20,16 @@ extension Simulation {
         if options.knowsAddresses {
             boot.namedPeers = hosts.filter { $0 !== host }.map(\.endpoint)
         }
-        var state = NewsroomState(
-            member: host.member, newsroom: host.newsroom, at: host.clock.time(at: now))
-        state.keep(retention)
+        let state = NewsroomState(
+            member: host.member, newsroom: host.newsroom, at: host.clock.time(at: now),
+            rulebook: bug?.rulebook ?? .standard, retention: retention)
         let recorder = recorder(host)
         let signer = recorder.map { Signer(recording: host.signer, $0.note) } ?? host.signer
         let process = Process(
             run: host.runs,
             store: Store(
                 state,
-                reducer: NewsroomReducer(signing: signer, rulebook: bug?.rulebook ?? .standard),
+                reducer: NewsroomReducer(signing: signer),
                 middleware: sabotage(of: host) + (recorder.map { [$0.middleware()] } ?? [])),
             packets: PacketCodec(
                 newsroom: host.newsroom, member: host.member,
@@ -68,7 +68,7 @@ extension Simulation {
     }
 
     private func end(_ process: Process, of host: Host) {
-        pastRareBranches.formUnion(process.state.rareBranches)
+        pastRareBranches.formUnion(process.state.node.rareBranches)
         host.unwritten = process.unwritten
         host.process = nil
         observe(.stopped(host))
@@ -76,7 +76,7 @@ extension Simulation {
 
     /// The rare branches that any daemon has taken.
     var rareBranches: Set<RareBranch> {
-        pastRareBranches.union(hosts.flatMap { $0.process?.state.rareBranches ?? [] })
+        pastRareBranches.union(hosts.flatMap { $0.process?.state.node.rareBranches ?? [] })
     }
 
     /// Stops a host's daemon gracefully, as a service manager does.
@@ -140,10 +140,10 @@ extension Simulation {
     /// voters.
     func recoverVoters() {
         for host in newsroomHosts {
-            guard let state = host.process?.state, let voters = state.votersToRecover,
+            guard let state = host.process?.state, let voters = state.locking.votersToRecover,
                 let fact = try? Founding.recovery(
                     code: founded.recovery, .configuration(voters), in: founded.newsroom,
-                    lamport: state.clock.now.advanced())
+                    lamport: state.node.clock.now.advanced())
             else { continue }
             ask(.adopt(fact), host)
             return

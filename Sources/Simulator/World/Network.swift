@@ -76,7 +76,8 @@ extension Simulation {
         // The kernel received the packet before the sleep, but the daemon has not read it.
         if host.isAsleep { return process.keepUnread(packet, from: endpoint) }
         do throws(WireError) {
-            let envelope = try process.packets.open(packet, ownInstance: process.state.instance)
+            let envelope = try process.packets.open(
+                packet, ownInstance: process.state.node.instance)
             guard let envelope else { return }
             let message = try decode(envelope, process, from: .member)
             if !message.isEmpty { dispatch(.datagram(message, from: endpoint), to: host) }
@@ -194,7 +195,7 @@ extension Simulation {
 
     private func receive(_ frame: [UInt8], on link: LinkID, of host: Host) {
         guard let process = host.process else { return }
-        let isMember = process.state.linkTable.links[link]?.isGreeted == true
+        let isMember = process.state.peers.linkTable.links[link]?.isGreeted == true
         do throws(WireError) {
             let message = try decode(frame, process, from: isMember ? .member : .stranger)
             if !message.isEmpty { dispatch(.message(link, message), to: host) }

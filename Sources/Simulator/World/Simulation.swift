@@ -169,7 +169,7 @@ public final class Simulation {
             observe(.reduced(host, action.event, effects))
             carryOut(effects, of: host, process)
             guard host.process === process else { return }
-            switch process.ticks.note(action, effects, beaconDue: process.state.beaconDue) {
+            switch process.ticks.note(action, effects, beaconDue: process.state.peers.beaconDue) {
             case nil: break
             case .tick: process.store.enqueue(self.action(.tick, on: host))
             case .setTimer(let delay):

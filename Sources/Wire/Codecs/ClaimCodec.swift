@@ -33,16 +33,13 @@ public enum ClaimCodec {
             $0.supersedes = claim.supersedes.map(\.field)
             $0.released = !claim.isHeld
             if let certificate = AckCodec.certificate(of: claim) { $0.certificate = certificate }
-            $0.desk = claim.desk?.description ?? ""
-            $0.title = claim.title?.description ?? ""
-            $0.note = claim.note?.description ?? ""
+            $0.set(claim.metadata)
             $0.since = claim.since.millisecondsSinceEpoch
             $0.pastTerm = claim.past?.term.number ?? 0
             $0.pastLamport = claim.past?.lamport.value ?? 0
             $0.offeredTo = claim.offer?.member.field ?? Data()
             $0.offeredWish = claim.offer?.wish?.value ?? 0
             $0.reason = claim.reason?.description ?? ""
-            $0.agent = claim.agent?.description ?? ""
             if let revision = claim.revision { $0.revision = revision.field }
             $0.takeover = claim.isTakeover
             $0.established = claim.isEstablished
@@ -74,12 +71,9 @@ public enum ClaimCodec {
             supersedes: try field.supersedes.map(StampID.init(field:)),
             status: field.released ? .released : .held, past: try past(of: field),
             offer: try offer(of: field),
-            desk: try .optional(field: field.desk, limit: VocabularyLimits.deskBytes),
-            title: try .optional(field: field.title, limit: NewsroomLimits.titleBytes),
-            note: try .optional(field: field.note, limit: NewsroomLimits.noteBytes),
+            metadata: try field.metadata(),
             since: WallTime(millisecondsSinceEpoch: field.since),
             reason: try .optional(field: field.reason, limit: NewsroomLimits.reasonBytes),
-            agent: try .optional(field: field.agent, limit: NewsroomLimits.agentBytes),
             revision: field.hasRevision ? try Revision(field: field.revision) : nil,
             isTakeover: field.takeover)
         claim.isEstablished = field.established

@@ -20,10 +20,7 @@ public enum WaitEntryCodec {
         .filled {
             $0.article = wish.article.description
             $0.lamport = wish.lamport.value
-            $0.desk = wish.desk?.description ?? ""
-            $0.title = wish.title?.description ?? ""
-            $0.note = wish.note?.description ?? ""
-            $0.agent = wish.agent?.description ?? ""
+            $0.set(wish.metadata)
             $0.asked = wish.ask?.lamport.value ?? 0
             $0.message = wish.ask?.message?.description ?? ""
             $0.within = UInt32(clamping: wish.ask?.within.milliseconds ?? 0)
@@ -38,10 +35,7 @@ public enum WaitEntryCodec {
         return WaitEntry(
             article: try ArticleID(field: field.article),
             lamport: try LamportStamp(field: field.lamport), member: member,
-            desk: try .optional(field: field.desk, limit: VocabularyLimits.deskBytes),
-            title: try .optional(field: field.title, limit: NewsroomLimits.titleBytes),
-            note: try .optional(field: field.note, limit: NewsroomLimits.noteBytes),
-            agent: try .optional(field: field.agent, limit: NewsroomLimits.agentBytes),
+            metadata: try field.metadata(),
             ask: try ask(of: field))
     }
 

@@ -57,7 +57,8 @@ struct ReplayCommand: ParsableCommand {
         var export = DevToolsExport(state, at: first.time.wall.millisecondsSinceEpoch)
         for (index, step) in steps.enumerated() {
             let before = diff ? state : nil
-            if case .written(let write, _) = step.action.event, !state.isAwaiting(write: write) {
+            if case .written(let write, _) = step.action.event, !state.log.isAwaiting(write: write)
+            {
                 throw Obstacle(
                     "\(file), action \(index + 1): the replay's disk writes differ from "
                         + "the recording; replay it with the version of bylined that recorded it")
@@ -78,7 +79,7 @@ struct ReplayCommand: ParsableCommand {
             let json = try JSONEncoder().encode(export)
             return try StandardStream.output.write(String(decoding: json, as: UTF8.self) + "\n")
         }
-        let digest = state.summary(hash: signer.hash).hex
+        let digest = state.log.summary(hash: signer.hash).hex
         try StandardStream.output.write("\(steps.count) actions; state digest \(digest)\n")
     }
 

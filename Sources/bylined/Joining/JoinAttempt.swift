@@ -72,15 +72,15 @@ struct JoinAttempt {
             }
             group.addTask {
                 await node.first { state in
-                    switch state.joinProgress {
-                    case .joined, .refused: state.joinProgress
+                    switch state.peers.joinProgress {
+                    case .joined, .refused: state.peers.joinProgress
                     case .searching, .met: nil
                     }
                 }
             }
             group.addTask {
                 try? await Task.sleep(for: limit)
-                return await node.read(\.joinProgress)
+                return await node.read(\.peers.joinProgress)
             }
             defer { group.cancelAll() }
             for await progress in group { if let progress { return progress } }
@@ -101,7 +101,7 @@ struct JoinAttempt {
         var printed: Set<String> = []
         while !Task.isCancelled {
             let sentence = await node.first { [printed] state in
-                JoinMessages.wait(state.joinProgress, for: limit).flatMap {
+                JoinMessages.wait(state.peers.joinProgress, for: limit).flatMap {
                     printed.contains($0) ? nil : $0
                 }
             }

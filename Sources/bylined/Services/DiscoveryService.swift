@@ -70,8 +70,8 @@ final class DiscoveryService: Service, Sendable {
     private func skipPresentMembers(in discovery: Discovery) async {
         for await _ in node.presenceChanges {
             let tags = await node.read { state in
-                state.membersHere.filter { !state.addresses(of: $0).isEmpty }
-                    .map { "\(MemberTag($0, in: state.newsroom))" }
+                state.peers.membersHere.filter { !state.peers.addresses(of: $0).isEmpty }
+                    .map { "\(MemberTag($0, in: state.membership.newsroom))" }
             }
             try? await NIOThreadPool.singleton.runIfActive(eventLoop: node.eventLoop) {
                 discovery.skipResolving(memberTags: tags)

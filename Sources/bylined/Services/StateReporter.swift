@@ -15,7 +15,9 @@ struct StateReporter: Service {
         try? await cancelWhenGracefulShutdown {
             for await _ in listening {}
             // A removed member sends no beacons, but still serves its editor.
-            _ = await node.first { $0.detector.hasSentBeacon || $0.isOutsider ? true : nil }
+            _ = await node.first {
+                $0.peers.detector.hasSentBeacon || $0.membership.isOutsider ? true : nil
+            }
             manager.notify("READY=1", await status)
             while true {
                 try await Task.sleep(
@@ -32,9 +34,9 @@ struct StateReporter: Service {
     private var status: String {
         get async {
             await node.read { state in
-                let held = state.locks.count { $0.claim.member == state.member }
+                let held = state.locking.locks.count { $0.claim.member == state.member }
                 let name = state.roster.genesis?.name.description.withoutControls ?? "no newsroom"
-                return "STATUS=\(name): \(state.membersHere.count) of "
+                return "STATUS=\(name): \(state.peers.membersHere.count) of "
                     + "\(state.roster.members.count) members are here; you hold \(held)"
             }
         }

@@ -8,7 +8,7 @@ extension Settings {
     /// `GET /v1/settings`: the current settings, and which of them a restart would change.
     func route(at home: HomeLocation, of node: NodeActor) -> Route {
         Route(.get, "/v1/settings") { _ in
-            let peers = await node.read { $0.configuredPeers.map(\.endpoint.description) }
+            let peers = await node.read { $0.peers.configuredPeers.map(\.endpoint.description) }
             return await runOffLoop {
                 let next = Result { try Settings.effective(at: home, beside: typed) }
                 return report(file: home.settings, next: next, peers: peers)

@@ -32,7 +32,9 @@ extension Node {
         ask(AgentWorkload.ask(for: article, in: session))
     }
 
-    func owners(of article: ArticleID) -> ClaimOwners? { state.sessionTable.claimOwners[article] }
+    func owners(of article: ArticleID) -> ClaimOwners? {
+        state.locking.sessionTable.claimOwners[article]
+    }
 }
 
 extension Reply {

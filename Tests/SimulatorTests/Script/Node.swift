@@ -115,10 +115,10 @@ struct Node {
     // MARK: State
 
     /// Returns an article's lock as this node shows it.
-    func lock(_ article: ArticleID) -> LockView? { state.lock(of: article) }
+    func lock(_ article: ArticleID) -> LockView? { state.locking.lock(of: article) }
 
     /// The digest of the replicated state.
-    var digest: Bytes32 { state.digest(hash: signer.hash) }
+    var digest: Bytes32 { state.log.digest(hash: signer.hash) }
 
     /// Its daemon's replies in all runs, in order.
     var replies: [Reply] { cluster.log.answers(of: index).map(\.reply) }

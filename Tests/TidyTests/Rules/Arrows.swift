@@ -15,7 +15,11 @@ enum Arrows {
         "Redux": [],
         "Replication": [],
         "Vocabulary": [],
-        "Newsroom": ["Redux", "Replication", "Vocabulary"],
+        // Its layers form a chain in Package.swift, so a wrong import among them is a cycle.
+        "Newsroom": [
+            "NewsroomLocking", "NewsroomLog", "NewsroomMembership", "NewsroomPeers",
+            "NewsroomValues", "Redux", "Replication", "Vocabulary",
+        ],
         "Wire": ["Newsroom", "Replication"],
         "Discovery": ["CAvahi"],
         "Transport": ["Newsroom", "Replication"],

@@ -1,0 +1,181 @@
+internal import Replication
+
+extension LockLayer {
+    package mutating func announce(_ out: inout Outbox) {
+        for article in out.touchedInOrder {
+            announceLock(article, &out)
+            announcePending(article, &out)
+            let line = line(of: article).map {
+                LastAnnounced.Place(member: $0.member, asks: $0.ask != nil, agent: $0.agent)
+            }
+            if lastAnnounced.note(line: line, for: article) { out.add(.notify(.line(article))) }
+        }
+        announceTrust(&out)
+        announceMembers(&out)
+    }
+
+    private mutating func announceLock(_ article: ArticleID, _ out: inout Outbox) {
+        let before = lastAnnounced.locks[article]
+        // A colleague's vanished lock may come back. This member's own has ended.
+        guard lockTable.vanished[article] == nil || before?.claim.member == member else { return }
+        let after = lockTable.lock(of: article)
+        let isOrphaned = after.map { announcesAsOrphaned($0, before: before) } ?? false
+        lastAnnounced.note(
+            after.map { AnnouncedLock(claim: $0, isOrphaned: isOrphaned) }, of: article)
+        switch (before, after) {
+        case (nil, nil): return
+        case (let before?, nil):
+            // A loss is announced by its notice, which is persisted first.
+            if before.claim.member != member || inbox.loss(of: before.claim, at: now.wall) == nil {
+                out.add(.notify(end(of: before.claim)))
+            }
+        case (nil, let after?):
+            out.add(.notify(.claimed(after)))
+        case (let before?, let after?):
+            announceChange(before, after, isOrphaned: isOrphaned, &out)
+        }
+        if let after, after.member == member, before?.claim.member != member {
+            announceGift(after, &out)
+        }
+    }
+
+    /// Returns the announcement that explains why an article no longer has a holder.
+    private func end(of lock: Claim) -> Announcement {
+        if lockTable.pendingClaim(lock.article, of: lock.member)?.since == lock.since {
+            return .uncertified(lock)
+        }
+        let heir = lockTable.contests[lock.article]?.deciding?.claim.offer?.member
+        return heir.map { .offered(lock, to: $0) } ?? .released(lock)
+    }
+
+    /// Returns whether to announce a lock as orphaned. A node that is cut off declares nobody gone,
+    /// and restarts every grace period afterwards. A lock that was announced as orphaned therefore
+    /// stays so until its holder is here.
+    private func announcesAsOrphaned(_ lock: Claim, before: AnnouncedLock?) -> Bool {
+        if isOrphaned(lock) { return true }
+        guard let before, before.isOrphaned, before.claim.member == lock.member else {
+            return false
+        }
+        return peers.isCutOff || peers[lock.member]?.status != .here
+    }
+
+    /// Announces an article that this member was given or claimed in its turn.
+    private mutating func announceGift(_ mine: Claim, _ out: inout Outbox) {
+        // order-free: a claim names one release to its member
+        let giver = lockTable.contests[mine.article]?.contenders.values.first {
+            mine.supersedes.contains($0.claim.id) && $0.claim.offer?.member == member
+        }?.claim.member
+        // The last run already announced this gift.
+        if let giver, log.isLastKnown(giver) { return }
+        // The claim that fulfils a wait request marks it as spent.
+        let isTurn = waitQueue.obsoleteEntries[.wish(mine.article)] == moment
+        if giver != nil || isTurn { out.add(.notify(.given(mine, by: giver))) }
+    }
+
+    private mutating func announceChange(
+        _ before: AnnouncedLock, _ after: Claim, isOrphaned: Bool, _ out: inout Outbox
+    ) {
+        if before.claim.member == member, before.claim.id != after.id,
+            let notice = inbox.loss(of: before.claim, at: now.wall)
+        {
+            // The loss notice has already named the new holder, unless that has changed since.
+            if notice.winner?.member != after.member { out.add(.notify(.claimed(after))) }
+        } else if before.claim.member == after.member {
+            if isOrphaned && !before.isOrphaned {
+                out.add(.notify(.orphaned(after)))
+                if after.isUnsaved, waitQueue.waits[after.article] != nil {
+                    out.add(.notify(.blocked(after)))
+                }
+            }
+            if before.isOrphaned && !isOrphaned { out.add(.notify(.restored(after))) }
+            if before.claim.revision != after.revision || before.claim.context != after.context
+                || before.claim.changes != after.changes || before.claim.agent != after.agent
+            {
+                out.add(.notify(.amended(after)))
+            }
+        } else if after.supersedes.contains(before.claim.id) && !before.isOrphaned
+            && !log.replica.wasReleased(before.claim, before: after)
+        {
+            out.add(.notify(.taken(after, from: before.claim)))
+        } else {
+            out.add(.notify(.claimed(after)))
+        }
+    }
+
+    /// Announces new and withdrawn pending claims. A retried claim is not announced again.
+    private mutating func announcePending(_ article: ArticleID, _ out: inout Outbox) {
+        var after: [MemberID: Claim] = [:]
+        for claim in lockTable.contests[article]?.pending ?? [] { after[claim.member] = claim }
+        let before = lastAnnounced.note(pending: after, of: article)
+        guard !before.isEmpty || !after.isEmpty else { return }
+        let holder = lockTable.lock(of: article)?.member
+        for claimant in Set(before.keys).union(after.keys).sorted() {
+            if let claim = after[claimant] {
+                let loss = before[claimant].flatMap {
+                    claimant == member ? inbox.loss(of: $0, at: now.wall) : nil
+                }
+                let isNew = before[claimant] == nil || loss != nil
+                if isNew { out.add(.notify(.pending(claim))) }
+            } else if let claim = before[claimant], claimant != holder {
+                // A loss is announced by its notice, which is persisted first.
+                if claimant != member || inbox.loss(of: claim, at: now.wall) == nil {
+                    out.add(.notify(.withdrawn(claim)))
+                }
+            }
+        }
+    }
+
+    private mutating func announceMembers(_ out: inout Outbox) {
+        guard !out.touchedMembers.isEmpty else { return }
+        for other in out.touchedMembers.sorted() where other != member && roster.includes(other) {
+            let status = peers[other]?.status ?? .gone
+            if status == .here && lastAnnounced.note(arrivalOf: other) {
+                out.add(.notify(.memberHere(other)))
+            } else if status == .gone && lastAnnounced.note(departureOf: other) {
+                out.add(.notify(.memberGone(other)))
+            }
+        }
+    }
+
+    /// Marks the last known locks as announced, because hooks and the log got them in the last run.
+    mutating func markLastKnownLocksAnnounced() {
+        for article in lockTable.contests.keys.sorted() {
+            guard let lock = lockTable.lock(of: article), lock.member != member else { continue }
+            lastAnnounced.note(AnnouncedLock(claim: lock, isOrphaned: false), of: article)
+        }
+    }
+
+    /// Announces the locks of a failed write. A promise stays binding: it may be on the disk.
+    package mutating func announceUnsaved(_ records: [Record], _ out: inout Outbox) {
+        for case .promise(let article, _, let claim) in records where claim.member == member {
+            node.mark(.ownClaimUnwritten)
+            // Peers agree that this member holds the article, but a restart would lose the claim,
+            // so it must not be relied on.
+            guard log.noteUnsaved(claim), isTrusted, let lock = lockTable.lock(of: article),
+                lock.id == claim
+            else { continue }
+            out.add(.notify(.unverified(lock)))
+        }
+    }
+
+    /// Announces the locks whose failed write has succeeded now.
+    package func announceSaved(_ unsaved: Set<StampID>, _ out: inout Outbox) {
+        for claim in unsaved.sorted() where isTrusted {
+            // order-free: a claim belongs to one article
+            let lock = lockTable.contests.values.lazy.compactMap(\.lock?.claim)
+                .first { $0.id == claim }
+            if let lock { out.add(.notify(.verified(lock))) }
+        }
+    }
+}
+
+extension NewsroomReplica {
+    /// Returns whether `claim` was released before `next` was made. A later release is a
+    /// withdrawal.
+    fileprivate func wasReleased(_ claim: Claim, before next: Claim) -> Bool {
+        guard let entry = self.entry(claim.member, .claim(claim.article)),
+            case .claim(let last) = entry.payload.body
+        else { return false }
+        return last.id == claim.id && !last.isHeld && entry.lamport < next.id.lamport
+    }
+}

@@ -1,0 +1,126 @@
+public import Replication
+
+/// A lock as it is shown to users.
+public struct LockView: Hashable, Sendable {
+    /// How far the lock can be trusted.
+    public enum Condition: String, Hashable, Sendable, CaseIterable {
+        /// The holder is editing the article.
+        case held
+        /// The holder has been gone for the grace period, so anyone may claim the article.
+        case orphaned
+        /// This node cannot confirm the lock: it was away, is cut off or hears no majority (policy
+        /// `quorum`), two machines use the holder's key, or the node failed to persist its own
+        /// claim.
+        case unverified
+    }
+
+    /// The deciding claim.
+    public let claim: Claim
+    /// How far the lock can be trusted.
+    public let condition: Condition
+    /// Whether a majority of the roster has acknowledged the claim.
+    public let isEstablished: Bool
+    /// The number of present members that have acknowledged the claim, including the holder. It is
+    /// nil under the policy `quorum`, and for another member's lock, because only the holder gets
+    /// acks.
+    public let seenBy: Int?
+    /// The number of present members, including this one.
+    public let membersHere: Int
+}
+
+/// A claim that is waiting for acks from a majority, as it is shown to users (policy `quorum`).
+public struct PendingView: Hashable, Sendable {
+    /// The claim.
+    public let claim: Claim
+    /// The number of acks that the claim still needs; nil for another member's claim.
+    public let missing: Int?
+    /// The voters that have not acknowledged the claim, by id; empty for another member's claim.
+    public let waitingFor: [MemberID]
+}
+
+/// A member as it is shown to users.
+public struct PresenceView: Hashable, Sendable {
+    /// The member.
+    public let member: Member
+    /// The member's liveness. The local member is always here.
+    public let status: PeerStatus
+    /// The articles that the member holds, sorted.
+    public let editing: [ArticleID]
+    /// When the member was last heard, by this machine's wall clock; nil if never.
+    public let heard: WallTime?
+    /// The activity that the member reports; nil if it is currently unknown.
+    public let activity: Activity?
+}
+
+extension LockLayer {
+    /// Returns the lock on an article, or nil if the article is free.
+    public func lock(of article: ArticleID) -> LockView? {
+        guard let lock = lockTable.contests[article]?.lock else { return nil }
+        let isCounted = lock.claim.member == member && !needsMajority
+        // order-free: a count
+        let voters = lockTable.voters(for: lock.claim)?.count {
+            peers[$0]?.status == .here
+        }
+        return LockView(
+            claim: lock.claim, condition: condition(of: lock.claim),
+            isEstablished: lock.isEstablished,
+            seenBy: isCounted ? 1 + (voters ?? 0) : nil,
+            membersHere: 1 + peers.peersHere)
+    }
+
+    /// Returns an article's claims that are waiting for acks from a majority, in order of
+    /// precedence.
+    public func pending(of article: ArticleID) -> [PendingView] {
+        (lockTable.contests[article]?.pending ?? []).map { claim in
+            guard claim.member == member else {
+                return PendingView(claim: claim, missing: nil, waitingFor: [])
+            }
+            let current = facts.voters.current
+            let acks = (lockTable.pendingTallies[article]?[member]?.acks ?? [:]).filter {
+                $0.value.rosterDigest == current?.id.digest
+            }
+            return PendingView(
+                claim: claim, missing: max(0, (current?.configuration.majority ?? 0) - acks.count),
+                waitingFor: (current?.configuration.voters ?? []).filter { acks[$0] == nil })
+        }
+    }
+
+    /// This member's claims that are waiting for acks from a majority, sorted by article.
+    public var ownPending: [PendingView] {
+        lockTable.attempts.keys.sorted().flatMap { article in
+            pending(of: article).filter { $0.claim.member == member }
+        }
+    }
+
+    /// All locks, sorted by article.
+    public var locks: [LockView] { lockTable.contests.keys.sorted().compactMap { lock(of: $0) } }
+
+    /// The presence of every member of the roster, sorted by id.
+    public var presence: [PresenceView] { roster.orderedIDs.compactMap { presence(of: $0) } }
+
+    /// Returns a member's presence, or nil if the key is not in the roster.
+    public func presence(of id: MemberID) -> PresenceView? {
+        var editing: [ArticleID] = []
+        // order-free: sorted
+        for case .claim(let article) in (log.replica.namespaces[id]?.current?.entries ?? [:]).keys
+        where lockTable.lock(of: article)?.member == id {
+            editing.append(article)
+        }
+        return presence(of: id, editing: editing.sorted())
+    }
+
+    /// Returns a member's presence, for a caller that already has its articles or does not need
+    /// them.
+    public func presence(of id: MemberID, editing: [ArticleID]) -> PresenceView? {
+        guard let known = roster.members[id] else { return nil }
+        return PresenceView(
+            member: known, status: id == member ? .here : peers[id]?.status ?? .gone,
+            editing: editing, heard: id == member ? now.wall : peers[id]?.heardWall,
+            activity: activity(of: id))
+    }
+
+    private func condition(of lock: Claim) -> LockView.Condition {
+        if unverifiedReason(about: lock) != nil { return .unverified }
+        return isOrphaned(lock) ? .orphaned : .held
+    }
+}

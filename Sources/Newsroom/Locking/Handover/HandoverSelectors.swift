@@ -1,0 +1,48 @@
+internal import Replication
+
+extension Claim {
+    /// Whether its holder has reported unsaved changes.
+    public var isUnsaved: Bool { changes?.state.isUnsaved == true }
+
+    /// Returns the hand-over for a member's claim that follows this one; nil if there is nothing to
+    /// report.
+    func nextHandover(to successor: MemberID) -> Handover? {
+        let handover = Handover(endOf: self)
+        guard handover.note == nil else { return handover }
+        // A note is for the next person, whatever agents have held the article in between.
+        if agent != nil, !isUnsaved, self.handover?.note != nil { return self.handover }
+        guard member != successor else { return nil }
+        let isOffered = offer?.member == successor
+        // An ordinary release to the first in line is reported only if it has a change report.
+        let wasMoved = isHeld || isOffered && (loss != nil || offer?.wish == nil)
+        return wasMoved || isUnsaved || isOffered && handover.changes != nil ? handover : nil
+    }
+}
+
+extension LockLayer {
+    /// Returns how a claim's predecessor ended. The predecessor's release is preferred, because it
+    /// may be more recent than the claim's copy.
+    public func handover(before claim: Claim) -> Handover? {
+        guard let handover = claim.handover else { return nil }
+        let last = lockTable.claim(of: claim.article, by: handover.from.member)
+        return last.flatMap { $0.id == handover.from && !$0.isHeld ? Handover(endOf: $0) : nil }
+            ?? handover
+    }
+
+    /// Returns whether a lock is orphaned with unsaved changes, so that only a take-over moves it.
+    public func isUnsavedOrphan(_ lock: Claim) -> Bool { lock.isUnsaved && isOrphaned(lock) }
+
+    /// Returns the deadline for undoing this member's loss; nil if it cannot be undone now.
+    public func undoDeadline(of article: ArticleID) -> WallTime? {
+        guard let loss = lockTable.claim(of: article, by: member)?.loss else { return nil }
+        let deadline = loss.at.deadline(after: NewsroomLimits.undoWindow)
+        return now.wall < deadline ? deadline : nil
+    }
+
+    /// The articles that this member may take back, the latest loss first.
+    public var undoableArticles: [ArticleID] {
+        ownClaims.compactMap { claim in undoDeadline(of: claim.article).map { ($0, claim.article) }
+        }
+        .sorted { $0 > $1 }.map(\.1)
+    }
+}

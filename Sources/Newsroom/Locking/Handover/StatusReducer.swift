@@ -1,0 +1,58 @@
+public import Replication
+
+extension LockLayer {
+    /// Returns a member's away note.
+    public func away(of other: MemberID) -> Away? { log.replica.status(of: other).away }
+
+    /// Returns the names of the folders that a member watches.
+    public func folders(of other: MemberID) -> [Text] {
+        log.replica.status(of: other).folders ?? []
+    }
+
+    /// Sets or clears this editor's away note.
+    mutating func setAway(_ note: Text?, _ out: inout Outbox) {
+        let away = note.map { Away(note: $0, since: now.wall) }
+        guard away != ownAway else { return }
+        ownAway = away
+        out.write([.away(away)])
+        publishStatus(&out)
+    }
+
+    mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {
+        (ownFolders, folderSession) = (names, session)
+        publishStatus(&out)
+    }
+
+    mutating func withdrawFoldersIfUnwatched(_ out: inout Outbox) {
+        guard let folderSession, sessionTable.sessions[folderSession] == nil else { return }
+        setFolders([], of: nil, &out)
+    }
+
+    package mutating func publishStatus(_ out: inout Outbox) {
+        guard !membership.isOutsider, !peers.cloneWatch.isYielding,
+            ownStatus != log.replica.status(of: member)
+        else {
+            return
+        }
+        log.publish([write(.status(ownStatus), .status, &out)], &out)
+    }
+
+    /// Rewrites the status entry for a new instance or floor.
+    mutating func rewriteStatus(_ out: inout Outbox) -> [NewsroomEntry] {
+        ownStatus == .empty ? [] : [write(.status(ownStatus), .status, &out)]
+    }
+
+    private var ownStatus: MemberStatus {
+        let requests = handovers.takeovers.prefix(NewsroomLimits.yieldRequests).map(\.yieldRequest)
+        return MemberStatus(away: ownAway, yieldRequests: requests, folders: ownFolders)
+    }
+}
+
+extension NewsroomReplica {
+    func status(of other: MemberID) -> MemberStatus {
+        guard case .status(let status) = entry(other, .status)?.payload.body else {
+            return .empty
+        }
+        return status
+    }
+}

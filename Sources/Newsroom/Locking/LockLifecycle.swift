@@ -1,0 +1,206 @@
+package import Replication
+
+/// Follows this node's start and sleep, and who belongs to the newsroom and is alive.
+extension LockLayer {
+    package var isAtStake: Bool { !waitQueue.waits.isEmpty || ownClaims.contains(where: \.isHeld) }
+
+    /// This member's newest claim on each article, held or released.
+    package var ownClaims: [Claim] {
+        log.replica.namespaces[member]?.current?.entries(above: .zero).compactMap { entry in
+            guard case .claim(let claim) = entry.payload.body else { return nil }
+            return claim
+        } ?? []
+    }
+
+    /// Starts a new instance above every known stamp, and writes its first batch.
+    package mutating func beginInstance(keeping claims: [Claim], _ out: inout Outbox) {
+        log.renewInstance()
+        guard !membership.isOutsider else { return }
+        var batch: [NewsroomEntry] = []
+        for claim in claims {
+            batch.append(write(.claim(claim), .claim(claim.article), &out))
+            if !claim.isHeld { lockTable.release(claim.article, at: moment) }
+        }
+        batch += rewriteDevices(&out) + rewriteStatus(&out)
+        batch += rewriteLines(&out)
+        let presence = Presence(
+            base: log.version.next, forgotten: lockTable.forgotten, software: node.software)
+        batch.append(write(.presence(presence), .presence, &out))
+        log.publish(batch, &out)
+        // Written above the base version, so that no lock waits for these actions to arrive.
+        log.rewriteActions(&out)
+    }
+
+    /// Restores what the last run persisted, and returns the claims that this member keeps. No
+    /// stamp may be issued before, because it must be above every promised one.
+    package mutating func restore(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
+        (hasInherited, ownAway) = (boot.hasInherited, boot.away)
+        lockTable.restore(boot)
+        verification = ClaimVerification(boot.memory.departure)
+        revisions = RevisionLedger(boot.memory.saves)
+        inbox = Inbox(notices: boot.notices, answers: boot.answers, seenFacts: boot.seenFacts)
+        if needsMajority {
+            for promised in lockTable.promises.values.flatMap(\.values) {  // order-free: a maximum
+                node.clock.merge(promised.lamport)
+            }
+            node.clock.merge(facts.voters.current?.configuration.floor ?? .zero)
+        }
+        let kept = keepClaims(boot, &out)
+        giftQuota.restore(kept)
+        sessionTable.restore(boot, keeping: kept, and: waitQueue.waits, at: moment)
+        restoreChanges(of: kept)
+        return kept
+    }
+
+    /// Restores this member's claims, wait requests and answers, unless it was removed or was away
+    /// beyond the horizon. Returns the claims that it keeps.
+    private mutating func keepClaims(_ boot: Boot, _ out: inout Outbox) -> [Claim] {
+        let isOut = membership.isOutsider
+        let away = boot.lastAlive.map {
+            now.wall.millisecondsSinceEpoch - $0.millisecondsSinceEpoch
+        }
+        guard isOut || away ?? 0 > NewsroomLimits.horizon.milliseconds else {
+            waitQueue = WaitQueue(waits: boot.waits, ownAnswers: boot.ownAnswers)
+            return boot.ownClaims
+        }
+        if isOut {
+            out.write(boot.ownClaims.map { .forgetOwnClaim($0.article) })
+        } else {
+            drop(boot.ownClaims, &out)
+        }
+        out.write(
+            boot.waits.map { .forgetOwnWish($0.wish.article) }
+                + boot.ownAnswers.map { .forgetOwnAnswer($0.article, $0.asker) })
+        return []
+    }
+
+    /// Begins the run's first instance, once the peers' last known entries have been loaded.
+    package mutating func start(keeping kept: [Claim], _ out: inout Outbox) {
+        beginInstance(keeping: kept.sorted { $0.article < $1.article }, &out)
+        markLastKnownLocksAnnounced()
+        noteAbsence()
+        // No sync will deliver the last known claims again, so they are acknowledged now.
+        let others = out.touched.filter { lockTable.lock(of: $0)?.member != member }
+        settle(others.union(needsMajority ? kept.map(\.article) : []), &out)
+        if !needsMajority {
+            for claim in kept where lockTable.promises[claim.article]?[claim.term] == claim.id {
+                countOwnAck(of: claim.id, claim.article, &out)
+            }
+        }
+    }
+
+    /// Records a suspend, after which this node cannot vouch for its claims.
+    package mutating func noteWaking() {
+        noteAbsence()
+        verification.forgetClaimTimes()
+    }
+
+    /// Drops all that this member holds or awaits, after a sleep beyond the horizon.
+    package mutating func startOver(_ out: inout Outbox) {
+        node.mark(.sleptBeyondHorizon)
+        for article in heldArticles { endTenure(of: article) }
+        drop(ownClaims, &out)
+        out.write(waitQueue.forgetOwn())
+        lockTable.forgetReleases()
+        sessionTable.disownAll()
+        beginInstance(keeping: [], &out)
+        peers.noteNothingAtStake()
+    }
+
+    // MARK: Members
+
+    /// Drops all that this member holds or awaits, because it has been removed.
+    package mutating func dropAsOutsider(wasOutsider: Bool, _ out: inout Outbox) {
+        if !wasOutsider {
+            for claim in ownClaims where claim.isHeld {
+                noteLoss(of: claim, to: nil, .removed, &out)
+            }
+            // If the removal is invalidated, peers that were away still have some of these
+            // claims.
+            log.dropPastClaims()
+        }
+        out.write(ownClaims.map { .forgetOwnClaim($0.article) } + waitQueue.forgetOwn())
+    }
+
+    package mutating func forgetReleases() { lockTable.forgetReleases() }
+
+    package mutating func forget(member other: MemberID, _ out: inout Outbox) {
+        giftQuota.forget(other)
+        if lastAnnounced.note(departureOf: other) { out.add(.notify(.memberGone(other))) }
+    }
+
+    /// Judges every claim again under a new roster.
+    package mutating func followRoster(_ out: inout Outbox) {
+        lockTable.forgetAcks(ofOthersThan: roster)
+        reindex(&out)
+        settle(out.touched, &out)
+        if needsMajority {
+            acknowledgeAgain(to: nil, &out)
+        } else {
+            // The members that acknowledged a claim may now be a majority.
+            establish(ownClaims.filter(\.isHeld).map(\.article), &out)
+        }
+    }
+
+    /// Lets an editor continue under a new key: claims the articles that the old key held and
+    /// nobody has claimed since, and links the same devices.
+    package mutating func applySuccessions(_ out: inout Outbox) {
+        guard membership.isActive, !membership.isJoining, !peers.isCutOff, !peers.isCloned(member),
+            !log.isDiskRefusing
+        else {
+            return
+        }
+        if !hasInherited, peers.detector.hasSynced, let left = facts.succession(of: member) {
+            hasInherited = true
+            out.write([.inherited])
+            for article in left.articles { claim(article, ClaimDetails(), offline: false, &out) }
+            for device in left.devices { setDeviceLink(for: device, true, &out) }
+        }
+        for device in sessionTable.ownDevices where !roster.includes(device) {
+            guard let successor = facts.successor(of: device) else { continue }
+            setDeviceLink(for: device, false, &out)
+            setDeviceLink(for: successor, true, &out)
+        }
+    }
+
+    /// Marks the locks and lines that depend on these liveness changes for re-evaluation.
+    package mutating func follow(_ changes: FailureDetector.Changes, _ out: inout Outbox) {
+        out.touchedMembers.formUnion(changes.members)
+        if changes.affectsAllLocks || !changes.members.isEmpty { log.notePresenceChange() }
+        if changes.affectsAllLocks { out.touched.formUnion(lockTable.contests.keys) }
+        guard !changes.lapsed.isEmpty else { return }
+        // order-free: the result is a set
+        for (article, contest) in lockTable.contests {
+            if let holder = contest.lock?.claim.member, changes.lapsed.contains(holder) {
+                out.touched.insert(article)
+            }
+        }
+        // order-free: the result is a set
+        for (article, wishes) in waitQueue.lines
+        where changes.lapsed.contains(where: { wishes[$0] != nil }) {
+            out.touched.insert(article)
+        }
+    }
+
+    /// Handles the return of a member. Its locks that were announced as orphaned are so no longer.
+    package mutating func noteReturn(of other: MemberID, _ out: inout Outbox) {
+        acknowledgeReturn(of: other, &out)
+        out.touched.formUnion(lastAnnounced.orphans(of: other))
+    }
+
+    // MARK: Time
+
+    package mutating func expireAndRetry(_ out: inout Outbox) {
+        // Release the claims of abandoned sessions before pending claims are retried.
+        expireSessions(&out)
+        withdrawFoldersIfUnwatched(&out)
+        retryPendingClaims(&out)
+        retryRelayedAcks(&out)
+    }
+
+    /// Frees the articles whose vanished claims have not reappeared in time.
+    package mutating func dropVanishedLocks(_ out: inout Outbox) {
+        let span = roster.beaconPeriod * NewsroomLimits.vanishedBeacons
+        out.touched.formUnion(lockTable.dropVanished(for: span, at: moment))
+    }
+}

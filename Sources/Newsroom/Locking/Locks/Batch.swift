@@ -1,0 +1,47 @@
+/// Batch claims and releases. A batch succeeds or fails as a whole, based on this node's state.
+/// Afterwards the claims are independent, so losing one in a tie does not affect the others.
+extension LockLayer {
+    mutating func claimAll(
+        _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
+    ) {
+        let blockers = articles.compactMap { article in
+            obstacle(toClaiming: article, details, offline: offline)
+                .map { BatchItem(article: article, reply: $0) }
+        }
+        guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
+        let held = Set(ownClaims.filter(\.isHeld).map(\.article))
+        guard held.union(articles).count <= NewsroomLimits.ownClaims else {
+            return out.answer(.full(limit: NewsroomLimits.ownClaims))
+        }
+        let request = out.request.take()
+        for article in articles {
+            renewOwnClaim(of: article, details, &out)
+            claim(article, details, offline: offline, &out)
+        }
+        setLeases(of: articles, details)
+        out.request = request
+        let items = articles.compactMap { article in
+            (ownPending(article).map(Reply.pending) ?? lockTable.lock(of: article).map(Reply.held))
+                .map { BatchItem(article: article, reply: $0) }
+        }
+        out.answer(.batch(items))
+    }
+
+    mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
+        let blockers = articles.compactMap { article -> BatchItem? in
+            let lock = ownPending(article) ?? lockTable.lock(of: article)
+            guard lock?.member != member else { return nil }
+            return BatchItem(
+                article: article, reply: lock.map { .refused($0, .heldByOther) } ?? .free)
+        }
+        guard blockers.isEmpty else { return out.answer(.blocked(blockers)) }
+        let request = out.request.take()
+        for article in articles { release(article, nil, note: note, &out) }
+        out.request = request
+        let items = articles.compactMap { article in
+            lockTable.claim(of: article, by: member)
+                .map { BatchItem(article: article, reply: .released($0)) }
+        }
+        out.answer(.batch(items))
+    }
+}

@@ -1,0 +1,24 @@
+/// The retry state of one of this member's pending claims.
+public struct ClaimAttempt: Hashable, Sendable {
+    /// The claim.
+    public internal(set) var claim: StampID
+    /// The conflicting claims reported for this or an earlier attempt.
+    public internal(set) var obstacles: Set<StampID> = []
+    /// Whether a voter has promised a claim with an equal or higher term or stamp.
+    public internal(set) var isOutranked = false
+    /// The highest term that any voter has reported promising.
+    var term = Term.zero
+    /// The number of retries so far, used for backoff.
+    var round = 0
+    /// The earliest time for the next retry.
+    var next: Moment
+    /// The request that waits for the certificate, if that needs only a write to this node's disk.
+    var request: RequestID?
+
+    mutating func addObstacles(_ found: Obstacles) {
+        isOutranked = isOutranked || found.isOutranked
+        for obstacle in found.claims where obstacles.count < NewsroomLimits.obstacles {
+            obstacles.insert(obstacle)
+        }
+    }
+}

@@ -1,0 +1,107 @@
+internal import Replication
+
+/// Tracks what this node may have missed while it was off, asleep or cut off.
+/// See Architecture.md, Connectivity.
+struct ClaimVerification: Hashable, Sendable {
+    private(set) var departure = Departure()
+    /// The value that was last written to disk.
+    private var saved = Departure()
+    /// Whether the node has been away since it was last connected.
+    private(set) var mayHaveMissedSaves = true
+    /// When this member claimed each article, if the node has not been away since.
+    private(set) var claimTimes: [ArticleID: Moment] = [:]
+
+    init(_ departure: Departure = Departure()) {
+        self.departure = departure
+        saved = departure
+    }
+
+    /// Records that the node lost contact. Colleagues who remain may take the articles that it
+    /// holds.
+    mutating func leave(holding articles: [ArticleID]) {
+        mayHaveMissedSaves = true
+        guard departure.colleaguesPresent else { return }
+        departure.colleaguesPresent = false
+        departure.unverified.formUnion(articles)
+    }
+
+    mutating func forgetClaimTimes() { claimTimes = [:] }
+
+    mutating func noteColleagues(arePresent: Bool) { departure.colleaguesPresent = arePresent }
+
+    /// Records that the node has caught up, which verifies all of its claims that are still
+    /// deciding.
+    mutating func verifyAll() {
+        mayHaveMissedSaves = false
+        if !departure.unverified.isEmpty { departure.unverified = [] }
+    }
+
+    /// Records that the editor has confirmed a lock.
+    mutating func confirm(_ article: ArticleID) { departure.unverified.remove(article) }
+
+    mutating func beginTenure(of article: ArticleID, at now: Moment) {
+        departure.unverified.remove(article)
+        claimTimes[article] = now
+    }
+
+    mutating func endTenure(of article: ArticleID) {
+        departure.unverified.remove(article)
+        claimTimes[article] = nil
+    }
+
+    /// Returns the record to persist, if it has changed.
+    mutating func takeChange() -> Departure? {
+        guard departure != saved else { return nil }
+        saved = departure
+        return departure
+    }
+}
+
+extension LockLayer {
+    var heldArticles: [ArticleID] { ownClaims.filter(\.isHeld).map(\.article) }
+
+    /// This member's locks that the editor must claim again before they permit a save.
+    var unconfirmedArticles: Set<ArticleID> {
+        peers.connectivity == .alone ? verification.departure.unverified : []
+    }
+
+    /// Records that this node started, woke, changed networks or has been cut off for a long time.
+    package mutating func noteAbsence() {
+        let articles = verification.departure.colleaguesPresent ? heldArticles : []
+        verification.leave(holding: articles)
+    }
+
+    package mutating func updateVerification(_ out: inout Outbox) {
+        switch peers.connectivity {
+        case .connected:
+            guard !peers.detector.hasNetworkChanged else { break }
+            verification.verifyAll()
+            verification.noteColleagues(arePresent: !peers.haveAllLeft)
+        case .alone:
+            if roster.members.count == 1 { verification.verifyAll() }
+            verification.noteColleagues(arePresent: false)
+        case .cutOff(.sleeping), .cutOff(.awaitingGateway): break
+        case .cutOff:
+            // Before the grace period ends, no ordinary claim can have taken a lock.
+            guard moment - peers.cutOffSince >= NewsroomLimits.orphanGrace else { break }
+            noteAbsence()
+            verification.forgetClaimTimes()
+        }
+        // Under the policy `quorum` a node is never alone.
+        guard !needsMajority, let change = verification.takeChange() else { return }
+        out.write([.memory(.departure(change))])
+    }
+
+    /// Returns whether `winner` is a finished tenure that this node missed while away, before its
+    /// editor claimed the article again. Nobody else wants the article then, so the editor keeps
+    /// it. Otherwise a colleague's claim from the evening would end a lock claimed the next
+    /// morning.
+    func isMissedTenure(_ winner: Claim, before mine: Claim, _ contest: Contest) -> Bool {
+        guard policy == .advisory, !winner.isHeld, winner.offer == nil, !peers.isCloned(member),
+            winner.term.next > winner.term, let claimed = verification.claimTimes[mine.article],
+            peers.arrival(of: winner.member).map({ $0 > claimed }) ?? true
+        else { return false }
+        // order-free: any of them
+        return !contest.contenders.values.contains { $0.claim.supersedes.contains(mine.id) }
+    }
+}

@@ -1,0 +1,76 @@
+package import Replication
+
+/// Keeps the lock table and the wait queue in sync with the replica.
+extension LockLayer {
+    /// Updates the locks, wait lines and undelivered actions from a member's changed keys.
+    package mutating func index(_ changed: Set<EntryKey>, of member: MemberID, _ out: inout Outbox)
+    {
+        if changed.contains(.status) { indexStatus(of: member) }
+        var claimed: [ArticleID] = []
+        // order-free: wait requests are independent, and claims are sorted
+        for key in changed {
+            if case .wish(let article) = key {
+                var wish: WaitEntry?
+                if case .wish(let held) = log.replica.entry(member, key)?.payload.body {
+                    wish = held
+                }
+                waitQueue.note(wish, of: member, for: article)
+                out.touched.insert(article)
+            }
+            if case .claim(let article) = key { claimed.append(article) }
+        }
+        // The presence entry has the member's forgotten stamp, which may affect any claim held
+        // here.
+        if member != self.member, changed.contains(.presence) {
+            out.touched.formUnion(ownClaims.filter(\.isHeld).map(\.article))
+        }
+        // Sorted, because a pending claim of this member draws a random retry time.
+        for article in claimed.sorted() {
+            var contender: Contender?
+            if let entry = log.replica.entry(member, .claim(article)),
+                case .claim(let claim) = entry.payload.body
+            {
+                let after = judged(claim)
+                journal(
+                    entry, from: lockTable.contests[article]?.contenders[member], to: after, &out)
+                learnSave(from: entry, &out)
+                contender = after
+            }
+            let lock = lockTable.lock(of: article)
+            lockTable.set(member, to: contender, for: article, under: rules)
+            // A holder's new run may come from a copy of its home, which lacks the newer claims.
+            // The original then follows shortly, and in between no event should be emitted and the
+            // article should not move. A real release is always explicit.
+            let isOthers = lock.map { $0.member != self.member && roster.includes($0.member) }
+            lockTable.track(isOthers == true ? lock : nil, of: article, at: moment)
+            lockTable.forgetAcks(of: article)
+            indexPending(article, of: member, &out)
+            out.touched.insert(article)
+        }
+    }
+
+    mutating func reindex(_ out: inout Outbox) {
+        for article in lockTable.contests.keys.sorted() {
+            guard let contest = lockTable.contests[article] else { continue }
+            for member in contest.contenders.keys.sorted() {
+                guard let claim = contest.contenders[member]?.claim else { continue }
+                let contender = judged(claim)
+                lockTable.set(member, to: contender, for: article, under: rules)
+                indexPending(article, of: member, &out)
+            }
+            lockTable.forgetAcks(of: article)
+            out.touched.insert(article)
+        }
+    }
+
+    private func judged(_ claim: Claim) -> Contender {
+        guard needsMajority else {
+            return Contender(claim: claim, isEstablished: claim.isEstablished)
+        }
+        let isCertified =
+            claim.certificate.map { common.establishes($0, claim.certified, facts) } ?? false
+        return Contender(
+            claim: claim, isEstablished: isCertified && claim.past == nil,
+            isPastEstablished: isCertified && claim.past != nil)
+    }
+}

@@ -1,0 +1,126 @@
+internal import Replication
+
+/// Claiming under the `quorum` policy, where a claim is pending until a majority acknowledges it.
+extension LockLayer {
+    /// Answers a request if this member has a pending claim of the article. Returns false
+    /// otherwise.
+    mutating func answerOwnPending(
+        _ article: ArticleID, _ details: ClaimDetails, _ out: inout Outbox
+    ) -> Bool {
+        guard let mine = ownPending(article) else { return false }
+        open(article, in: details.session, &out)
+        out.answer(.pending(mine))
+        return true
+    }
+
+    /// Returns the leading pending claim of an unheld article, if it belongs to another member that
+    /// is not gone.
+    func pendingRival(of article: ArticleID) -> Claim? {
+        guard lockTable.contests[article]?.lock == nil,
+            let first = lockTable.contests[article]?.pending.first, first.member != member,
+            peers.isCutOff || !peers.detector.lapsed.contains(first.member)
+        else { return nil }
+        return first
+    }
+
+    /// Returns the claims that a new claim supersedes: those in `named`, those superseded by this
+    /// member's last certified claim, and those of members gone for the grace period.
+    func supersededUnderQuorum(_ article: ArticleID, _ named: [StampID]) -> [StampID] {
+        guard let contest = lockTable.contests[article] else { return named }
+        var names = named
+        if let last = contest.contenders[member], last.isEstablished || last.isPastEstablished {
+            names += last.claim.supersedes
+        }
+        // order-free: sorted
+        names += contest.contenders.values.map(\.claim)
+            .filter { $0.isHeld && isOrphaned($0) && !($0.isUnsaved && $0 == contest.lock?.claim) }
+            .map(\.id).sorted(by: >)
+        var seen: Set<StampID> = []
+        return names.filter { seen.insert($0).inserted }
+    }
+
+    /// Returns this member's last certified claim if a new claim must carry it, because it
+    /// superseded a holder who may not know yet.
+    func pastToKeep(_ article: ArticleID) -> (claim: PastClaim, certificate: Certificate?)? {
+        guard needsMajority, let contest = lockTable.contests[article],
+            let last = contest.contenders[member], last.isEstablished || last.isPastEstablished,
+            last.claim.supersedes.contains(where: {
+                !QuorumPolicy.isEnded($0, contest.contenders, log.syncedStamp)
+            })
+        else { return nil }
+        let certified = last.claim.certified
+        return (
+            PastClaim(lamport: certified.id.lamport, term: certified.term), certified.certificate
+        )
+    }
+
+    func ownPending(_ article: ArticleID) -> Claim? { lockTable.pendingClaim(article, of: member) }
+
+    /// Updates the tally for a member's claim and, for this member's claim, the retry state.
+    mutating func indexPending(_ article: ArticleID, of claimant: MemberID, _ out: inout Outbox) {
+        let claim = lockTable.pendingClaim(article, of: claimant)
+        lockTable.trackPending(claim, of: claimant, for: article)
+        guard let claim else {
+            guard claimant == member, let request = lockTable.endAttempt(for: article) else {
+                return
+            }
+            return out.add(
+                .answer(request, lockTable.lock(of: article).map { .held($0) } ?? .free))
+        }
+        out.asking.insert(claim.id)
+        guard claimant == member, lockTable.attempts[article]?.claim != claim.id else { return }
+        let next =
+            moment + node.random.attemptPause(round: (lockTable.attempts[article]?.round ?? 0) + 1)
+        var attempt = lockTable.attempts[article] ?? ClaimAttempt(claim: claim.id, next: next)
+        // Keep the obstacles of the previous claim, which may still apply.
+        (attempt.claim, attempt.isOutranked, attempt.next) = (claim.id, false, next)
+        lockTable.track(attempt, for: article)
+    }
+
+    /// Retries this member's pending claims: makes a new claim if that helps, or else requests the
+    /// acks again.
+    mutating func retryPendingClaims(_ out: inout Outbox) {
+        guard !peers.isCloned(member) else { return }
+        for article in lockTable.attempts.keys.sorted() {
+            guard var attempt = lockTable.attempts[article], moment >= attempt.next,
+                let mine = ownPending(article)
+            else { continue }
+            // A holder that was considered gone may be present with its certified claim.
+            if !mine.isTakeover, let holder = lockTable.lock(of: article), holder.member != member,
+                peers.detector.isHere(holder.member)
+            {
+                node.mark(.holderReturned)
+                lose(mine, to: holder, .outvoted, &out)
+                continue
+            }
+            if let request = attempt.request { out.add(.answer(request, .pending(mine))) }
+            attempt.request = nil
+            let judgement = rules.judge(
+                self, mine, facts.voters.votingConfiguration(of: member))
+            if case .refuse(let obstacles) = judgement { attempt.addObstacles(obstacles) }
+            attempt.round += 1
+            attempt.next = moment + node.random.attemptPause(round: attempt.round)
+            lockTable.track(attempt, for: article)
+            // Supersede the claims of members gone for the grace period, who cannot end them. Live
+            // members end their own.
+            // order-free: sorted
+            let abandoned = attempt.obstacles.filter {
+                !peers.isCutOff && peers.detector.lapsed.contains($0.member)
+                    && !mine.supersedes.contains($0)
+            }
+            let names = mine.supersedes + abandoned.sorted(by: >)
+            let canName =
+                names.count > mine.supersedes.count
+                && mine.supersedes.count < NewsroomLimits.supersedes
+            if canName { node.mark(.abandonedClaimSuperseded) }
+            if attempt.isOutranked || canName {
+                claimAgain(mine, naming: names, &out)
+            } else if !peers.isCutOff {
+                // A new version makes every node, including this one, re-evaluate the claim. A
+                // beacon or a timeout may have ended the conflict.
+                log.publish([write(.claim(mine), .claim(article), &out)], &out)
+                settle([article], &out)
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+internal import Replication
+
+/// Garbage collection of released claims (tombstones). Only one stamp per member remains of them.
+///
+/// A tombstone preserves its article's term, so that no older claim can decide again. After the
+/// horizon, no member can still have such a claim. A program that claims and releases many articles
+/// can exceed the tombstone limit sooner. The oldest tombstones that cannot conflict with another
+/// member's held claim are then deleted, and their member publishes and persists the highest stamp
+/// that it has forgotten. No term exceeds its claim's stamp, so the next claimant chooses a term
+/// above that stamp.
+extension LockLayer {
+    /// Deletes released claims, obsolete wait requests and the related promises. Live entries are
+    /// rewritten at new versions, then the presence entry raises the floor, which invalidates all
+    /// entries below it.
+    package mutating func collectTombstones(_ out: inout Outbox) {
+        let isCrowded =
+            lockTable.releases.count > lockTable.retentionPolicy.releases
+            || lockTable.hasManyPromises
+            || waitQueue.isCrowded
+        let pause = isCrowded ? NewsroomLimits.crowdedPause : NewsroomLimits.collectPause
+        guard lockTable.lastCollection.map({ moment - $0 >= pause }) ?? true else { return }
+        // order-free: any of them
+        let isOld = lockTable.releases.values.contains { moment - $0 > NewsroomLimits.horizon }
+        guard isCrowded || isOld || waitQueue.needsCollection(at: moment) else { return }
+        // order-free: the result is a set
+        var dead = Set(
+            lockTable.releases.filter {
+                moment - $0.value > NewsroomLimits.horizon && !lockTable.isGift($0.key, to: member)
+            }.map(\.key))
+        if isCrowded {
+            lockTable.collect(at: moment)
+            dead.formUnion(collectableReleases)
+        }
+        let records = forgetPromises() + lockTable.forget(dead, of: member)
+        // Other members' terms are arbitrary, and the published stamp must not exceed the clock.
+        if !records.isEmpty { node.clock.merge(lockTable.forgotten) }
+        guard !records.isEmpty || waitQueue.needsCollection(at: moment) else { return }
+        lockTable.collect(at: moment)
+        let floor = log.version
+        let live = ownClaims.filter { !dead.contains($0.article) }
+        var batch = live.map { write(.claim($0), .claim($0.article), &out) }
+        batch += rewriteDevices(&out) + rewriteStatus(&out)
+        batch += rewriteLines(&out)
+        log.rewriteActions(&out)
+        let presence = Presence(
+            base: log.version.next, floor: floor, forgotten: lockTable.forgotten,
+            software: node.software)
+        batch.append(write(.presence(presence), .presence, &out))
+        log.publish(batch, recording: records, &out)
+    }
+
+    /// Whether this member has just rewritten its live entries, which may still be propagating.
+    package var isCollecting: Bool {
+        lockTable.lastCollection.map { moment - $0 < NewsroomLimits.beaconPeriod * 2 } ?? false
+    }
+
+    /// The oldest tombstones over the limit that are safe to delete: the article has no known held
+    /// claim, and every claim that the tombstone superseded has been ended by its owner. A node
+    /// that has just started or was cut off does not know the others' claims yet, so it waits as
+    /// long as it has room.
+    private var collectableReleases: [ArticleID] {
+        let excess = lockTable.releases.count - lockTable.retentionPolicy.releases / 2
+        let isInformed =
+            !peers.detector.hearsNobody
+            && moment - peers.detector.listeningSince >= NewsroomLimits.orphanGrace
+            || roster.members.count == 1
+        let isFull =
+            lockTable.releases.count > lockTable.retentionPolicy.releases + NewsroomLimits.releases
+        guard excess > 0, isInformed || isFull else { return [] }
+        let heard = log.syncedStamps
+        // order-free: sorted
+        let oldest = lockTable.releases.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map(
+            \.key)
+        return Array(oldest.filter { isSafeToCollect($0, heard) }.prefix(excess))
+    }
+
+    private func isSafeToCollect(_ article: ArticleID, _ heard: [MemberID: LamportStamp]) -> Bool {
+        guard waitQueue.lines[article] == nil, waitQueue.vacancies[article] == nil,
+            let contenders = lockTable.contests[article]?.contenders,
+            let mine = contenders[member]?.claim
+        else { return false }
+        // order-free: all of them
+        return !lockTable.isGift(article, to: member)
+            && contenders.values.allSatisfy { !$0.claim.isHeld }
+            && mine.supersedes.allSatisfy { named in
+                named.member == member
+                    || QuorumPolicy.isEnded(named, contenders) { heard[$0] ?? .zero }
+            }
+    }
+
+    /// Deletes the promises for articles without claims, once there are too many. After a restart,
+    /// promises are known before claims, so each promised claim must have been ended by its owner.
+    private mutating func forgetPromises() -> [Record] {
+        // An ack may still be waiting for its promise to be persisted.
+        guard lockTable.hasManyPromises, log.gate.areOwnClaimsDurable else { return [] }
+        let (roster, heard) = (roster, log.syncedStamps)
+        return lockTable.forgetPromises {
+            !roster.includes($0.member) || $0.lamport <= heard[$0.member] ?? .zero
+        }
+    }
+
+    /// The highest term that any member may have forgotten for any article.
+    var forgottenTerm: Term {
+        // order-free: a maximum
+        let others = log.replica.namespaces.values.compactMap(\.current?.forgotten)
+        return Term(clamping: max(lockTable.forgotten, others.max() ?? .zero).value)
+    }
+
+    /// Returns whether another member may have held this article and deleted its tombstone without
+    /// ever seeing `mine`. That counts as a rival with a higher token.
+    ///
+    /// Under the `advisory` policy, the majority that acknowledged the claim may not have seen that
+    /// rival. For a claim established in an earlier run, the acknowledging members are unknown.
+    func mayHaveMissedRival(of mine: Claim) -> Bool {
+        let isEstablished = lockTable.contests[mine.article]?.lock?.isEstablished ?? true
+        let voters = lockTable.voters(for: mine) ?? []
+        let isOfEarlierRun =
+            mine.id.lamport <= node.instance.start && voters.count <= roster.members.count / 2
+        let isSettled = isEstablished && (needsMajority || isOfEarlierRun)
+        guard mine.id.lamport < .max, !isSettled else { return false }
+        // order-free: any of them
+        return log.replica.namespaces.contains { other, namespace in
+            other != member && !voters.contains(other)
+                && namespace.current?.forgotten ?? .zero >= mine.id.lamport
+        }
+    }
+}
+
+/// Limits on retained tombstones and promises. The simulator lowers them, because its runs are much
+/// shorter than the horizon.
+package struct RetentionPolicy: Hashable, Sendable {
+    /// The number of released claims kept within the horizon.
+    package var releases = NewsroomLimits.releases
+    /// The number of articles without claims whose promises are kept.
+    package var promises = NewsroomLimits.promisedArticles
+
+    package init() {}
+
+    /// The smallest limits, for tests.
+    package static let minimal: RetentionPolicy = {
+        var keeping = RetentionPolicy()
+        (keeping.releases, keeping.promises) = (0, 0)
+        return keeping
+    }()
+}
+
+extension InstanceLog<EntryKey, NewsroomPayload> {
+    /// The highest stamp or term of any claim that the instance's member has deleted.
+    fileprivate var forgotten: LamportStamp {
+        entries[.presence]?.payload.presence?.forgotten ?? .zero
+    }
+}

@@ -1,0 +1,218 @@
+internal import Replication
+
+/// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
+/// holder's namespace. A gift is a release that names the next holder.
+extension LockLayer {
+    mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox) {
+        if let mine = ownPending(article) { return out.answer(.pending(mine)) }
+        if let rival = pendingRival(of: article) {
+            return out.answer(.refused(rival, .pendingOther))
+        }
+        let lock: Claim
+        switch availability(of: article, offline: false) {
+        case .free: return out.answer(.free)
+        case .mine(let lock): return out.answer(.mine(lock))
+        case .kept(let heir): return out.answer(.kept(for: heir))
+        case .held(let held, .cutOff): return out.answer(.refused(held, .cutOff))
+        case .held(let held, .unsaved): return out.answer(.refused(held, .unsaved))
+        case .held(let held, _): lock = held
+        }
+        guard waitQueue.hasRoom(forWish: article) else {
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
+        }
+        let agent = sessionTable.attributed(question.requester).agent
+        let kept = keptWait(for: article, by: question.requester)
+        // The holder would take an ask in a person's wait request for the person's own.
+        if let kept, kept.wish.agent == nil, agent != nil {
+            return out.answer(.awaitedHere)
+        }
+        let stamp = node.clock.tick()
+        let ask = Ask(lamport: stamp, message: question.message, within: question.within)
+        let deadline = now.wall.deadline(after: ask.lifetime)
+        var wait =
+            kept
+            ?? Wait(
+                wish: WaitEntry(
+                    article: article, lamport: stamp, member: member,
+                    metadata: ClaimMetadata(agent: agent)),
+                session: question.session, isLasting: !sessionTable.isExclusive(question.session),
+                deadline: deadline)
+        (wait.wish.ask, wait.askDeadline) = (ask, deadline)
+        wait.extend(to: deadline)
+        storeWait(wait, stamp: stamp, &out)
+        out.answerWhenDurable(.asked(lock))
+    }
+
+    /// Applies the holder's answer to this member's ask. A member that joined the line only to ask
+    /// leaves it after a refusal, but stays if the holder names a later time.
+    mutating func applyAnswer(about article: ArticleID, _ out: inout Outbox) {
+        guard var wait = waitQueue.waits[article], let ask = wait.wish.ask,
+            let holder = lockTable.lock(of: article)?.member,
+            let answerBody = log.replica.entry(holder, .answer(article, member))?.payload.body,
+            case .answer(let answer) = answerBody, answer.ask == ask.lamport
+        else { return }
+        let heard = ReceivedAnswer(answer: answer, by: holder, at: now.wall)
+        if answer.isRefusal && wait.isOnlyAsking { return leaveLine(article, having: heard, &out) }
+        if case .later(let delay) = answer.word {
+            let promised = now.wall.deadline(after: delay)
+            wait.extend(to: promised.deadline(after: NewsroomLimits.laterGrace))
+        }
+        wait.closeAsk()
+        storeWait(wait, stamp: nil, having: heard, &out)
+    }
+
+    mutating func recordReceivedAnswer(_ heard: ReceivedAnswer, _ out: inout Outbox) {
+        inbox.store(heard)
+        out.write([.answerHeard(heard)])
+        out.add(.notify(.answered(heard)), barrier: .onAllWrites)
+    }
+
+    /// Returns this member's lock on an article. If it has none, answers the request with the
+    /// article's status and returns nil.
+    func ownLock(of article: ArticleID, _ out: inout Outbox) -> Claim? {
+        let claim = ownPending(article) ?? lockTable.lock(of: article)
+        if let claim, claim.member == member, ownPending(article) == nil { return claim }
+        out.answer(
+            claim.map { $0.member == member ? .pending($0) : .refused($0, .heldByOther) } ?? .free)
+        return nil
+    }
+
+    /// Answers an ask. If `word` is nil, gives the article to the asker.
+    mutating func answer(
+        _ article: ArticleID, to asker: MemberID?, _ word: Answer.AnswerKind?, _ message: Text?,
+        _ out: inout Outbox
+    ) {
+        guard let lock = ownLock(of: article, &out) else { return }
+        let open = openAsks(about: article)
+        let named = open.filter { asker == nil || $0.member == asker }
+        guard let wish = named.first, let ask = wish.ask else {
+            return out.answer(.notAsked(lock))
+        }
+        guard asker != nil || named.count == 1 else {
+            return out.answer(.askedByMany(named.map(\.member)))
+        }
+        guard let word else { return give(article, to: wish.member, note: message, &out) }
+        guard waitQueue.hasRoom(forAnswerTo: wish) else {
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
+        }
+        publishAnswer(word, message, to: wish, ask, &out)
+        // If a crash lost the answer, the ask could still time out and give the article away.
+        out.answerWhenDurable(.answered(lock, to: wish.member))
+    }
+
+    private mutating func publishAnswer(
+        _ word: Answer.AnswerKind, _ message: Text?, to wish: WaitEntry, _ ask: Ask,
+        _ out: inout Outbox
+    ) {
+        let answer = Answer(
+            article: wish.article, asker: wish.member, ask: ask.lamport, word: word,
+            message: message)
+        log.push([write(answer, &out)], except: nil, &out)
+        waitQueue.note(answer)
+        out.write([.ownAnswer(answer)])
+    }
+
+    mutating func write(_ answer: Answer, _ out: inout Outbox) -> NewsroomEntry {
+        waitQueue.markObsolete(answer, at: moment)
+        return write(.answer(answer), .answer(answer.article, answer.asker), &out)
+    }
+
+    mutating func forgetDeliveredAnswers(about article: ArticleID, _ out: inout Outbox) {
+        guard let given = waitQueue.ownAnswers[article] else { return }
+        let isMine = lockTable.lock(of: article)?.member == member
+        let useless = given.filter { !isMine || isAnswerDelivered($0.value) }.keys.sorted()
+        guard !useless.isEmpty else { return }
+        waitQueue.forgetAnswers(about: article, to: useless)
+        out.write(useless.map { .forgetOwnAnswer(article, $0) })
+    }
+
+    /// Returns whether the asker has received an answer: a later write of its wait request no
+    /// longer has that ask. False if the request is missing here, or only an older write has
+    /// arrived.
+    private func isAnswerDelivered(_ answer: Answer) -> Bool {
+        guard roster.includes(answer.asker) else { return true }
+        guard waitQueue.lines[answer.article]?[answer.asker]?.ask?.lamport != answer.ask,
+            let entry = log.replica.entry(answer.asker, .wish(answer.article))
+        else { return false }
+        return entry.lamport > answer.ask
+    }
+
+    /// Returns the wait requests with unanswered asks for this member's article, in line order.
+    public func openAsks(about article: ArticleID) -> [WaitEntry] {
+        line(of: article).filter { wish in
+            guard let ask = wish.ask else { return false }
+            guard
+                case .answer(let answer) =
+                    log.replica.entry(member, .answer(article, wish.member))?.payload.body
+            else { return true }
+            return answer.ask != ask.lamport
+        }
+    }
+
+    /// The asks that this member's editor has not answered yet.
+    public var allOpenAsks: [WaitEntry] { waitQueue.asked.keys.sorted().flatMap(openAsks) }
+
+    /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
+    public func timeLeft(for wish: WaitEntry) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
+
+    mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {
+        let isMine = lockTable.lock(of: article)?.member == member
+        let wishes = isMine ? openAsks(about: article) : []
+        let absent = isMine ? peers.detector.lapsed : []
+        for wish in waitQueue.recordAsks(wishes, about: article, absent: absent, at: moment) {
+            out.add(.notify(.asked(wish)))
+        }
+    }
+
+    /// Answers overdue asks automatically. A holder who may be active keeps the article, by the
+    /// same rule that protects against a take-over. An idle holder hands it over, but a
+    /// person never does so to an agent.
+    mutating func answerOverdueAsks(_ out: inout Outbox) {
+        guard !waitQueue.asked.isEmpty, peers.detector.isVerified, peers.isConnectedOrAlone,
+            log.isCurrentInstance
+        else { return }
+        grantAsksToPeople(&out)
+        for (wish, question) in waitQueue.overdue(at: moment) {
+            guard peers[wish.member].map({ $0.status != .gone }) ?? false,
+                !isAbsent(wish.member), log.hasAllWrites(of: wish.member),
+                let lock = lockTable.lock(of: wish.article), lock.member == member,
+                handovers.yields[wish.article] == nil
+            else { continue }
+            if moment - question.since > question.ask.lifetime {
+                // The asker should have withdrawn by now. It is still asking, so restart the timer.
+                waitQueue.restart(question.ask, of: wish, at: moment)
+                out.add(.notify(.asked(wish)))
+            } else if common.isAgentRequest(self, wish) && !isAgentClaim(lock)
+                || sessionTable.lastActivity > question.since
+                || moment - sessionTable.lastActivity < NewsroomLimits.activeFor
+            {
+                guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
+                publishAnswer(.busy, nil, to: wish, question.ask, &out)
+            } else if lock.isUnsaved {
+                guard waitQueue.hasRoom(forAnswerTo: wish) else { continue }
+                beginYield(of: lock, to: wish.member, then: .unansweredAsk(wish), &out)
+            } else {
+                surrender(lock, to: wish, &out)
+            }
+        }
+    }
+
+    /// Ends an unanswered ask after its yield: the article goes to the asker only if it is saved.
+    mutating func concludeAsk(_ wish: WaitEntry, _ out: inout Outbox) {
+        guard let lock = lockTable.lock(of: wish.article), lock.member == member,
+            let ask = wish.ask,
+            openAsks(about: wish.article).contains(wish), peers.detector.isVerified,
+            peers.isConnectedOrAlone
+        else { return }
+        if lock.changes?.state.isUnsaved == false {
+            surrender(lock, to: wish, &out)
+        } else if waitQueue.hasRoom(forAnswerTo: wish) {
+            publishAnswer(.busy, nil, to: wish, ask, &out)
+        }
+    }
+
+    private mutating func surrender(_ lock: Claim, to wish: WaitEntry, _ out: inout Outbox) {
+        let offer = Offer(to: wish.member, wish: wish.lamport)
+        lose(lock, to: nil, .unanswered, leavingTo: offer, &out)
+    }
+}

@@ -1,0 +1,103 @@
+public import Replication
+
+/// Queries for an article's wait line, and for the member that a vacant article is reserved for.
+extension LockLayer {
+    /// Returns an article's line, sorted by stamp and member id. A member that has been gone for
+    /// the grace period is skipped, and regains its place when it returns.
+    public func line(of article: ArticleID) -> [WaitEntry] {
+        let holder = lockTable.lock(of: article)?.member
+        return waitQueue.line(of: article) {
+            $0.member != holder && roster.includes($0.member) && !isAbsent($0.member)
+                && !isFulfilled($0)
+        }
+    }
+
+    /// Returns whether a wait request's member has since claimed the article, with a later stamp. A
+    /// pending claim does not fulfil a request.
+    func isFulfilled(_ wish: WaitEntry) -> Bool {
+        lockTable.contests[wish.article]?.contenders[wish.member]
+            .flatMap(policy.rules.counting).map { $0.claim.id.lamport > wish.lamport } ?? false
+    }
+
+    /// Returns a member's place in an article's line, counting from 1; nil if it is not in line.
+    public func place(of member: MemberID, for article: ArticleID) -> Int? {
+        line(of: article).firstIndex { $0.member == member }.map { $0 + 1 }
+    }
+
+    /// Returns the member that a vacant article is reserved for; nil if anyone may claim it.
+    public func heir(of article: ArticleID) -> MemberID? {
+        var vacancy = waitQueue.vacancies[article]
+        if lockTable.vanished[article] != nil {
+            // The lock may reappear, so no turn has begun. Meanwhile nobody may bypass the line.
+            let last = lockTable.contests[article]?.deciding?.claim
+            vacancy = Vacancy(claim: last?.id, offer: last?.offer, since: moment)
+        }
+        guard let vacancy else { return nil }
+        let offer = vacancy.offer.flatMap { isOfferValid($0, article) ? $0 : nil }
+        return vacancy.heir(by: offer, then: line(of: article), at: moment)
+    }
+
+    /// Returns whether an offer is still valid: its recipient is a member, is not gone, and has not
+    /// withdrawn its wait request. If that request has not arrived yet, the offer is trusted.
+    private func isOfferValid(_ offer: Offer, _ article: ArticleID) -> Bool {
+        // Just after a restart, a member can be heard before its entries are synced.
+        guard roster.includes(offer.member),
+            !isAbsent(offer.member) || peers.detector.isHere(offer.member)
+        else {
+            return false
+        }
+        guard let stamp = offer.wish, let entry = log.replica.entry(offer.member, .wish(article))
+        else {
+            return true
+        }
+        if waitQueue.lines[article]?[offer.member]?.lamport == stamp { return true }
+        // A withdrawal has a later stamp than its wait request.
+        return entry.lamport <= stamp
+    }
+
+    /// Returns whether a member's wait requests, and offers to it, are currently ignored. Those
+    /// loaded from the disk cache may have been withdrawn long ago.
+    func isAbsent(_ other: MemberID) -> Bool {
+        guard other != member else { return false }
+        return peers.detector.lapsed.contains(other) || log.isLastKnown(other)
+            || peers.detector.hearsNobody && peers.isUnaccountedFor(other)
+    }
+
+    /// Returns the member that a vacant article is reserved for, unless it is this member.
+    func rivalHeir(of article: ArticleID) -> MemberID? {
+        guard let heir = heir(of: article), heir != member else { return nil }
+        return heir
+    }
+
+    /// Returns whether this member can claim an article. An editor can continue with a lock that
+    /// she holds on another device.
+    func availability(
+        of article: ArticleID, for details: ClaimDetails? = nil, offline: Bool
+    ) -> Availability {
+        guard let lock = lockTable.lock(of: article) else {
+            if let heir = common.rivalHeir(self, article) { return .kept(for: heir) }
+            // Supersede a free article's last claim, so that its holder is not treated as a rival
+            // if it has not learned of the release yet.
+            return .free(naming: lockTable.contests[article]?.deciding.map { [$0.claim.id] } ?? [])
+        }
+        if lock.member == member { return .mine(lock) }
+        let isDirect =
+            offline && peers.isOutOfReach(lock.member)
+            || details.map { continuesOnThisDevice(from: lock, $0) } == true
+        guard isDirect || isOrphaned(lock) else {
+            return .held(lock, peers.isOutOfReach(lock.member) ? .cutOff : .heldByOther)
+        }
+        if common.needsTakeover(lock) { return .held(lock, .unsaved) }
+        if !isDirect, let heir = common.rivalHeir(self, article) { return .kept(for: heir) }
+        return .free(naming: [lock.id])
+    }
+}
+
+/// An article's state from the point of view of a new claim.
+enum Availability {
+    case free(naming: [StampID])
+    case mine(Claim)
+    case held(Claim, RefusalReason)
+    /// The article is vacant, but it is another member's turn.
+    case kept(for: MemberID)
+}

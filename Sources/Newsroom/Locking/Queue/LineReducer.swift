@@ -1,0 +1,272 @@
+internal import Replication
+
+/// Joining and leaving the wait line, and handing an article over.
+extension LockLayer {
+    /// Claims the article if possible. Otherwise joins the line, or keeps this member's place in
+    /// it.
+    mutating func wait(
+        for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
+    ) {
+        // A claim that outlives its session is shared with the daemon.
+        let isLasting = isLasting && !sessionTable.isExclusive(details.session)
+        var claiming = details
+        if isLasting { claiming.session = nil }
+        if let mine = ownPending(article) {
+            open(article, in: claiming.session, &out)
+            return out.answer(.pending(mine))
+        }
+        let availability = availability(of: article, for: details, offline: false)
+        // This member may have obtained the lock since the caller last checked.
+        if case .mine(let lock) = availability {
+            open(article, in: claiming.session, &out)
+            return out.answer(.held(lock))
+        }
+        let isUnknown = common.isHolderUnknown(self, article)
+        if case .free(let names) = availability, pendingRival(of: article) == nil, !isUnknown {
+            return createClaim(article, claiming, naming: names, &out)
+        }
+        guard waitQueue.hasRoom(forWish: article) else {
+            return out.answer(.full(limit: NewsroomLimits.waitEntries))
+        }
+        // Reuse an existing wait request, so that a reconnecting program keeps its place.
+        let kept = keptWait(for: article, by: details)
+        let wish =
+            kept?.wish
+            ?? WaitEntry(
+                article: article, lamport: node.clock.tick(), member: member,
+                metadata: details.metadata)
+        let wait = Wait(
+            wish: wish, session: details.session, isLasting: isLasting,
+            deadline: details.waitDeadline, askDeadline: kept?.askDeadline)
+        storeWait(wait, stamp: wish.lamport, &out)
+        let place = place(of: member, for: article) ?? 1
+        out.answer(.waiting(article, place: place))
+    }
+
+    /// Returns whether this member's wait predates the daemon's start, and the article's current
+    /// holder may not be known yet.
+    func isHolderUnknown(of article: ArticleID) -> Bool {
+        waitQueue.waits[article] != nil && !peers.detector.isVerified
+    }
+
+    /// Publishes this member's wait request if it has changed, and persists the wait together with
+    /// the answer that changed it.
+    mutating func storeWait(
+        _ wait: Wait, stamp: LamportStamp?, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
+    ) {
+        let article = wait.wish.article
+        let before = waitQueue.store(wait)
+        guard before != wait else { return }
+        if before?.wish != wait.wish {
+            let entry = write(.wish(wait.wish), .wish(article), stamp: stamp, &out)
+            log.push([entry], except: nil, &out)
+        }
+        if let heard { recordReceivedAnswer(heard, &out) }
+        out.write([.ownWish(wait)])
+    }
+
+    mutating func unwait(_ article: ArticleID, _ out: inout Outbox) {
+        guard waitQueue.waits[article] != nil else { return out.answer(.notWaiting) }
+        out.answer(.leftLine)
+        leaveLine(article, &out)
+    }
+
+    mutating func leaveLine(
+        _ article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
+    ) {
+        guard waitQueue.waits[article] != nil else { return }
+        log.push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
+        forgetWait(for: article, having: heard, &out)
+    }
+
+    /// Deletes a wait without publishing a withdrawal. A fulfilled request needs none, and a
+    /// withdrawal that arrived before the claim would let the next member in line take the article.
+    mutating func forgetWait(
+        for article: ArticleID, having heard: ReceivedAnswer? = nil, _ out: inout Outbox
+    ) {
+        guard waitQueue.markObsolete(wishFor: article, at: moment) else { return }
+        if let heard { recordReceivedAnswer(heard, &out) }
+        out.write([.forgetOwnWish(article)])
+    }
+
+    /// Withdraws a wait request that an earlier claim fulfilled, because the next claim does not
+    /// show it as fulfilled while that claim is pending.
+    mutating func withdrawFulfilledWait(for article: ArticleID, _ out: inout Outbox) {
+        guard needsMajority, waitQueue.waits[article] == nil,
+            case .wish = log.replica.entry(member, .wish(article))?.payload.body
+        else { return }
+        log.push([write(.withdrawnWish, .wish(article), &out)], except: nil, &out)
+    }
+
+    /// Hands an article over with a release that names the recipient. Unsaved changes get a yield
+    /// first.
+    mutating func give(
+        _ article: ArticleID, to heir: MemberID, note: Text?, hasYielded: Bool = false,
+        _ out: inout Outbox
+    ) {
+        guard let lock = ownLock(of: article, &out) else { return }
+        guard heir != member else { return out.answer(.mine(lock)) }
+        guard roster.includes(heir) else { return out.answer(.noMember) }
+        guard !peers.detector.hearsNobody, peers[heir].map({ $0.status != .gone }) ?? false
+        else {
+            return out.answer(.absent(heir))
+        }
+        // A gift is for the editor, unless it answers her agent's request.
+        let wish = waitQueue.lines[article]?[heir].flatMap {
+            $0.agent == nil || $0.ask != nil || membership.isAgent(heir) ? $0 : nil
+        }
+        let offer = Offer(to: heir, wish: wish?.lamport)
+        guard
+            offer.wish != nil
+                || lockTable.openGifts(from: member, to: heir) < NewsroomLimits.openGifts
+        else {
+            return out.answer(.enoughGifts(to: heir))
+        }
+        guard hasYielded || !lock.isUnsaved else {
+            return beginYield(
+                of: lock, to: heir, then: .gift(out.request, to: heir, note: note), &out)
+        }
+        releaseOwnClaim(lock, to: offer, note: note, isAnswered: true, &out)
+    }
+
+    /// Processes asks and answers, and claims the articles that were given to this member or for
+    /// which its turn has come.
+    package mutating func processLines(_ out: inout Outbox) {
+        let isActive = membership.isActive
+        if isActive && !peers.cloneWatch.isYielding {
+            for article in out.touchedInOrder {
+                forgetDeliveredAnswers(about: article, &out)
+                announceNewAsks(about: article, &out)
+            }
+            answerOverdueAsks(&out)
+        }
+        for article in out.touchedInOrder {
+            followVacancy(of: article)
+            countGift(article)
+            refuseGift(of: article)
+        }
+        guard isActive, !peers.isCloned(member) else { return }
+        guard !(waitQueue.waits.isEmpty && waitQueue.vacancies.isEmpty) else { return }
+        // order-free: sorted
+        let given = waitQueue.vacancies.filter { isGiven($0.value) }.map(\.key)
+        for article in Set(waitQueue.waits.keys).union(given).sorted() {
+            applyAnswer(about: article, &out)
+            expireWait(for: article, &out)
+            takeTurn(article, &out)
+            followVacancy(of: article)
+        }
+    }
+
+    private func isGiven(_ vacancy: Vacancy) -> Bool {
+        guard let offer = vacancy.offer, offer.wish == nil else { return false }
+        if let giver = vacancy.claim?.member, log.isLastKnown(giver) { return false }
+        // A node that has just started does not know yet which of its articles were gifts.
+        return vacancy.claim?.member == member
+            || offer.member == member && peers.detector.isVerified && hasRoom(for: vacancy)
+    }
+
+    /// Returns whether this member accepts another gift from the member that released the article.
+    private func hasRoom(for gift: Vacancy) -> Bool {
+        gift.claim.map { common.acceptsGift(self, $0.member) } ?? true
+    }
+
+    /// Counts an unrequested article against its giver's quota while this member has it. After a
+    /// restart, it is counted again when the gift's entry arrives.
+    private mutating func countGift(_ article: ArticleID) {
+        guard lockTable.lock(of: article)?.member == member || ownPending(article) != nil else {
+            return giftQuota.giveUp(article)
+        }
+        // order-free: each giver has its own set
+        for (giver, contender) in lockTable.contests[article]?.contenders ?? [:]
+        where contender.claim.offer?.isGift(to: member) == true {
+            giftQuota.accept(article, from: giver)
+        }
+    }
+
+    /// Records a gift that this member refuses because the giver's quota is full. Anyone may claim
+    /// the article once the turn is over.
+    private mutating func refuseGift(of article: ArticleID) {
+        guard let vacancy = waitQueue.vacancies[article], vacancy.since == moment,
+            vacancy.offer?.isGift(to: member) == true,
+            let giver = vacancy.claim?.member, !hasRoom(for: vacancy)
+        else { return }
+        log.refuse(.gifts, of: giver)
+    }
+
+    /// Whether this member may claim an article when its turn comes. A node that has just started
+    /// or woken up does not know the current holder yet.
+    var mayTakeTurns: Bool { peers.detector.isVerified && !peers.isCutOff }
+
+    private mutating func takeTurn(_ article: ArticleID, _ out: inout Outbox) {
+        var wait = waitQueue.waits[article]
+        if wait.map({ isFulfilled($0.wish) }) ?? false
+            || lockTable.lock(of: article)?.member == member
+        {
+            return forgetWait(for: article, &out)
+        }
+        guard let vacancy = waitQueue.vacancies[article] else { return }
+        if isGiven(vacancy), vacancy.claim?.member == member {
+            withdrawGift(vacancy, of: article, &out)
+        }
+        if wait?.wish.agent != nil, !membership.isAgent(member),
+            vacancy.offer?.isGift(to: member) == true,
+            isGiven(vacancy), heir(of: article) == member
+        {
+            wait = nil
+        }
+        guard common.mayTakeTurns(self),
+            ownPending(article) == nil, pendingRival(of: article) == nil,
+            case .free(let names) = availability(of: article, offline: false),
+            wait != nil || heir(of: article) == member
+        else { return }
+        // A briefly disconnected program may reconnect in time for its turn.
+        guard sessionTable.isOpen(wait?.session) else { return }
+        guard wait != nil || hasRoom(for: vacancy) else {
+            return log.refuse(.gifts, of: vacancy.claim?.member ?? member)
+        }
+        guard waitQueue.takeTurn(for: article, at: moment) else { return }
+        var details = sessionTable.attributed(
+            ClaimDetails(metadata: wait?.wish.metadata ?? ClaimMetadata(), session: wait?.session))
+        if wait?.isLasting == true, !sessionTable.isExclusive(wait?.session) {
+            details.session = nil
+        }
+        createClaim(article, details, naming: names, &out)
+        countGift(article)
+        if let wait = waitQueue.waits[article], isFulfilled(wait.wish) {
+            forgetWait(for: article, &out)
+        }
+    }
+
+    /// Withdraws this member's unclaimed gift, so that the article is free even on nodes that
+    /// receive the release later.
+    private mutating func withdrawGift(
+        _ vacancy: Vacancy, of article: ArticleID, _ out: inout Outbox
+    ) {
+        guard moment - vacancy.since >= NewsroomLimits.offerTurn,
+            var mine = lockTable.claim(of: article, by: member), mine.id == vacancy.claim,
+            !mine.isHeld
+        else { return }
+        mine.offer = nil
+        amend(mine, &out)
+        followVacancy(of: article)
+    }
+
+    private mutating func followVacancy(of article: ArticleID) {
+        let deciding = lockTable.contests[article]?.deciding?.claim
+        let isVacant =
+            lockTable.vanished[article] == nil
+            && deciding.map { !$0.isHeld || isOrphaned($0) && !$0.isUnsaved } ?? true
+        waitQueue.trackVacancy(article, isVacant: isVacant, after: deciding, at: moment)
+    }
+
+    /// Rewrites this member's wait requests and undelivered answers for a new instance or floor.
+    mutating func rewriteLines(_ out: inout Outbox) -> [NewsroomEntry] {
+        dropExpiredWaits(&out)
+        let answers = waitQueue.undeliveredAnswers
+        waitQueue.collect()
+        let wishes = waitQueue.waits.keys.sorted().compactMap { article in
+            waitQueue.waits[article].map { write(.wish($0.wish), .wish(article), &out) }
+        }
+        return wishes + answers.map { write($0, &out) }
+    }
+}

@@ -1,0 +1,206 @@
+public import Replication
+
+/// The wait lines of all articles, with their asks and answers.
+public struct WaitQueue: Hashable, Sendable {
+    /// The wait requests in the replica, by article.
+    public private(set) var lines: [ArticleID: [MemberID: WaitEntry]] = [:]
+    /// This member's waits, by article.
+    public private(set) var waits: [ArticleID: Wait] = [:]
+    /// When this member's wait requests and answers became obsolete, for collection after the
+    /// horizon.
+    private(set) var obsoleteEntries: [EntryKey: Moment] = [:]
+    /// This member's answers that their askers are not known to have received.
+    private(set) var ownAnswers: [ArticleID: [MemberID: Answer]] = [:]
+    private(set) var asked: [ArticleID: [MemberID: ReceivedAsk]] = [:]
+    /// The free or orphaned articles that have a line or an offer.
+    private(set) var vacancies: [ArticleID: Vacancy] = [:]
+    /// When this member last claimed each article on its turn; cleared after `turnPause`.
+    private var turns: [ArticleID: Moment] = [:]
+
+    init(waits: [Wait] = [], ownAnswers: [Answer] = []) {
+        for wait in waits { self.waits[wait.wish.article] = wait }
+        for answer in ownAnswers { note(answer) }
+    }
+
+    mutating func note(_ wish: WaitEntry?, of wisher: MemberID, for article: ArticleID) {
+        lines[article, default: [:]][wisher] = wish
+        if lines[article]?.isEmpty == true { lines[article] = nil }
+    }
+
+    /// Returns the wait requests for an article that satisfy `isWaiting`, in line order.
+    func line(of article: ArticleID, counting isWaiting: (WaitEntry) -> Bool) -> [WaitEntry] {
+        // order-free: sorted
+        lines[article]?.values.filter(isWaiting)
+            .sorted { ($0.lamport, $0.member) < ($1.lamport, $1.member) } ?? []
+    }
+
+    /// Records when an article with a line or an offer became vacant.
+    mutating func trackVacancy(
+        _ article: ArticleID, isVacant: Bool, after deciding: Claim?, at moment: Moment
+    ) {
+        let offer = deciding.flatMap { $0.isHeld ? nil : $0.offer }
+        guard isVacant, offer != nil || lines[article] != nil else {
+            vacancies[article] = nil
+            return
+        }
+        if let known = vacancies[article], known.claim == deciding?.id, known.offer == offer {
+            return
+        }
+        vacancies[article] = Vacancy(claim: deciding?.id, offer: offer, since: moment)
+    }
+
+    func hasRoom(forWish article: ArticleID) -> Bool {
+        waits[article] != nil || hasRoom(for: .wish(article))
+    }
+
+    private func hasRoom(for key: EntryKey) -> Bool {
+        obsoleteEntries[key] != nil
+            || waits.count + obsoleteEntries.count < NewsroomLimits.waitEntries
+    }
+
+    func awaited(in id: SessionID) -> [ArticleID] {
+        // order-free: callers sort the result
+        waits.filter { $0.value.session == id }.map(\.key)
+    }
+
+    mutating func store(_ wait: Wait) -> Wait? {
+        let before = waits.updateValue(wait, forKey: wait.wish.article)
+        if before != wait { obsoleteEntries[.wish(wait.wish.article)] = nil }
+        return before
+    }
+
+    mutating func markObsolete(wishFor article: ArticleID, at moment: Moment) -> Bool {
+        guard waits.removeValue(forKey: article) != nil else { return false }
+        obsoleteEntries[.wish(article)] = moment
+        return true
+    }
+
+    /// Returns whether this member may claim an article on its turn, at most once per `turnPause`.
+    mutating func takeTurn(for article: ArticleID, at moment: Moment) -> Bool {
+        turns = turns.filter { moment - $0.value < NewsroomLimits.turnPause }
+        guard turns[article] == nil else { return false }
+        turns[article] = moment
+        return true
+    }
+
+    /// Deletes this member's waits and answers, and returns the records to persist.
+    mutating func forgetOwn() -> [Record] {
+        defer { (waits, ownAnswers) = ([:], [:]) }
+        return waits.keys.sorted().map { .forgetOwnWish($0) }
+            + undeliveredAnswers.map { .forgetOwnAnswer($0.article, $0.asker) }
+    }
+
+    /// Whether there are enough obsolete entries to collect them early.
+    var isCrowded: Bool {
+        obsoleteEntries.count - undeliveredAnswers.count > NewsroomLimits.waitEntries / 2
+    }
+
+    func needsCollection(at moment: Moment) -> Bool {
+        // order-free: any of them
+        obsoleteEntries.count > NewsroomLimits.waitEntries / 2
+            || obsoleteEntries.values.contains { moment - $0 > NewsroomLimits.horizon }
+    }
+
+    /// Forgets the obsolete entries. The caller rewrites all live entries above them.
+    mutating func collect() { obsoleteEntries = [:] }
+
+    /// This member's answers that their askers are not known to have received. A new instance
+    /// rewrites them, so that a holder who declined is not asked again after a restart.
+    var undeliveredAnswers: [Answer] {
+        ownAnswers.keys.sorted().flatMap { article in
+            // order-free: sorted
+            (ownAnswers[article] ?? [:]).values.sorted { $0.asker < $1.asker }
+        }
+    }
+
+    func hasRoom(forAnswerTo wish: WaitEntry) -> Bool {
+        hasRoom(for: .answer(wish.article, wish.member))
+    }
+
+    mutating func note(_ answer: Answer) {
+        ownAnswers[answer.article, default: [:]][answer.asker] = answer
+        asked[answer.article]?[answer.asker] = nil
+    }
+
+    /// Marks an answer's entry as obsolete. It is needed only briefly, and is collected with
+    /// withdrawn wait requests.
+    mutating func markObsolete(_ answer: Answer, at moment: Moment) {
+        obsoleteEntries[.answer(answer.article, answer.asker)] = moment
+    }
+
+    mutating func forgetAnswers(about article: ArticleID, to askers: [MemberID]) {
+        for asker in askers { ownAnswers[article]?[asker] = nil }
+        if ownAnswers[article]?.isEmpty == true { ownAnswers[article] = nil }
+    }
+
+    /// Records the open asks for an article that this member holds, and returns the new ones.
+    ///
+    /// The ask of an `absent` member is retained, so that it does not count as new when the member
+    /// returns.
+    mutating func recordAsks(
+        _ wishes: [WaitEntry], about article: ArticleID, absent: Set<MemberID> = [],
+        at moment: Moment
+    ) -> [WaitEntry] {
+        let before = asked[article] ?? [:]
+        var after = before.filter { asker, known in
+            absent.contains(asker) && lines[article]?[asker]?.ask == known.ask
+        }
+        var news: [WaitEntry] = []
+        for wish in wishes {
+            guard let ask = wish.ask else { continue }
+            if let known = before[wish.member], known.ask == ask {
+                after[wish.member] = known
+            } else {
+                after[wish.member] = ReceivedAsk(ask: ask, since: moment)
+                news.append(wish)
+            }
+        }
+        asked[article] = after.isEmpty ? nil : after
+        return news
+    }
+
+    /// Restarts the holder's time to answer an ask.
+    mutating func restart(_ ask: Ask, of wish: WaitEntry, at moment: Moment) {
+        asked[wish.article]?[wish.member] = ReceivedAsk(ask: ask, since: moment)
+    }
+
+    /// Returns the wait requests whose asks have been open for some time, in no particular order.
+    func asks(olderThan age: Span, at moment: Moment) -> [WaitEntry] {
+        // order-free: callers use the result as a set
+        asked.flatMap { article, asks in
+            asks.filter { moment - $0.value.since >= age }.compactMap { lines[article]?[$0.key] }
+        }
+    }
+
+    /// Returns the overdue asks with their wait requests, sorted by article and asker.
+    func overdue(at moment: Moment) -> [(wish: WaitEntry, question: ReceivedAsk)] {
+        var overdue: [(wish: WaitEntry, question: ReceivedAsk)] = []
+        for article in asked.keys.sorted() {
+            for asker in (asked[article] ?? [:]).keys.sorted() {
+                guard let question = asked[article]?[asker],
+                    moment - question.since >= question.ask.answerTimeout,
+                    let wish = lines[article]?[asker], wish.ask == question.ask
+                else { continue }
+                overdue.append((wish, question))
+            }
+        }
+        return overdue
+    }
+
+    /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
+    func timeLeft(for wish: WaitEntry, at moment: Moment) -> Span? {
+        guard let ask = wish.ask else { return nil }
+        guard let known = asked[wish.article]?[wish.member], known.ask == ask else {
+            return ask.answerTimeout
+        }
+        let taken = (moment - known.since).milliseconds
+        return .milliseconds(max(0, ask.answerTimeout.milliseconds - taken))
+    }
+}
+
+/// An ask as recorded by the holder's daemon.
+struct ReceivedAsk: Hashable, Sendable {
+    let ask: Ask
+    /// When this node received the ask. The time to answer is measured on this clock alone.
+    let since: Moment
+}

@@ -1,0 +1,117 @@
+internal import Replication
+
+/// Keeps the claims of exclusive sessions apart from the other programs on this machine. These
+/// rules are local: other members see one claim per member and article, as always. See
+/// Architecture.md, Sessions.
+extension LockLayer {
+    /// Returns the reply to a command that would affect or share an exclusive session's claim or
+    /// place in line; nil if it may proceed. A person's take-over first ends the other claim.
+    mutating func resolveExclusivity(for command: Command, _ out: inout Outbox) -> Reply? {
+        switch command {
+        case .claim(let article, let details, _), .wait(let article, let details, _):
+            return conflict(over: article, with: details)
+        case .claimAll(let articles, let details, _):
+            let blockers = articles.compactMap { article in
+                conflict(over: article, with: details)
+                    .map { BatchItem(article: article, reply: $0) }
+            }
+            return blockers.isEmpty ? nil : .blocked(blockers)
+        case .ask(let article, let question):
+            return conflict(
+                over: article, with: question.requester)
+        case .take(let article, let details, _, let mode):
+            let refusal = conflict(over: article, with: details)
+            guard case .refused(let mine, _) = refusal,
+                sessionTable.attributed(details).agent == nil,
+                details.takesBack != true, mine.agent != nil || mode >= .confirmed
+            else { return refusal }
+            // The offer keeps the line from claiming the article between the two entries.
+            let offer = ownPending(article) == nil ? Offer(to: member, wish: nil) : nil
+            releaseOwnClaim(mine, to: offer, &out)
+            return nil
+        // A session that has ended, or has not reconnected since a restart, may be exclusive.
+        case .release(let article, _, _, let session?)
+        where sessionTable.sessions[session]?.isExclusive != false:
+            guard !sessionTable.hasOpen(article, session) else { return nil }
+            if waitQueue.waits[article]?.session == session {
+                leaveLine(article, &out)
+                return .leftLine
+            }
+            return heldClaim(of: article).map { .refused($0, .exclusive) }
+        default: return nil
+        }
+    }
+
+    private func heldClaim(of article: ArticleID) -> Claim? {
+        ownPending(article)
+            ?? lockTable.lock(of: article).flatMap { $0.member == member ? $0 : nil }
+    }
+
+    /// Returns the refusal of a request that would share another program's claim or place in line,
+    /// if either of them is in an exclusive session.
+    func conflict(
+        over article: ArticleID, with details: ClaimDetails
+    ) -> Reply? {
+        let isExclusive = sessionTable.isExclusive(details.session)
+        if let mine = heldClaim(of: article) {
+            guard !sessionTable.sessions(with: article).contains(where: { $0 == details.session }),
+                isExclusive || common.isHeldExclusively(self, mine)
+            else { return nil }
+            return .refused(mine, .exclusive)
+        }
+        guard let wait = waitQueue.waits[article], wait.session != details.session,
+            isExclusive || isAwaitedExclusively(wait), keptWait(for: article, by: details) != nil
+        else { return nil }
+        return .awaitedHere
+    }
+
+    /// Returns the wait whose place in line a request continues; nil if there is none, or if a
+    /// person's request displaces her agent's wait.
+    func keptWait(for article: ArticleID, by details: ClaimDetails) -> Wait? {
+        guard let wait = waitQueue.waits[article] else { return nil }
+        let isSameSession = details.session != nil && details.session == wait.session
+        let isDisplaced =
+            wait.wish.agent != nil && !isSameSession
+            && sessionTable.attributed(details).agent == nil
+        return isDisplaced ? nil : wait
+    }
+
+    private func isAwaitedExclusively(_ wait: Wait) -> Bool {
+        guard let id = wait.session, !wait.isLasting else { return false }
+        return sessionTable.sessions[id]?.isExclusive ?? (wait.wish.agent != nil)
+    }
+
+    /// Returns whether an exclusive session owns one of this member's claims. Until the sessions
+    /// have reconnected after a restart, this is assumed for an agent's claim with one owner.
+    public func isHeldExclusively(_ mine: Claim) -> Bool {
+        guard let id = sessionTable.claimOwners[mine.article]?.soleSession else { return false }
+        return sessionTable.sessions[id]?.isExclusive ?? (mine.agent != nil)
+    }
+
+    /// Returns whether a wait request was made by a program rather than a person.
+    public func isAgentRequest(_ wish: WaitEntry) -> Bool {
+        wish.agent != nil || membership.isAgent(wish.member)
+    }
+
+    /// Returns whether an ask for this member's lock is granted after the yield deadline: a person
+    /// asks, and an agent holds the article in an exclusive session.
+    public func yieldsToPerson(_ wish: WaitEntry) -> Bool {
+        guard let lock = lockTable.lock(of: wish.article), lock.member == member else {
+            return false
+        }
+        return isAgentClaim(lock) && isHeldExclusively(lock) && !isAgentRequest(wish)
+    }
+
+    /// Gives agents' articles to the people who have asked for them.
+    mutating func grantAsksToPeople(_ out: inout Outbox) {
+        let due = waitQueue.asks(olderThan: NewsroomLimits.yieldDeadline, at: moment)
+        for article in Set(due.map(\.article)).sorted() where ownPending(article) == nil {
+            let first = openAsks(about: article).first {
+                due.contains($0) && yieldsToPerson($0) && peers.detector.isReachable($0.member)
+                    && log.hasAllWrites(of: $0.member)
+            }
+            guard let first, let lock = lockTable.lock(of: article) else { continue }
+            releaseOwnClaim(lock, to: Offer(to: first.member, wish: first.lamport), &out)
+        }
+    }
+}

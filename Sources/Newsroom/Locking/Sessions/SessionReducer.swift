@@ -1,0 +1,131 @@
+internal import Replication
+
+/// Opens and closes sessions, and releases their claims when they end.
+extension LockLayer {
+    mutating func openSession(
+        _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
+    ) {
+        guard sessionTable.open(id, agent: agent, isExclusive: isExclusive) else {
+            return out.answer(.full(limit: NewsroomLimits.sessions))
+        }
+        if sessionTable.isExclusive(id) {
+            // The session was not known to be exclusive when another program joined these claims.
+            for article in sessionTable.claimed(in: id).sorted()
+            where sessionTable.claimOwners[article]?.soleSession == nil {
+                _ = close(article, in: id, &out)
+            }
+        }
+        out.answer(.session(articles(of: id)))
+    }
+
+    /// Ends a session and all its connections at its own request. Its claims are released at once.
+    mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
+        guard sessionTable.sessions[id] != nil else { return out.answer(.noSession) }
+        out.answer(.session(releaseAll(of: id, &out)))
+    }
+
+    /// Ends the leases that have expired, and the sessions whose programs have not returned.
+    mutating func expireSessions(_ out: inout Outbox) {
+        for (id, article) in sessionTable.expiredLeases(at: moment) {
+            guard close(article, in: id, &out), sessionTable.isOpen(id) else { continue }
+            out.add(.notify(.moved(article, of: id, to: .nowhere)))
+        }
+        for id in sessionTable.abandoned(at: moment) {
+            _ = releaseAll(of: id, except: sessionTable.sessions[id]?.leases ?? [:], &out)
+        }
+    }
+
+    /// Sets or removes the lease of the claims that a request has made in its session.
+    mutating func setLeases(of articles: [ArticleID], _ details: ClaimDetails) {
+        guard let id = details.session else { return }
+        for article in articles {
+            sessionTable.setLease(of: article, in: id, until: details.lease.map { moment + $0 })
+        }
+    }
+
+    /// Ends a session, and returns the articles that this member no longer holds or waits for.
+    /// A session with `leases` keeps those claims, and lasts until they have ended.
+    private mutating func releaseAll(
+        of id: SessionID, except leases: [ArticleID: Moment] = [:], _ out: inout Outbox
+    ) -> [ArticleID] {
+        let over = articles(of: id).filter { article in
+            let isAwaited = waitQueue.waits[article]?.session == id
+            if isAwaited { leaveLine(article, &out) }
+            return leases[article] == nil && close(article, in: id, &out) || isAwaited
+        }
+        if leases.isEmpty { sessionTable.end(id) }
+        return over
+    }
+
+    /// Closes an article in a session, and releases the claim if that was its last owner. Otherwise
+    /// the article returns to the previous session, which is notified.
+    private mutating func close(
+        _ article: ArticleID, in id: SessionID, _ out: inout Outbox
+    ) -> Bool {
+        guard let sessions = sessionTable.claimOwners[article]?.sessions, sessions.contains(id)
+        else { return false }
+        let owners = sessionTable.leave(article, by: id, endingIf: common.endsClaim)
+        if var mine = lockTable.claim(of: article, by: member), mine.isHeld {
+            let hasChanged = track(&mine) { $0.close(id, isLast: owners == nil) }
+            if owners == nil {
+                releaseOwnClaim(mine, &out)
+            } else if hasChanged {
+                amend(mine, &out)
+            }
+        }
+        guard let owners else { return true }
+        out.write([.claimOwners(article, owners)])
+        if id == sessions.last, let heir = owners.sessions.last {
+            out.add(.notify(.moved(article, of: heir, to: .here)))
+        }
+        return false
+    }
+
+    /// Returns the articles that a session holds or waits for, sorted.
+    public func articles(of id: SessionID) -> [ArticleID] {
+        Set(sessionTable.claimed(in: id) + waitQueue.awaited(in: id)).sorted()
+    }
+
+    /// Answers a claim of an article that this member holds. A new context replaces the old one.
+    mutating func join(_ lock: Claim, _ details: ClaimDetails, _ out: inout Outbox) {
+        open(lock.article, in: details.session, &out)
+        var lock = lockTable.lock(of: lock.article) ?? lock
+        if let context = details.context, context != lock.context {
+            lock.context = context
+            amend(lock, &out)
+        }
+        out.answer(.held(lock))
+    }
+
+    /// Returns whether a request resumes a claim after which another tenure has begun. The
+    /// program's open text may then be outdated, even if the later tenure is also this member's.
+    func isSuperseded(_ details: ClaimDetails, of article: ArticleID) -> Bool {
+        guard let earlier = details.resumes else { return false }
+        guard let mine = lockTable.claim(of: article, by: member) else { return true }
+        guard mine.isHeld else {
+            return mine.id != earlier || lockTable.contests[article]?.deciding?.claim.id != earlier
+        }
+        // A claim gets a new id when a rival appears, but keeps its sessions.
+        let sessions = sessionTable.claimOwners[article]?.sessions ?? []
+        return mine.id != earlier && !sessions.contains { $0 == details.session }
+    }
+
+    /// Adds an owner, a session or the daemon, to this member's existing claim. Editing moves to a
+    /// new session, and the previous session is notified.
+    mutating func open(_ article: ArticleID, in id: SessionID?, _ out: inout Outbox) {
+        guard let shared = sessionTable.share(article, with: id) else { return }
+        out.write([.claimOwners(article, shared.owners)])
+        // The new session has not reported on its text yet.
+        if var mine = lockTable.claim(of: article, by: member), mine.changes != nil,
+            track(&mine, { _ in })
+        {
+            amend(mine, &out)
+        }
+        if let last = shared.before { out.add(.notify(.moved(article, of: last, to: .elsewhere))) }
+    }
+
+    /// Takes the end of one of a session's connections.
+    package mutating func disconnectSession(_ id: SessionID) {
+        sessionTable.close(id, isWaiting: !waitQueue.awaited(in: id).isEmpty, at: moment)
+    }
+}

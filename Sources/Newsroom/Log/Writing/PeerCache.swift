@@ -1,0 +1,131 @@
+package import Replication
+
+/// Tracks which of the peers' entries and last-heard times are persisted.
+///
+/// Whole namespaces are stored, so that they load into the replica as in a sync, and locks remain a
+/// function of the replica alone. Changes are written about once a second, and no outgoing message
+/// waits for them.
+struct PeerCache: Hashable, Sendable {
+    /// The keys that changed since the last write.
+    private(set) var changed: [MemberID: Set<EntryKey>] = [:]
+    /// The instance of each member whose entries are persisted.
+    private var stored: [MemberID: Instance] = [:]
+    /// Whether each peer is persisted as having left.
+    private var storedAsLeft: [MemberID: Bool] = [:]
+    /// Members whose entries come only from the disk, because no sync has happened yet.
+    private(set) var lastKnown: Set<MemberID> = []
+    private var hasPresenceChanged = false
+    private var lastWrite = Moment.distantPast
+
+    mutating func restore(_ member: MemberID, at instance: Instance) {
+        stored[member] = instance
+        changed[member] = nil
+        lastKnown.insert(member)
+    }
+
+    mutating func noteRefreshed() { if !lastKnown.isEmpty { lastKnown = [] } }
+
+    mutating func note(_ keys: Set<EntryKey>, of member: MemberID) {
+        guard !keys.isEmpty else { return }
+        changed[member, default: []].formUnion(keys)
+        // Bounds the set while the disk is full. The next write stores the whole namespace.
+        if changed[member]?.count ?? 0 > ReplicationLimits.entriesPerMember {
+            (changed[member], stored[member]) = ([], nil)
+        }
+    }
+
+    mutating func notePresenceChange() { hasPresenceChanged = true }
+
+    func isDue(every period: Span, at now: Moment) -> Bool {
+        (hasPresenceChanged || !changed.isEmpty) && now >= lastWrite + period
+    }
+
+    /// Returns the records that bring the disk up to date with the replica.
+    mutating func takeEntries(of replica: NewsroomReplica, at now: Moment) -> [MemoryRecord] {
+        lastWrite = now
+        var records: [MemoryRecord] = []
+        for member in changed.keys.sorted() {
+            guard let log = replica.namespaces[member]?.current else {
+                (changed[member], stored[member]) = (nil, nil)
+                records.append(.forgetPeerEntries(member))
+                continue
+            }
+            // A log with a gap would not load. The disk keeps the last complete state until it
+            // closes.
+            guard log.contiguous == log.newest, let keys = changed.removeValue(forKey: member)
+            else { continue }
+            // order-free: sorted
+            let entries = keys.compactMap { log.entries[$0] }.sorted { $0.version < $1.version }
+            // Keys disappear only when their member collects tombstones, which rewrites all other
+            // keys.
+            if stored.updateValue(log.instance, forKey: member) != log.instance
+                || entries.count < keys.count
+            {
+                records += [
+                    .forgetPeerEntries(member), .peerEntries(log.entries(above: .zero)),
+                ]
+            } else {
+                records.append(.peerEntries(entries))
+            }
+        }
+        return records
+    }
+
+    /// Returns the records of peers that arrived or left, and with `refreshing` of all present
+    /// peers.
+    mutating func takeLastSeen(of peers: [MemberID: Peer], refreshing: Bool) -> [MemoryRecord] {
+        guard hasPresenceChanged || refreshing else { return [] }
+        hasPresenceChanged = false
+        return peers.keys.sorted().compactMap { member in
+            guard let peer = peers[member], let heard = peer.heardWall else { return nil }
+            let hasLeft = peer.goneSince != nil
+            let isNews = storedAsLeft.updateValue(hasLeft, forKey: member) != hasLeft
+            guard isNews || !hasLeft && peer.heard != nil && (refreshing || peer.status != .here)
+            else { return nil }
+            return .lastSeen(LastSeen(member: member, at: heard, hasLeft: hasLeft))
+        }
+    }
+}
+
+extension LogLayer {
+    /// Persists the changed entries, and when the present peers were last heard.
+    package mutating func savePeerCache(refreshing: Bool = true, _ out: inout Outbox) {
+        guard !isDiskRefusing else { return }
+        let records =
+            peerCache.takeEntries(of: replica, at: moment)
+            + peerCache.takeLastSeen(of: peers.detector.peers, refreshing: refreshing)
+        out.write(records.map { .memory($0) })
+    }
+
+    /// Loads a peer's last known entries. Those of a member that has been silent beyond the horizon
+    /// are dropped, because that member drops them too.
+    package mutating func restore(
+        _ entries: [NewsroomEntry], of author: MemberID, isRecent: Bool, _ out: inout Outbox
+    ) -> Set<EntryKey> {
+        var trial = Namespace<EntryKey, NewsroomPayload>()
+        for entry in entries { _ = trial.merge(entry) }
+        guard isRecent, !membership.isOutsider, let log = trial.current else {
+            out.write([.memory(.forgetPeerEntries(author))])
+            return []
+        }
+        var keys: Set<EntryKey> = []
+        for entry in entries {
+            node.clock.merge(entry.lamport)
+            keys.formUnion(replica.merge(entry))
+        }
+        defer { peerCache.restore(author, at: log.instance) }
+        return noting(keys, of: author, &out)
+    }
+
+    package mutating func savePeerCacheIfDue(_ out: inout Outbox) {
+        guard peerCache.isDue(every: roster.beaconPeriod, at: moment) else { return }
+        savePeerCache(refreshing: false, &out)
+    }
+
+    /// Returns whether a member's entries come only from the disk, because no sync has happened.
+    package func isLastKnown(_ other: MemberID) -> Bool { peerCache.lastKnown.contains(other) }
+
+    package mutating func noteRefreshed() { peerCache.noteRefreshed() }
+
+    package mutating func notePresenceChange() { peerCache.notePresenceChange() }
+}

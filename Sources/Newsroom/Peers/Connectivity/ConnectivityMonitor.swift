@@ -1,0 +1,94 @@
+internal import Replication
+
+/// The current `ConnectivityState`, and the observations that decide it.
+package struct ConnectivityMonitor: Hashable, Sendable {
+    private(set) var state = ConnectivityState.cutOff(.listening)
+    /// When the node was last connected or alone, or else when it started.
+    private(set) var cutOffSince: Moment
+    /// The last start or wake.
+    private(set) var awakeSince: Moment
+    /// When the node announced that it is going to sleep; nil once it has woken.
+    private(set) var sleepAnnounced: Moment?
+    /// The time of the newest sign of life from any peer.
+    private(set) var lastHeard: Moment?
+    /// When each peer was first heard since `awakeSince`.
+    private(set) var arrivals: [MemberID: Moment] = [:]
+    /// When the last beacon arrived that echoes nothing known. Its sender may not hear this node.
+    private var lastUnprovenBeacon = Moment.distantPast
+    /// Whether several peers fell silent together; nil while a peer is heard.
+    private(set) var suspectsPartition: Bool?
+    /// When a colleague was first detected while the node was alone.
+    private var firstContact: Moment?
+
+    var acknowledgements = Acknowledgements()
+    var networks: KnownNetworks
+
+    init(at now: Moment) {
+        cutOffSince = now
+        awakeSince = now
+        networks = KnownNetworks(at: now)
+    }
+
+    mutating func announceSleep(at now: Moment) { sleepAnnounced = now }
+
+    mutating func wake(at now: Moment) {
+        state = .cutOff(.listening)
+        cutOffSince = now
+        awakeSince = now
+        sleepAnnounced = nil
+        arrivals = [:]
+        acknowledgements = Acknowledgements()
+        changeNetwork(at: now)
+    }
+
+    mutating func changeNetwork(at now: Moment) {
+        networks.reset(at: now)
+        suspectsPartition = nil
+    }
+
+    mutating func hear(_ peer: MemberID, at time: Moment, isArrival: Bool) {
+        lastHeard = max(lastHeard ?? time, time)
+        suspectsPartition = nil
+        if isArrival && arrivals[peer] == nil { arrivals[peer] = time }
+    }
+
+    mutating func noteUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }
+
+    func hasUnprovenBeacon(since oldest: Moment) -> Bool { lastUnprovenBeacon >= oldest }
+
+    /// Returns whether no peer has been heard since `oldest`, or since the network last changed.
+    func isSilent(since oldest: Moment) -> Bool {
+        lastHeard.map { $0 < max(oldest, networks.since) } ?? true
+    }
+
+    /// Decides whether to suspect a partition, once no peer is heard. Colleagues leave one by one
+    /// or say goodbye, whereas a network failure silences them together.
+    mutating func assessSilence(of peers: [MemberID: Peer]) {
+        // order-free: a maximum and a count
+        let times = peers.values.compactMap { $0.isDown ? nil : $0.heard }
+            .filter { $0 > networks.since }
+        let oldest = (times.max() ?? networks.since) - NewsroomLimits.jointSilence
+        suspectsPartition = times.count { $0 >= oldest } >= 2
+    }
+
+    /// Moves to a state. Returns true if it changed, other than in the reason for being cut off.
+    ///
+    /// A node stays alone for the short time that it takes to connect to an arriving colleague.
+    /// Otherwise its editor would be interrupted every morning.
+    mutating func enter(_ next: ConnectivityState, at now: Moment) -> Bool {
+        var next = next
+        if state == .alone, let reason = next.cutOffReason,
+            [.unheard, .syncing, .unreachable].contains(reason)
+        {
+            let contact = firstContact ?? now
+            firstContact = contact
+            if now - contact < NewsroomLimits.arrivalGrace { next = .alone }
+        } else {
+            firstContact = nil
+        }
+        let staysCutOff = state.cutOffReason != nil && next.cutOffReason != nil
+        if !staysCutOff { cutOffSince = now }
+        defer { state = next }
+        return next != state && !staysCutOff
+    }
+}

@@ -1,0 +1,237 @@
+package import Replication
+
+/// The rules of this layer that the simulator can replace.
+package struct ConnectivityRules: Sendable {
+    package var isHeard: @Sendable (ConnectivityMonitor) -> Bool = { $0.acknowledgements.isHeard }
+    package var probation = NewsroomLimits.probation
+    package var networkObstacle: @Sendable (ConnectivityMonitor, Moment) -> CutOffReason? = {
+        $0.networks.obstacle(lastHeard: $0.lastHeard, at: $1)
+    }
+
+    package init() {}
+}
+
+/// Decides whether this node is connected, alone or cut off, and gathers the evidence for it.
+extension PeerLayer {
+    /// Whether this node can know who holds an article.
+    public var connectivity: ConnectivityState { monitor.state }
+
+    /// Whether colleagues' articles can be claimed only with `offline`. Under the policy `quorum` a
+    /// claim in a minority is harmless and stays pending, so only silence refuses it there.
+    public var isCutOff: Bool {
+        monitor.state.cutOffReason != nil && (detector.hearsNobody || policy == .advisory)
+    }
+
+    /// When a colleague was last heard, in this run or an earlier one.
+    public var lastContact: WallTime? {
+        detector.peers.values.compactMap(\.heardWall).max()  // order-free: a maximum
+    }
+
+    /// The networks that count as the office, oldest first.
+    public var knownNetworks: [NetworkID] { monitor.networks.networks }
+
+    /// The other networks on which colleagues were met, oldest first.
+    public var candidateNetworks: [CandidateNetwork] { monitor.networks.candidates }
+
+    /// Returns the time of connection after which a network becomes known; nil if it is known.
+    public func remainingProbation(of network: NetworkID) -> Span? {
+        monitor.networks.remainingProbation(of: network)
+    }
+
+    /// Whether a known network can show that this node is alone.
+    public var usesKnownNetworks: Bool { monitor.networks.isEnabled && !needsMajority }
+
+    /// What the network shows about why this node hears nobody; nil unless that keeps it cut off.
+    public var networkFinding: NetworkFinding? {
+        monitor.state == .cutOff(.hearsNobody) ? monitor.networks.finding : nil
+    }
+
+    /// Returns whether this node is alone and does not know that a member has left.
+    package func isUnaccountedFor(_ other: MemberID) -> Bool {
+        monitor.state == .alone && other != member && detector.peers[other]?.goneSince == nil
+    }
+
+    /// Returns whether this node cannot tell if a member is still working on its articles.
+    package func isOutOfReach(_ other: MemberID) -> Bool { isCutOff || isUnaccountedFor(other) }
+
+    /// Whether every peer is known to have left. Silence on a hotspot does not show that, because
+    /// the silent ones may be working in the office.
+    package var haveAllLeft: Bool {
+        // order-free: all of them
+        detector.accountsForAll(roster)
+            && (!monitor.networks.isOnProbation || detector.peers.values.allSatisfy(\.isDown))
+    }
+
+    // MARK: The state
+
+    /// Evaluates the state. Returns nil if it stays as it is.
+    package mutating func updateConnectivity(_ rules: ConnectivityRules) -> FailureDetector.Changes?
+    {
+        if detector.hearsNobody && monitor.suspectsPartition == nil {
+            monitor.assessSilence(of: detector.peers)
+            if monitor.suspectsPartition == true { node.mark(.partitionSuspected) }
+        }
+        let next = needsMajority ? quorumConnectivity() : advisoryConnectivity(rules)
+        defer { if monitor.state != .connected { monitor.networks.pauseProbation() } }
+        guard monitor.enter(next, at: moment) else { return nil }
+        guard monitor.state == .alone else { return FailureDetector.Changes() }
+        if roster.members.count > 1 {
+            node.mark(haveAllLeft ? .aloneAfterDepartures : .aloneOnKnownNetwork)
+        }
+        return detector.showSilentPeersAsGone(roster)
+    }
+
+    private mutating func quorumConnectivity() -> ConnectivityState {
+        guard let voters = facts.voters.current else { return silentOr(.noMajority) }
+        // Nobody else can certify a claim.
+        if voters.configuration.voters == [member] { return .connected }
+        monitor.acknowledgements.countMajority(
+            of: voters.configuration, as: member, within: roster.goneAfter,
+            at: moment)
+        if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
+        guard monitor.acknowledgements.isHeardByMajority else {
+            return silentOr(monitor.acknowledgements.isHeard ? .noMajority : .unheard)
+        }
+        return detector.isSynced ? .connected : .cutOff(.syncing)
+    }
+
+    private func silentOr(_ reason: CutOffReason) -> ConnectivityState {
+        if isListening { return .cutOff(.listening) }
+        return .cutOff(detector.watch.hereCount == 0 ? .hearsNobody : reason)
+    }
+
+    private func advisoryConnectivity(_ rules: ConnectivityRules) -> ConnectivityState {
+        guard roster.members.count > 1 else { return .alone }
+        if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
+        guard detector.hearsNobody || detector.accountsForAll(roster) else {
+            guard rules.isHeard(monitor) else { return silentOr(.unheard) }
+            return detector.isSynced ? .connected : .cutOff(.syncing)
+        }
+        guard let obstacle = obstacleToAlone(rules) else { return .alone }
+        let isRecent = monitor.acknowledgements.isHeard && detector.isSynced
+        return isRecent ? .connected : .cutOff(obstacle)
+    }
+
+    /// Returns the reason why a node that hears nobody cannot conclude that it is alone, if any.
+    private func obstacleToAlone(_ rules: ConnectivityRules) -> CutOffReason? {
+        if isListening { return .listening }
+        if monitor.hasUnprovenBeacon(since: moment - roster.goneAfter) { return .unheard }
+        if haveAllLeft { return nil }
+        let obstacle = rules.networkObstacle(monitor, moment)
+        if obstacle == .hearsNobody { return .hearsNobody }
+        return monitor.suspectsPartition == true ? .suspectedPartition : obstacle
+    }
+
+    private var isListening: Bool { moment - monitor.awakeSince < roster.goneAfter }
+
+    // MARK: Being heard
+
+    /// Records that a peer proved, at `received`, that it heard a message this node sent at `sent`.
+    package mutating func noteAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
+        // A peer echoes this node's beacon in its next one. Later echoes of it prove nothing new.
+        let time = min(received, sent + roster.beaconPeriod * 6 / 5)
+        guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter else { return }
+        // While no peer heard this node, none sent it the entries that it missed.
+        if monitor.acknowledgements.note(peer, at: time) { detector.expectSync() }
+    }
+
+    /// Returns the peers to challenge, because multicast brings no evidence that they hear.
+    package mutating func beginChallenge() -> [(LinkID, MemberID)] {
+        let period = roster.beaconPeriod
+        let oldest = moment - period * 2
+        guard detector.watch.hereCount > 0, monitor.sleepAnnounced == nil,
+            needsMajority || monitor.acknowledgements.isOverdue(nil, before: oldest),
+            monitor.acknowledgements.beginChallenge(every: period, at: moment)
+        else { return [] }
+        return linkTable.greeted().compactMap { link -> (LinkID, MemberID)? in
+            guard let peer = linkTable.links[link]?.member, detector.peers[peer]?.status == .here,
+                monitor.acknowledgements.isOverdue(peer, before: oldest)
+            else { return nil }
+            return (link, peer)
+        }
+    }
+
+    /// Sends a beacon over links and requests one in return. The reply echoes the beacon, whichever
+    /// version the peer runs.
+    package mutating func challenge(
+        _ overdue: [(LinkID, MemberID)], _ content: BeaconContent, _ out: inout Outbox
+    ) {
+        out.send(.beacons([makeBeacon(content, out.signing)]), to: overdue.map(\.0))
+        for (link, peer) in overdue { out.send(.beaconRequest([peer], follows: false), to: [link]) }
+    }
+
+    // MARK: Time and the network
+
+    package mutating func expireEvidence() {
+        // The last evidence may be one period older than the last beacon. Keep it until the silence
+        // times out, so that a node that turns out to be alone is not briefly cut off.
+        let isFallingSilent =
+            !detector.hearsNobody && monitor.lastHeard ?? moment < moment - roster.quietAfter
+        let oldest = moment - roster.goneAfter
+        monitor.acknowledgements.expire(
+            before: isFallingSilent ? oldest - roster.beaconPeriod : oldest)
+    }
+
+    /// Returns the links by which to identify the network, if that is due.
+    package mutating func beginIdentification() -> [Link] {
+        guard monitor.state == .connected, !needsMajority,
+            monitor.networks.beginIdentification(at: moment)
+        else { return [] }
+        return linkTable.greeted().compactMap { linkTable.links[$0] }
+    }
+
+    package mutating func surveyNetworkIfDue(_ out: inout Outbox) {
+        guard roster.members.count > 1, membership.isActive, !needsMajority else {
+            return
+        }
+        // Start while the peers are only quiet, so that the result is ready when they count as
+        // gone.
+        let isNeeded = monitor.isSilent(since: moment - roster.quietAfter) && !haveAllLeft
+        if monitor.networks.beginSurvey(isNeeded: isNeeded, at: moment) { out.add(.surveyNetwork) }
+    }
+
+    package mutating func learnNetwork(
+        _ network: NetworkID, _ rules: ConnectivityRules, _ out: inout Outbox
+    ) {
+        guard monitor.state == .connected, !detector.hasNetworkChanged,
+            monitor.networks.learn(network, probation: rules.probation, at: moment)
+        else { return }
+        if !monitor.networks.networks.contains(network) { node.mark(.networkOnProbation) }
+        out.write(monitor.networks.records)
+    }
+
+    /// Trusts or forgets a network at the editor's request.
+    package mutating func setNetwork(_ network: NetworkID, isKnown: Bool, _ out: inout Outbox) {
+        monitor.networks.set(network, isKnown: isKnown)
+        out.write(monitor.networks.records)
+        out.answer(.noted, barrier: .onAllWrites)
+    }
+
+    package mutating func endSurvey(with survey: NetworkSurvey) {
+        monitor.networks.endSurvey(with: survey, at: moment)
+    }
+
+    /// Takes a change of this machine's network. Returns nil in a newsroom without peers.
+    package mutating func changeNetwork(_ out: inout Outbox) -> FailureDetector.Changes? {
+        monitor.changeNetwork(at: moment)
+        guard roster.members.count > 1 else { return nil }
+        defer { surveyNetworkIfDue(&out) }
+        return detector.changeNetwork(roster, at: moment)
+    }
+
+    package mutating func noteSleep() { monitor.announceSleep(at: moment) }
+
+    /// When this node said goodbye before a suspend that has not ended yet.
+    package var sleepAnnounced: Moment? { monitor.sleepAnnounced }
+
+    package var cutOffSince: Moment { monitor.cutOffSince }
+
+    /// Returns when a member last came into contact with this node.
+    package func arrival(of other: MemberID) -> Moment? { monitor.arrivals[other] }
+
+    /// Whether this node is connected or alone.
+    ///
+    /// A node that no peer hears detects this within 7.4 s. Peers treat its locks as orphaned only
+    /// after `goneAfter` plus `orphanGrace`.
+    package var isConnectedOrAlone: Bool { connectivity.cutOffReason == nil }
+}

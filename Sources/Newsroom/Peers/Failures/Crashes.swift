@@ -1,0 +1,73 @@
+internal import Replication
+
+/// The complete evidence that a member's daemon has crashed.
+struct Crash: Hashable, Sendable {
+    /// The machine that refused the dial. It may run several daemons.
+    let host: String
+    let at: Moment
+}
+
+/// Tells a crash from a firewall that rejects packets. See Architecture.md, Connectivity.
+///
+/// Any firewall on the way can reset a link and refuse a dial, this machine's own included. A crash
+/// therefore needs a link that the other side closed, a refused dial, and then a probe that leaves
+/// this machine.
+extension PeerLayer {
+    /// Returns whether a refused dial at this address is evidence of the member's crash.
+    func mayHaveCrashed(_ other: MemberID, at endpoint: Endpoint) -> Bool {
+        guard let peer = detector.peers[other], !peer.isDown, !linkTable.isLinked(to: other),
+            !detector.hasNetworkChanged
+        else { return false }
+        return isWitness(to: other, at: endpoint) || downProbes.isProbing(other, peer, at: endpoint)
+    }
+
+    /// Returns whether the member closed its link to this node, and listened at this address.
+    private func isWitness(to other: MemberID, at endpoint: Endpoint) -> Bool {
+        // Anyone can send a hint, so a refusal at a hinted address proves nothing about the member.
+        // Neither does one at the port of an earlier run, such as that of `byline join`.
+        let isCurrent =
+            detector.currentBeacon(of: other)?.port ?? endpoint.port == endpoint.port
+            || linkTable.addresses.configured.contains(endpoint)
+        return detector.peers[other]?.hasClosedLink == true && isCurrent
+            && linkTable.addresses.addresses[endpoint]?.isKept == true
+    }
+
+    /// Handles the probe that followed a refused dial. Returns nil if nobody has come or gone.
+    package mutating func noteProbe(of endpoint: Endpoint, isSent: Bool, _ out: inout Outbox)
+        -> FailureDetector.Changes?
+    {
+        guard let other = linkTable.addresses.addresses[endpoint]?.member,
+            mayHaveCrashed(other, at: endpoint)
+        else { return nil }
+        let isWitness = isWitness(to: other, at: endpoint)
+        downProbes.conclude(other)
+        guard isSent else {
+            node.mark(.crashProbeBlocked)
+            detector.doubtCrash(of: other)
+            return nil
+        }
+        recentCrashes = recentCrashes.filter { moment - $0.value.at <= NewsroomLimits.jointSilence }
+        recentCrashes[other] = Crash(host: endpoint.host, at: moment)
+        guard recentCrashes.values.allSatisfy({ $0.host == endpoint.host }) else {
+            // One firewall is likelier than two crashes.
+            node.mark(.crashesCoincide)
+            for member in recentCrashes.keys.sorted() { detector.doubtCrash(of: member) }
+            return FailureDetector.Changes()
+        }
+        guard monitor.networks.isEnabled || needsMajority || hasPeer(besides: other) else {
+            // Under `alone = false`, only a goodbye accounts for the last peer.
+            detector.doubtCrash(of: other)
+            return nil
+        }
+        if !isWitness { node.mark(.reportedCrashConfirmed) }
+        let isNews = detector.peers[other]?.status != .gone
+        let changes = markDown(of: other, saysGoodbye: false)
+        if isNews { reportCrash(of: other, isWitness: isWitness, &out) }
+        return changes
+    }
+
+    private func hasPeer(besides other: MemberID) -> Bool {
+        // order-free: any of them
+        detector.peers.contains { $0.key != other && $0.value.status != .gone }
+    }
+}

@@ -1,0 +1,135 @@
+public import Replication
+
+/// The other instances of this member's key: remains of old runs, or daemons on cloned machines.
+///
+/// A restored disk or a quick restart leaves instances that peers still mention, but that are not
+/// alive. A beacon with this key proves that its instance runs concurrently if it echoes a beacon
+/// signed after this run started (`EchoLog`). The proof needs no clock, and a replay cannot fake
+/// it.
+package struct DuplicateIdentity: Hashable, Sendable {
+    /// The machine that acts for the member, as far as this node knows.
+    struct Speaker: Hashable, Sendable {
+        let rank: Instance
+        let heard: Moment
+    }
+
+    /// The newest known instance.
+    package internal(set) var run: Instance
+    /// When that instance was first seen.
+    var since: Moment
+    package internal(set) var version = Version.zero
+    /// When another instance last proved that it runs concurrently; nil if none has.
+    var heard: Moment?
+    /// The lowest-ranked of the other machines.
+    var speaker: Speaker?
+    var host: Text?
+
+    var isAlive: Bool { heard != nil }
+}
+
+/// Handles one key on two machines, which no node can tell apart. Until one of them is gone, the
+/// member's locks are unverified and it cannot claim. The machine that ran first acts for both, so
+/// that other members see no change in its locks. The second yields, and peers ignore its writes.
+extension PeerLayer {
+    /// Returns whether a member's key is in use on two machines.
+    public func isCloned(_ other: MemberID) -> Bool {
+        other == member
+            ? cloneWatch.twin?.isAlive == true
+            : detector.currentBeacon(of: other)?.twin?.isAlive == true
+    }
+
+    /// Returns the known hosts that use a member's key. For this member, it is only the other host.
+    public func hosts(ofCloned other: MemberID) -> [String] {
+        guard other != member else { return [cloneWatch.twin?.host].compactMap { $0?.description } }
+        let linked = linkTable.direct(to: other).flatMap { linkTable.links[$0]?.endpoint.host }
+        let hosts = [
+            detector.peers[other]?.host ?? linked,
+            detector.currentBeacon(of: other)?.twin?.host?.description,
+        ]
+        return Set(hosts.compactMap(\.self)).sorted()
+    }
+
+    /// Assigns this daemon's rank among the machines with this key, now that peers can hear it.
+    package mutating func takeRank() { cloneWatch.takeRank(node.instance, &membership.node.clock) }
+
+    /// Notifies admins and both machines, once, that a member's key is in use on two machines. The
+    /// notice is removed when the duplicate is gone and the notice has been seen.
+    package mutating func noteClone(of other: MemberID, _ out: inout Outbox) {
+        guard isCloned(other) else { return cloneWatch.endClone(of: other) }
+        guard !cloneWatch.hasNotice(of: other), other == member || membership.isAdmin else {
+            return
+        }
+        let notice = CloneNotice(
+            id: StampID(lamport: node.clock.tick(), member: other), at: now.wall)
+        cloneWatch.add(notice)
+        out.add(.notify(.cloned(notice)))
+    }
+
+    /// Takes a beacon that this member's key has signed. Returns whether two machines use the key.
+    package mutating func noteDuplicate(
+        _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, _ content: BeaconContent,
+        _ out: inout Outbox
+    ) -> Bool {
+        guard !node.isStopping, !cloneWatch.isOwn(beacon.instance) else { return false }
+        node.advanceClock(beacon.lamport, from: member, under: out.clockRule)
+        takeRank()
+        let isUnseen = !detector.echoes.holds(beacon.mark)
+        let date = detector.logDuplicateBeacon(
+            beacon, since: max(node.started, moment - roster.goneAfter))
+        noteDuplicate(beacon.instance, content, &out)
+        let isNews = cloneWatch.hear(
+            beacon, signedAfter: date, host: endpoint?.reportedHost,
+            goneAfter: roster.goneAfter, at: moment)
+        if isNews {
+            sendBeacon(content, &out)
+            noteClone(of: member, &out)
+        }
+        // A colleague that is linked only to this machine ignores its older instance.
+        if isUnseen, date != nil, source != nil, cloneWatch.isYielding {
+            out.send(.beacons([beacon]), to: linkTable.greeted(except: source))
+        }
+        return isCloned(member)
+    }
+
+    /// Records that another instance of this member's key exists or existed.
+    package mutating func noteDuplicate(
+        _ run: Instance, _ content: BeaconContent, _ out: inout Outbox
+    ) {
+        node.advanceClock(run.start, from: member, under: out.clockRule)
+        // Report the instance immediately. If it is alive, it will answer.
+        if !node.isStopping && cloneWatch.meet(run, at: moment) { sendBeacon(content, &out) }
+    }
+
+    /// Returns whether this daemon must now start an instance above that of the duplicate.
+    package mutating func startsRenewal() -> Bool {
+        cloneWatch.startRenewal(
+            of: node.instance, answerTime: roster.duplicateAnswerTime, at: moment)
+    }
+
+    package var hasDuplicateEnded: Bool {
+        cloneWatch.hasDuplicateEnded(
+            listeningSince: detector.listeningSince, goneAfter: roster.goneAfter, at: moment)
+    }
+
+    package mutating func markDuplicateGone() {
+        cloneWatch.markDuplicateGone(answerTime: roster.duplicateAnswerTime, at: moment)
+    }
+
+    package mutating func forgetDuplicate() { cloneWatch.forgetDuplicate(below: node.instance) }
+
+    /// Marks the notice of a duplicate key as seen. Returns false if there is none with this id.
+    package mutating func markCloneSeen(_ id: StampID) -> Bool { cloneWatch.see(id) }
+}
+
+extension Roster {
+    /// The longest time that a live instance of this member's key takes to answer.
+    fileprivate var duplicateAnswerTime: Span { beaconPeriod * NewsroomLimits.twinAnswerBeacons }
+}
+
+extension Endpoint {
+    /// Returns a beacon's source host, or nil if it is link-local and so useless to other machines.
+    var reportedHost: Text? {
+        host.hasPrefix("fe80:")
+            ? nil : try? Text(host, limit: NewsroomLimits.hostBytes)
+    }
+}

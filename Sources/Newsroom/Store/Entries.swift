@@ -1,0 +1,59 @@
+internal import Replication
+
+/// Merges the entries that peers send, and settles the locks that they change.
+extension NewsroomState {
+    /// Merges entries that a peer pushed. All are merged before any lock is settled, so that lock
+    /// announcements are based on complete information.
+    mutating func receive(_ entries: [NewsroomEntry], on source: LinkID?, _ out: inout Outbox) {
+        var fresh: [NewsroomEntry] = []
+        for entry in entries {
+            if entry.member == member {
+                // Peers send reminders over links. A datagram could be a replay of any age.
+                if source != nil { locking.recall(entry, &out) }
+                peers.noteDuplicate(entry.instance, beaconContent, &out)
+                continue
+            }
+            guard roster.includes(entry.member) else {
+                node.drop(.notAMember)
+                continue
+            }
+            guard let changed = log.merge(entry, &out) else { continue }
+            locking.index(changed, of: entry.member, &out)
+            // An entry that was not stored is not relayed, or it would keep returning as new.
+            guard log.replica.knows(entry) else {
+                log.refuse(.claims, of: entry.member)
+                continue
+            }
+            fresh.append(entry)
+        }
+        log.countUnknown(fresh)
+        locking.settle(out.touched, &out)
+        log.push(fresh, except: source, &out)
+        peers.probeGoneAuthors(fresh, on: source, &out)
+    }
+
+    mutating func receive(_ deltas: [NewsroomDelta], on source: LinkID, _ out: inout Outbox) {
+        var fresh: [NewsroomEntry] = []
+        for delta in deltas {
+            guard delta.member != member else {
+                // Only an entry signed by this member's key proves that another instance exists.
+                if let entry = delta.entries.first {
+                    peers.noteDuplicate(entry.instance, beaconContent, &out)
+                }
+                continue
+            }
+            guard roster.includes(delta.member) else {
+                node.drop(.notAMember)
+                continue
+            }
+            locking.index(log.merge(delta, on: source, fresh: &fresh, &out), of: delta.member, &out)
+        }
+        log.completeDeltas(on: source, fresh: fresh, &out)
+        locking.settle(out.touched, &out)
+        // Application actions that arrive in a delta can fill whole windows, so they are not
+        // relayed.
+        let pushed = fresh.filter { if case .action = $0.key { false } else { true } }
+        log.push(pushed, except: source, &out)
+        peers.probeGoneAuthors(fresh, on: source, &out)
+    }
+}

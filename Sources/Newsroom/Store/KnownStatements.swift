@@ -1,0 +1,30 @@
+public import Replication
+
+/// A statement whose signature has not been verified yet, decoded to decide whether it needs to be.
+public enum UnverifiedStatement {
+    /// An entry.
+    case entry(NewsroomEntry)
+    /// A beacon.
+    case beacon(Beacon)
+    /// An ack of a claim.
+    case ack(Ack)
+    /// A fact, by the digest of its content.
+    case fact(FactID)
+}
+
+extension NewsroomState {
+    /// Returns whether a statement is already known, stale or useless, and so need not be verified.
+    /// A claim that arrives by multicast and again over four links then costs one verification.
+    ///
+    /// Call this on the store's state in place: copying the state would cost more than this saves.
+    public func knows(_ statement: UnverifiedStatement) -> Bool {
+        switch statement {
+        // An entry signed by this member's key may come from another machine with the same key.
+        case .entry(let entry):
+            entry.member != member && log.replica.knows(entry) && !log.replica.contradicts(entry)
+        case .beacon(let beacon): peers.knows(beacon)
+        case .ack(let ack): locking.knows(ack)
+        case .fact(let id): facts.facts[id] != nil
+        }
+    }
+}

@@ -1,0 +1,172 @@
+internal import Replication
+
+/// Carries beacons, handshakes and changes of connectivity through all layers.
+extension NewsroomState {
+    var beaconContent: BeaconContent {
+        BeaconContent(
+            version: log.version, digestHint: log.digestHint,
+            activity: locking.sessionTable.activity(at: moment))
+    }
+
+    mutating func sendBeacon(_ out: inout Outbox) { peers.sendBeacon(beaconContent, &out) }
+
+    mutating func receive(
+        _ beacons: [Beacon], from endpoint: Endpoint?, on source: LinkID?, ago: Span = .zero,
+        _ out: inout Outbox
+    ) {
+        // A beacon this old does not prove that its member is alive.
+        guard ago <= roster.goneAfter else { return }
+        var fresh: [Beacon] = []
+        for beacon in beacons {
+            if let source, peers.linkTable.links[source]?.member == beacon.member,
+                beacon.member != member, roster.includes(beacon.member),
+                peers[beacon.member]?.instance != beacon.instance
+            {
+                // A link cannot be replayed, so a new instance that its peer sends on it is alive.
+                proveAlive(beacon.member, beacon.instance, at: moment, &out)
+            }
+            if beacon.member == member {
+                if peers.noteDuplicate(beacon, from: endpoint, on: source, beaconContent, &out) {
+                    supersedeDuplicate(&out)
+                }
+            } else if !roster.includes(beacon.member) {
+                node.drop(.notAMember)
+            } else if hear(beacon, from: endpoint, on: source, ago: ago, &out) {
+                fresh.append(beacon)
+            }
+        }
+        peers.relay(fresh, except: source, ago: ago, &out)
+    }
+
+    /// Handles one beacon. Returns true if it is fresh and should be relayed.
+    private mutating func hear(
+        _ beacon: Beacon, from endpoint: Endpoint?, on source: LinkID?, ago: Span,
+        _ out: inout Outbox
+    ) -> Bool {
+        let other = beacon.member
+        switch peers.examine(beacon, from: endpoint, on: source, ago: ago, &out) {
+        case .nothing(let isNews): return isNews
+        case .alive(let heard, let echoed, let newRun, let isRecent):
+            if let newRun { proveAlive(other, beacon.instance, at: newRun, &out) }
+            guard peers.accept(beacon, from: endpoint, on: source, ago: ago, &out) else {
+                return false
+            }
+            if beacon.isGoodbye {
+                followDeparture(peers.markDown(of: other, saysGoodbye: true), &out)
+            } else {
+                heardOf(other, at: heard, &out)
+                if let echoed {
+                    peers.noteAcknowledgement(by: other, sent: echoed, received: heard)
+                }
+                log.syncIfBehind(beacon, isNew: isRecent, &out)
+            }
+        }
+        if beacon.twin != nil || peers.cloneWatch.hasNotice(of: other) {
+            peers.noteClone(of: other, &out)
+        }
+        return true
+    }
+
+    private mutating func proveAlive(
+        _ other: MemberID, _ instance: Instance, at heard: Moment, _ out: inout Outbox
+    ) {
+        if peers.proveAlive(other, instance, &out) { heardOf(other, at: heard, &out) }
+    }
+
+    private mutating func heardOf(_ other: MemberID, at heard: Moment, _ out: inout Outbox) {
+        let changes = peers.hear(
+            other, at: heard, isAtStake: peers.detector.hearsNobody && locking.isAtStake)
+        locking.follow(changes, &out)
+        guard changes.members.contains(other) else { return }
+        locking.noteReturn(of: other, &out)
+        // Earlier dials failed because the member was away.
+        peers.redial(other, &out)
+    }
+
+    mutating func followDeparture(_ changes: FailureDetector.Changes?, _ out: inout Outbox) {
+        guard let changes else { return }
+        locking.follow(changes, &out)
+        log.notePresenceChange()
+    }
+
+    /// Begins to sync over a link, once its peer has sent its hello and is known to be a member.
+    mutating func completeGreeting(of id: LinkID, _ out: inout Outbox) {
+        guard let link = peers.completeHandshake(of: id, &out), let hello = link.hello else {
+            return
+        }
+        proveAlive(link.member, hello.instance, at: moment, &out)
+        // A handshake proves that both directions work.
+        peers.noteAcknowledgement(by: link.member, sent: link.since, received: moment)
+        locking.acknowledgeAgain(to: id, &out)
+        peers.pruneLinks(after: id, to: link.member, &out)
+        // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
+        if hello.digestHint == log.digestHint {
+            peers.noteSync()
+        } else if link.isDialled, peers.linkTable.links[id]?.isEnding == false {
+            log.requestSync(on: id, &out)
+        }
+        peers.dialSoon(&out)
+    }
+
+    // MARK: Connectivity
+
+    mutating func updateConnectivity(_ out: inout Outbox) {
+        if let changes = peers.updateConnectivity(locking.common.connectivity) {
+            out.touched.formUnion(locking.lockTable.contests.keys)
+            locking.follow(changes, &out)
+        }
+        if peers.connectivity == .connected { log.noteRefreshed() }
+        locking.updateVerification(&out)
+    }
+
+    /// Expires old evidence and requests new evidence. Runs at every tick.
+    mutating func monitorConnectivity(_ out: inout Outbox) {
+        peers.expireEvidence()
+        updateConnectivity(&out)
+        let overdue = peers.beginChallenge()
+        if !overdue.isEmpty { peers.challenge(overdue, beaconContent, &out) }
+        peers.surveyNetworkIfDue(&out)
+        // Ignore the editor's own devices, which also meet on her home network.
+        let colleagues = peers.beginIdentification().filter {
+            !locking.isSameEditor(member, $0.member)
+        }
+        for link in colleagues.prefix(NewsroomLimits.activeLinks) {
+            out.add(.identifyNetwork(link.endpoint))
+        }
+    }
+
+    mutating func changeNetwork(_ out: inout Outbox) {
+        guard let changes = peers.changeNetwork(&out) else { return }
+        locking.noteAbsence()
+        locking.follow(changes, &out)
+    }
+
+    /// Says goodbye before a suspend, so that peers do not mistake the silence for a partition. The
+    /// node keeps its locks. Beacons repeat the goodbye until the machine has slept.
+    mutating func announceSleep(_ out: inout Outbox) {
+        peers.noteSleep()
+        sendBeacon(&out)
+        log.savePeerCache(&out)
+    }
+
+    // MARK: This member's key on another machine
+
+    private mutating func supersedeDuplicate(_ out: inout Outbox) {
+        guard peers.startsRenewal() else { return }
+        locking.beginInstance(keeping: locking.ownClaims, &out)
+        sendBeacon(&out)
+    }
+
+    mutating func checkDuplicate(_ out: inout Outbox) {
+        if node.uptime > roster.goneAfter { peers.takeRank() }
+        supersedeDuplicate(&out)
+        guard peers.hasDuplicateEnded else { return }
+        if peers.isCloned(member) {
+            peers.markDuplicateGone()
+            supersedeDuplicate(&out)
+            locking.settle(locking.ownClaims.map(\.article), &out)
+            peers.noteClone(of: member, &out)
+        }
+        peers.forgetDuplicate()
+    }
+}

@@ -1,0 +1,139 @@
+public import Replication
+
+/// A certified claim that its claimant released and then replaced with a pending claim. It
+/// continues to decide the article; otherwise a claim that it superseded would decide again.
+public struct PastClaim: Hashable, Sendable, Codable {
+    /// The claim's stamp.
+    public let lamport: LamportStamp
+    /// The claim's term.
+    public let term: Term
+
+    /// Creates a past claim.
+    public init(lamport: LamportStamp, term: Term) {
+        self.lamport = lamport
+        self.term = term
+    }
+}
+
+/// A member's signed request to hold an article.
+public struct Claim: Hashable, Sendable, Codable, HasClaimMetadata {
+    /// Whether a claim is held or released.
+    public enum Status: Hashable, Sendable, Codable {
+        /// The member still wants the article.
+        case held
+        /// The member has released the article. The claim stays as a tombstone to preserve its
+        /// term.
+        case released
+    }
+
+    /// The details of a claim that ended without its editor releasing it.
+    public struct Loss: Hashable, Sendable, Codable {
+        /// The reason; nil if only a later version of Byline knows it.
+        public let reason: LossReason?
+        /// When the claimant learned of the loss, by its wall clock.
+        public let at: WallTime
+        /// The `since` of the winning claim, which identifies its tenure; nil if no claim won.
+        public let winnerSince: WallTime?
+
+        /// Creates a loss.
+        public init(reason: LossReason?, at: WallTime, winnerSince: WallTime?) {
+            self.reason = reason
+            self.at = at
+            self.winnerSince = winnerSince
+        }
+    }
+
+    /// The claimed article.
+    public let article: ArticleID
+    /// The claim's id. Its stamp is the fencing token, and its member is the claimant.
+    public let id: StampID
+    /// The term that the claim begins.
+    public let term: Term
+    /// The ids of the claims that this claim supersedes; at most `NewsroomLimits.supersedes`.
+    public let supersedes: [StampID]
+    /// Whether the claim is held or released.
+    public var status: Status
+    /// Whether the claimant reports that a majority has acknowledged it (`advisory` policy).
+    public var isEstablished = false
+    /// The majority's acks that establish the claim under the `quorum` policy. While `past` is set,
+    /// they certify `past` instead.
+    public var certificate: Certificate?
+    /// The claimant's last certified claim of the article, carried until this claim has its own
+    /// certificate (`quorum` policy).
+    public var past: PastClaim?
+    /// The next holder, if the release named one.
+    public var offer: Offer?
+    /// The article's desk, such as `sports`.
+    public package(set) var desk: Text?
+    /// The article's title.
+    public package(set) var title: Text?
+    /// A note for colleagues.
+    public package(set) var note: Text?
+    /// When the claimant got the article, by its wall clock.
+    public let since: WallTime
+    /// The reason for a take-over, shown to the previous holder.
+    public let reason: Text?
+    /// The name of the claiming program, such as a linter; nil for a person.
+    public package(set) var agent: Text?
+    /// The last known save of the article, by an earlier holder or under this claim.
+    public var revision: Revision?
+    /// Whether the tenure began by taking the article from a holder who may have been active. Any
+    /// other claim assumes that there is no active holder; if there is one, that holder keeps the
+    /// article.
+    public let isTakeover: Bool
+    /// JSON that the claimant's application attached. The core never reads it.
+    public var context: [UInt8]?
+    /// Set once the claim is lost. Daemons before 0.4.0 omit it.
+    public var loss: Loss?
+    /// The state of the holder's text; nil if it is unknown.
+    public var changes: Changes?
+    /// Yield requests up to this stamp have ended without a save.
+    public var yielded: LamportStamp?
+    /// How the previous tenure ended, if that is worth reporting.
+    public var handover: Handover?
+    /// A note for the next holder, set on release.
+    public var handoverNote: Text?
+    /// True if the take-over undoes its claimant's loss.
+    public var takesBack: Bool?
+
+    /// Creates a claim.
+    public init(
+        article: ArticleID, id: StampID, term: Term, supersedes: [StampID] = [],
+        status: Status = .held, certificate: Certificate? = nil, past: PastClaim? = nil,
+        offer: Offer? = nil, metadata: ClaimMetadata = ClaimMetadata(),
+        since: WallTime = .unknown, reason: Text? = nil,
+        revision: Revision? = nil, isTakeover: Bool = false
+    ) {
+        self.article = article
+        self.id = id
+        self.term = term
+        self.supersedes = supersedes
+        self.status = status
+        self.certificate = certificate
+        self.past = past
+        self.offer = offer
+        self.since = since
+        self.reason = reason
+        self.revision = revision
+        self.isTakeover = isTakeover
+        self.metadata = metadata
+    }
+
+    /// The claimant.
+    public var member: MemberID { id.member }
+
+    /// The claim that the certificate covers: `past`, as a released claim, if it is set, and
+    /// otherwise this claim.
+    public var certified: Claim {
+        guard let past else { return self }
+        var metadata = metadata
+        metadata.note = nil
+        return Claim(
+            article: article, id: StampID(lamport: past.lamport, member: member), term: past.term,
+            supersedes: supersedes, status: .released, certificate: certificate, metadata: metadata,
+            revision: revision, isTakeover: isTakeover)
+    }
+
+    /// Whether the claimant still wants the article.
+    public var isHeld: Bool { status == .held }
+}

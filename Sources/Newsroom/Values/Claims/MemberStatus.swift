@@ -1,0 +1,48 @@
+public import Replication
+
+/// An editor's note that she is away.
+public struct Away: Hashable, Sendable, Codable {
+    /// The note, such as "lunch, back at 14:00".
+    public let note: Text
+    /// When she wrote it, by her wall clock.
+    public let since: WallTime
+
+    /// Creates an away note.
+    public init(note: Text, since: WallTime) {
+        self.note = note
+        self.since = since
+    }
+}
+
+/// Asks the holder of a claim to save, because the article is about to be taken over.
+public struct YieldRequest: Hashable, Sendable, Codable {
+    /// The holder's claim.
+    public let claim: StampID
+    /// The stamp of the request, which distinguishes successive requests.
+    public let lamport: LamportStamp
+
+    /// Creates a request.
+    public init(claim: StampID, lamport: LamportStamp) {
+        self.claim = claim
+        self.lamport = lamport
+    }
+}
+
+/// The status that a member publishes about itself. It is one entry, so it never needs a tombstone.
+public struct MemberStatus: Hashable, Sendable, Codable {
+    /// Its editor's away note.
+    public let away: Away?
+    /// Its open yield requests; at most `NewsroomLimits.yieldRequests`.
+    public let yieldRequests: [YieldRequest]
+    /// The names of the folders that it watches; at most `NewsroomLimits.folders`.
+    public let folders: [Text]?
+
+    /// Creates a status.
+    public init(away: Away?, yieldRequests: [YieldRequest], folders: [Text] = []) {
+        self.folders = folders.isEmpty ? nil : Array(folders.prefix(NewsroomLimits.folders))
+        self.away = away
+        self.yieldRequests = yieldRequests
+    }
+
+    package static let empty = MemberStatus(away: nil, yieldRequests: [])
+}

@@ -1,0 +1,19 @@
+public import Replication
+
+/// The next holder named by a released claim. It is part of the release, so that no node sees the
+/// article as free without also seeing the offer.
+public struct Offer: Hashable, Sendable, Codable {
+    /// The recipient.
+    public let member: MemberID
+    /// The stamp of the recipient's wait request; nil if the holder gave the article unasked.
+    public let wish: LamportStamp?
+
+    /// Creates an offer.
+    public init(to member: MemberID, wish: LamportStamp?) {
+        self.member = member
+        self.wish = wish
+    }
+
+    /// Returns whether this offers the article to `heir` without a wait request from it.
+    package func isGift(to heir: MemberID) -> Bool { member == heir && wish == nil }
+}

@@ -1,0 +1,80 @@
+public import Replication
+
+/// A saved version of an article's text. Byline stores only its name, which the CMS chooses. The
+/// next holder uses the name to check whether its copy is the newest.
+public struct Revision: Hashable, Sendable, Codable {
+    /// The order of a save among the saves of its article: by term, then by stamp.
+    public struct Position: Hashable, Comparable, Sendable, Codable {
+        /// The term of the claim under which it was saved.
+        public let term: Term
+        /// The saver's Lamport stamp.
+        public let lamport: LamportStamp
+
+        /// Creates a position.
+        public init(term: Term, lamport: LamportStamp) {
+            self.term = term
+            self.lamport = lamport
+        }
+
+        /// Orders earlier saves first.
+        public static func < (left: Position, right: Position) -> Bool {
+            (left.term, left.lamport) < (right.term, right.lamport)
+        }
+    }
+
+    /// The revision from which a text was made.
+    public struct Base: Hashable, Sendable, Codable {
+        /// The base revision's name.
+        public let name: Text
+        /// The stamp of its save; nil if the saver's node had no record of that save.
+        public let lamport: LamportStamp?
+
+        /// Creates a base.
+        public init(name: Text, lamport: LamportStamp?) {
+            self.name = name
+            self.lamport = lamport
+        }
+    }
+
+    /// The name: a number, a hash, or whatever the CMS uses.
+    public let name: Text
+    /// The member who saved it.
+    public let member: MemberID
+    /// When it was reported, by that member's wall clock.
+    public let at: WallTime
+    /// The save's position. It is nil from daemons before 0.3.0, which also drop it when they carry
+    /// a revision forward.
+    public var position: Position?
+    /// The revision that this one was made from, or nil if no earlier revision is known.
+    public var base: Base?
+
+    /// Creates a revision.
+    public init(
+        name: Text, member: MemberID, at: WallTime, position: Position? = nil, base: Base? = nil
+    ) {
+        self.name = name
+        self.member = member
+        self.at = at
+        self.position = position
+        self.base = base
+    }
+
+    /// Returns whether both describe the same save, with or without its position.
+    package func isSameSave(as other: Revision) -> Bool {
+        (name, member, at) == (other.name, other.member, other.at)
+    }
+}
+
+extension Claim {
+    /// The revision that was saved under this claim, as opposed to one that it carries forward.
+    public var savedRevision: Revision? {
+        guard !isHeld, var revision, revision.member == member else { return nil }
+        if let position = revision.position {
+            return position.term == term && position.lamport > id.lamport ? revision : nil
+        }
+        // Earlier versions send no position, but both times are from the saver's own clock.
+        guard revision.at >= since else { return nil }
+        revision.position = Revision.Position(term: term, lamport: id.lamport)
+        return revision
+    }
+}

@@ -1,0 +1,67 @@
+public import Replication
+
+/// A member's replicated request to hold an article next. It determines the member's place in line.
+public struct WaitEntry: Hashable, Sendable, Codable, HasClaimMetadata {
+    /// The requested article.
+    public let article: ArticleID
+    /// The stamp of the request. The lower stamp is first in line.
+    public let lamport: LamportStamp
+    /// The waiting member.
+    public let member: MemberID
+    /// The desk for the resulting claim.
+    public package(set) var desk: Text?
+    /// The title for the resulting claim.
+    public package(set) var title: Text?
+    /// A note for colleagues, shown while waiting and with the resulting claim.
+    public package(set) var note: Text?
+    /// The agent that waits on the member's machine; nil for its editor.
+    public package(set) var agent: Text?
+    /// The ask to the holder, until it is answered.
+    public package(set) var ask: Ask?
+
+    /// Creates a wait request.
+    public init(
+        article: ArticleID, lamport: LamportStamp, member: MemberID,
+        metadata: ClaimMetadata = ClaimMetadata(), ask: Ask? = nil
+    ) {
+        self.article = article
+        self.lamport = lamport
+        self.member = member
+        self.ask = ask
+        self.metadata = metadata
+    }
+}
+
+/// One of this member's wait requests, with its local lifetime.
+public struct Wait: Hashable, Sendable, Codable {
+    /// The replicated wait request.
+    public package(set) var wish: WaitEntry
+    /// The session with which the wait ends; nil if it lasts until it is fulfilled or cancelled.
+    public internal(set) var session: SessionID?
+    /// Whether the resulting claim outlives the session.
+    public internal(set) var isLasting: Bool
+    /// When this member leaves the line; nil for no time limit.
+    public internal(set) var deadline: WallTime?
+    /// When the ask expires. Nil without an ask, and for an ask that Byline 0.2 stored.
+    public package(set) var askDeadline: WallTime?
+
+    /// Creates a wait.
+    public init(
+        wish: WaitEntry, session: SessionID?, isLasting: Bool, deadline: WallTime? = nil,
+        askDeadline: WallTime? = nil
+    ) {
+        self.wish = wish
+        self.session = session
+        self.isLasting = isLasting
+        self.deadline = deadline
+        self.askDeadline = askDeadline
+    }
+
+    /// Whether this member is in line only because of its open ask.
+    package var isOnlyAsking: Bool { wish.lamport == wish.ask?.lamport && session == nil }
+
+    /// Moves the deadline to `time`, unless it is later already or there is none.
+    package mutating func extend(to time: WallTime) { deadline = deadline.map { max($0, time) } }
+
+    package mutating func closeAsk() { (wish.ask, askDeadline) = (nil, nil) }
+}

@@ -88,6 +88,12 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The members, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/MemberLinks' } } } } }
+  /v1/links/report:
+    get:
+      summary: Arranges the links as a table, and names their faults.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The table and the findings, content: { application/json: { schema: { $ref: '#/components/schemas/LinkReport' } } } }
   /v1/peers:
     get:
       summary: Lists the configured addresses of other daemons, and who answers at each.
@@ -643,6 +649,55 @@ components:
         cloned: { type: boolean, description: 'Whether two machines use the member''s key' }
         unsynced: { type: boolean, description: 'Whether this daemon hears the member, but has been unable to sync with it for a while' }
         hears: { type: array, items: { $ref: '#/components/schemas/MemberPath' }, description: 'How the member hears each other member. Absent if the member is not heard, runs a version before 0.5.0, or is a colleague in a newsroom of more than 64 members' }
+    LinkReport:
+      type: object
+      required: [rows, findings]
+      properties:
+        rows:
+          type: array
+          description: This member first, and absent ones last
+          items:
+            type: object
+            required: [holder, name, paths]
+            properties:
+              holder: { $ref: '#/components/schemas/Holder' }
+              name: { type: string, description: The shortest name that is unique }
+              missing: { type: string, description: Why it is unknown whom the member hears }
+              paths:
+                type: array
+                description: How the member hears that of each row; empty with `missing`
+                items:
+                  type: object
+                  required: [kind, loss]
+                  properties:
+                    kind: { type: string, examples: [itself, multicast, lossy, link, relay, unheard, gone, unknown] }
+                    loss: { type: integer, description: The percentage of lost multicast }
+        findings:
+          type: array
+          items:
+            type: object
+            required: [text, fault]
+            properties:
+              text: { type: string }
+              fault: { type: boolean, description: False for a remark or the next step }
+    DaemonWarning:
+      type: object
+      required: [code, text]
+      properties:
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, boardUnavailable, metricsUnavailable, hookProblem, watcherStopped, folderProblem] }
+        text: { type: string, description: The problem and its remedy; the wording may change }
+        member: { type: string, description: The id of the member that it is about }
+        hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
+        cause: { type: string, description: 'cutOff, unknownNetwork: the cause alone' }
+    TextTime:
+      type: object
+      description: Where a text names a time of day, which is in the daemon's time zone
+      required: [at, offset, length]
+      properties:
+        at: { $ref: '#/components/schemas/Time' }
+        offset: { type: integer, description: The number of Unicode scalars before it }
+        length: { type: integer, description: The number of Unicode scalars that it takes }
+        sentence: { type: integer, description: 'In an Explanation, the index of the sentence' }
     MemberPath:
       type: object
       required: [member, via, linked, dialFails]
@@ -806,6 +861,7 @@ components:
       properties:
         article: { type: string }
         sentences: { type: array, items: { type: string } }
+        textTime: { $ref: '#/components/schemas/TextTime' }
         lock: { $ref: '#/components/schemas/Lock' }
         rule: { type: string, examples: [unopposed, takeover, highestTerm, established, lowestStamp, lowestMember, majority] }
         lost: { type: array, items: { type: object, required: [holder, claim, term], properties: { holder: { $ref: '#/components/schemas/Holder' }, claim: { type: string }, term: { type: integer }, reason: { type: string } } } }
@@ -823,6 +879,7 @@ components:
       properties:
         outcome: { type: string, examples: [held, pending, waiting, asked, refused, released, given, answered, left, free, saved, reported] }
         article: { type: string, description: Only in a BatchAnswer }
+        textTime: { $ref: '#/components/schemas/TextTime' }
         text: { type: string, description: 'The result and, after a refusal, the available options' }
         message: { type: string, deprecated: true, description: 'The same as `text`; absent with status 200' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock' }
@@ -929,6 +986,7 @@ components:
         cutOff: { type: boolean, description: 'Whether claiming a colleague''s article requires `offline`. Under the policy quorum, this is true only while the daemon receives nothing from any member' }
         connectivity: { $ref: '#/components/schemas/Connectivity' }
         undoable: { type: array, items: { type: string }, description: 'The articles that this editor may take back, the latest loss first' }
+        warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: The warnings with their codes }
         cutOffReason: { type: string, examples: [listening, sleeping, unheard, syncing, noMajority, suspectedPartition, unreachable, awaitingGateway, hearsNobody] }
         lastContact: { $ref: '#/components/schemas/Time', description: The time of the last contact with a colleague; absent if there has never been contact }
         discovery: { type: string }
@@ -1040,6 +1098,7 @@ components:
         action: { $ref: '#/components/schemas/EmittedAction', description: 'action: the emitted action' }
         actions: { type: array, items: { $ref: '#/components/schemas/EmittedAction' }, description: 'snapshot: the actions in the members'' windows, as returned by GET /v1/actions' }
         undoUntil: { $ref: '#/components/schemas/Time', description: 'lost: the deadline for taking the article back' }
+        textTime: { $ref: '#/components/schemas/TextTime' }
         saves: { type: array, items: { $ref: '#/components/schemas/Revision' }, description: 'revisionForked: this editor''s save, and then the colleague''s' }
         conflict: { type: boolean, description: 'revisionForked, fileChanged: two texts of a file compete, and `byline conflicts` lists them' }
         gap: { type: boolean, description: 'snapshot: the stream could not resume, because the daemon no longer has the requested event' }

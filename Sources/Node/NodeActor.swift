@@ -99,10 +99,14 @@ public actor NodeActor {
     }
 
     /// The current warnings about the network interfaces.
-    public var interfaceWarnings: [String] {
+    public var interfaceWarnings: [DaemonWarning] {
         [
-            InterfaceWarnings.leftOut(interfacesLeftOut),
-            InterfaceWarnings.missing(interfacesMissing),
+            InterfaceWarnings.leftOut(interfacesLeftOut).map {
+                DaemonWarning(.interfacesUnused, $0)
+            },
+            InterfaceWarnings.missing(interfacesMissing).map {
+                DaemonWarning(.interfaceMissing, $0)
+            },
         ]
         .compactMap(\.self)
     }

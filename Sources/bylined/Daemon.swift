@@ -95,7 +95,12 @@ struct Daemon {
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: board, history: history,
             home: location, discovery: { discoveryService.backend },
-            portWarnings: { [portWarning, metrics?.warning].compactMap(\.self) })
+            portWarnings: {
+                [
+                    portWarning.map { DaemonWarning(.unusualPort, $0) },
+                    metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
+                ].compactMap(\.self)
+            })
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(

@@ -233,6 +233,19 @@ import Testing
         #expect(lifted.computedStates.suffix(2).map(\.state.locks.count) == [1, 0])
     }
 
+    @Test func `a text says where it names a time, whatever else it contains`() throws {
+        var unsaved = claim
+        unsaved.changes = Changes(.unsaved, since: views.state.now.wall)
+        let event = try #require(views.event(.blocked(unsaved)))
+        let time = try #require(event.textTime)
+        let later = Timestamp(milliseconds: time.at.milliseconds + 200_000_000)
+        #expect(time.localize(event.text, now: later).contains("since \(time.at.dayAndMinute) ("))
+        let note = "e\u{301} \(time.at.minute) "
+        let words = TimedText("at ", time.at, now: time.at).after(note).then(".")
+        #expect(
+            words.time?.localize(words.text, now: later) == "\(note)at \(time.at.dayAndMinute).")
+    }
+
     @Test func `a new subscriber gets a snapshot of the members and locks`() {
         let daemon = DaemonSummary(
             name: "Gazette", policy: "advisory", cutOff: false, version: "1", instance: "2",

@@ -46,6 +46,12 @@ extension DaemonView {
                 board: BoardStatus(url: nil), warnings: warnings, counters: [:]))
     }
 
+    static func daemon(cutOff: Bool = false, warning code: WarningCode) -> DaemonView {
+        var view = daemon(cutOff: cutOff, warnings: ["any words"])
+        view.status.warningDetails = [DaemonWarning(code, "any words")]
+        return view
+    }
+
     mutating func add(_ name: String, clockLead: Int64 = 0, hears: [MemberPath]? = nil) {
         links.append(
             MemberLinks(

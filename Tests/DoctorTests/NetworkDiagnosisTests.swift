@@ -74,7 +74,7 @@ import Testing
 
     @Test func `a firewall here hides its symptoms`() throws {
         let deaf = Machine.colleague { ($0.sendsBeacons, $0.inbound) = (false, path(.link)) }
-        let view = DaemonView.daemon(cutOff: true, warnings: ["it hears Grace but cannot sync"])
+        let view = DaemonView.daemon(cutOff: true, warning: .cannotSync)
         let report = try diagnose(deaf, view: view) { $0.lans[0].beacons = .inputBlocked }
         #expect(report.codes == ["firewall-here"])
     }

@@ -56,10 +56,18 @@ import Testing
     }
 
     @Test func `a member that is too old is a problem`() throws {
-        var view = DaemonView.daemon(warnings: ["Grace runs a Byline that is too old for this one"])
+        var view = DaemonView.daemon(warning: .outdatedMember)
         let grace = Holder(member: "Grace", editor: "Grace", device: "laptop", isSelf: false)
         view.status.peerVersions = [PeerVersion(grace, version: nil, tooOld: true)]
         #expect(try diagnose(view: view).codes == ["mixed-versions"])
+    }
+
+    @Test func `a warning is judged by its code, whatever its words`() throws {
+        #expect(try diagnose(view: .daemon(warning: .diskFailing)).codes == ["disk-full"])
+        #expect(try diagnose(view: .daemon(warning: .pendingClaim)).healthy)
+        #expect(try !diagnose(view: .daemon(warning: .overQuota)).healthy)
+        let unknown = try diagnose(view: .daemon(cutOff: true, warning: .unknownNetwork))
+        #expect(unknown.findings.first?.commands.first?.hasPrefix("byline networks trust") == true)
     }
 
     @Test func `unknown warnings pass through, and the report stays within its limit`() throws {

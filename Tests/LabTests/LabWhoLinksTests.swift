@@ -94,7 +94,7 @@ extension LabSuite {
         }
 
         private func asksForLinks(_ browser: Browser) throws -> Bool {
-            try browser.requests().contains { $0.hasSuffix("/v1/links") }
+            try browser.requests().contains { $0.hasSuffix("/v1/links/report") }
         }
 
         /// Expects no request for more than two periods, except for one that was under way.
@@ -102,7 +102,7 @@ extension LabSuite {
             _ = try browser.requests()
             var count = 0
             try await steadily("the page does not ask \(when)", for: .seconds(5)) {
-                count += try browser.requests().count { $0.hasSuffix("/v1/links") }
+                count += try browser.requests().count { $0.hasSuffix("/v1/links/report") }
                 return count <= 1
             }
         }

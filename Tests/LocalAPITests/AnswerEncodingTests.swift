@@ -31,6 +31,7 @@ import Testing
             ($0.reason, $0.answer, $0.goesOn) = (.tie, .later, .here)
             ($0.since, $0.at, $0.seconds, $0.gap) = (noon, noon, 1, true)
             ($0.notices, $0.articles, $0.unverified) = (["g"], ["h"], ["i"])
+            $0.textTime = TextTime(noon, length: 5)
             ($0.sessions, $0.hosts, $0.undoUntil) = (["j"], ["k"], noon)
             ($0.line, $0.presence, $0.locks, $0.actions) = ([], [], [], [])
             ($0.saves, $0.conflict) = ([], true)

@@ -44,6 +44,7 @@ extension Event {
         try write(undoUntil, .undoUntil)
         try write(saves, .saves)
         try write(conflict, .conflict)
+        try write(textTime, .textTime)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

@@ -74,13 +74,15 @@ public struct Event: Codable, Hashable, Sendable {
     public var saves: [Revision]?
     /// Whether it reports two competing texts of a file, which `byline compare` can show.
     public var conflict: Bool?
+    /// Where the text names a time of day; nil before 0.9.0.
+    public var textTime: TextTime?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
         case text, article, desk, lock, by, member, to, line, reason, why, since, answer, message
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
-        case locks, daemon, action, actions, gap, undoUntil, saves, conflict
+        case locks, daemon, action, actions, gap, undoUntil, saves, conflict, textTime
     }
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.

@@ -54,6 +54,8 @@ public struct Explanation: Codable, Hashable, Sendable {
     public let check: CheckOutcome
     /// Whether this machine may save.
     public let maySave: Bool
+    /// Where a sentence names a time of day; nil before 0.9.0.
+    public var textTime: TextTime?
 
     /// Creates an explanation.
     public init(

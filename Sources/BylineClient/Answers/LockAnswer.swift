@@ -111,6 +111,8 @@ public struct LockAnswer: StatusReply {
     public var more: Bool?
     /// The article, if the request was about several articles.
     public var article: String?
+    /// Where the text names a time of day; nil before 0.9.0.
+    public var textTime: TextTime?
 
     /// Creates a response. Its texts may quote other members, so control characters are replaced.
     public init(
@@ -136,7 +138,7 @@ public struct LockAnswer: StatusReply {
 
     private enum EncodingKeys: String, CodingKey {
         case outcome, text, message, lock, refusal, warning, place, next, question, seconds, more
-        case article
+        case article, textTime
     }
 
     /// Encodes the response, including ``message``, with `null` for a missing lock.
@@ -146,6 +148,7 @@ public struct LockAnswer: StatusReply {
         try container.encode(text, forKey: .text)
         try container.encodeIfPresent(message, forKey: .message)
         try container.encode(lock, forKey: .lock)
+        try container.encodeIfPresent(textTime, forKey: .textTime)
         try container.encodeIfPresent(refusal, forKey: .refusal)
         try container.encodeIfPresent(warning, forKey: .warning)
         try container.encodeIfPresent(place, forKey: .place)

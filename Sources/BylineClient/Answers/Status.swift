@@ -101,6 +101,8 @@ public struct Status: Codable, Hashable, Sendable {
     public var lastContact: Timestamp?
     /// The articles that this editor may take back, the latest loss first; nil before 0.4.0.
     public var undoable: [String]?
+    /// The ``warnings`` with their codes; nil before 0.9.0.
+    public var warningDetails: [DaemonWarning]?
 
     /// Creates a status.
     public init(
@@ -135,7 +137,7 @@ public struct Status: Codable, Hashable, Sendable {
         case newsroom, name, policy, peers, members, cutOff, discovery, stateDigest, pending,
             lamport
         case version, instance, pid, port, board, warnings, counters, peerVersions
-        case connectivity, cutOffReason, undoable, lastContact
+        case connectivity, cutOffReason, undoable, lastContact, warningDetails
         case identity = "self"
     }
 }

@@ -8,8 +8,10 @@ extension Diagnosis {
         guard let status = seen.view?.status, status.cutOff || status.connectivity == .cutOff
         else { return [] }
         let reason = status.cutOffReason?.rawValue
-        let warning = seen.warnings.first { $0.contains(Self.cutOffText) }
-        guard let warning, reason != "awaitingGateway" else {
+        // An older daemon's warning is repeated as it is.
+        guard status.warningDetails != nil || status.warnings.isEmpty else { return [] }
+        guard let warning = seen.warning(.cutOff, .unknownNetwork), reason != "awaitingGateway"
+        else {
             return [
                 Finding(
                     .cutOff, .note,
@@ -22,8 +24,8 @@ extension Diagnosis {
         if status.policy == "quorum", reason == "noMajority" || reason == "hearsNobody" {
             return [noMajority(status)]
         }
-        if warning.contains("byline networks trust") { return [unknownNetwork] }
-        let cause = "\(String(warning.prefix { $0 != ";" }).withCapital), so saves are refused."
+        if warning.code == .unknownNetwork { return [unknownNetwork] }
+        let cause = "\((warning.cause ?? warning.text).withCapital), so saves are refused."
         if seen.router.isBlocked && reason == "hearsNobody" {
             let fix =
                 "If this is the office, turn on \"allow LAN access\" in the VPN client, or let the "

@@ -2,27 +2,25 @@ internal import BylineClient
 
 /// The daemon, its home and its warnings.
 extension Diagnosis {
-    /// Parts of the daemon's warnings, and the findings that say the same more precisely.
-    private static let covered: [(text: String, code: Code)] = [
-        ("cannot write to its disk", .diskFull), ("history cannot be written", .diskFull),
-        ("using the same key", .copiedKey), ("using the key of", .copiedKey),
-        ("`timedatectl`", .clockSkew), ("too old for this one", .mixedVersions),
-        ("configured to use it", .wrongInterface), ("configured to use it", .noNetwork),
-        ("daemon listens on TCP port", .portOutsideProfile),
-        ("daemon listens on TCP port", .firewallHere),
+    /// The daemon's warnings, and the findings that say the same more precisely.
+    private static let covered: [WarningCode: [Code]] = [
+        .diskFailing: [.diskFull], .historyFailing: [.diskFull], .copiedKey: [.copiedKey],
+        .clockSkew: [.clockSkew],
+        .outdatedMember: [.mixedVersions], .interfaceMissing: [.wrongInterface, .noNetwork],
+        .unusualPort: [.portOutsideProfile, .firewallHere],
     ]
-    /// Parts of the warnings that are symptoms of other findings, or have their own.
-    private static let symptoms = [cutOffText, "cannot sync", watcherText]
-    /// Parts of the warnings about things that do not keep locks from working.
-    private static let harmless = [
-        "your claim of", "one of your devices", "not a voter yet", "network interfaces; not used",
-        "no admin's machine has been", "could not join",
+    /// The warnings that are symptoms of other findings, or have their own.
+    private static let symptoms: Set<WarningCode> = [
+        .cutOff, .unknownNetwork, .cannotSync, .watcherStopped,
     ]
-    static let cutOffText = "locks are shown as last known"
-    static let watcherText = "the folder watcher is not running"
+    /// The warnings about things that do not keep locks from working.
+    private static let harmless: Set<WarningCode> = [
+        .pendingClaim, .deviceOffered, .notVoter, .interfacesUnused, .adminsMissing,
+        .outdatedNewcomer, .boardUnavailable,
+    ]
 
     /// Whether this machine was removed from the newsroom, so that nobody answers it.
-    var isExcluded: Bool { seen.warnings.contains { $0.contains("To rejoin, ") } }
+    var isExcluded: Bool { seen.warning(.excluded) != nil }
 
     var daemon: [Finding] {
         let settings = seen.settings.problem.map { [Finding(.badSettings, quoting: $0)] } ?? []
@@ -58,13 +56,12 @@ extension Diagnosis {
     func warnings(besides findings: [Finding]) -> [Finding] {
         let folderWarnings = seen.view?.folders.flatMap(\.warnings) ?? []
         return seen.warnings.filter { warning in
-            !folderWarnings.contains(warning) && !Self.symptoms.contains { warning.contains($0) }
-                && !Self.covered.contains { warning.contains($0.text) && findings.has($0.code) }
-        }.map { warning in
-            let isHarmless =
-                warning == seen.view?.status.board.message
-                || Self.harmless.contains { warning.contains($0) }
-            return Finding(.daemonWarning, isHarmless ? .note : .problem, quoting: warning)
+            !folderWarnings.contains(warning.text) && !Self.symptoms.contains(warning.code)
+                && !Self.covered[warning.code, default: []].contains { findings.has($0) }
+        }.map {
+            Finding(
+                .daemonWarning, Self.harmless.contains($0.code) ? .note : .problem, quoting: $0.text
+            )
         }
     }
 

@@ -27,9 +27,10 @@ extension Diagnosis {
         }
         let others = links.filter { $0.cloned && !$0.holder.isSelf }.map { links in
             let hosts = Set(links.addresses.compactMap { Endpoint($0)?.host })
-            let warning = seen.warnings.first { $0.contains("the key of \(links.name)") } ?? ""
-            let named = warning.split { " ,".contains($0) }.map(String.init)
-            let places = hosts.union(named.filter(\.isIPv4)).filter(\.isIPv4).sorted()
+            let warning = seen.warnings.first {
+                $0.code == .copiedKey && $0.member == links.holder.member
+            }
+            let places = hosts.union(warning?.hosts ?? []).filter(\.isIPv4).sorted()
             return finding(
                 [links.name],
                 "Two machines use the key of \(links.name)"

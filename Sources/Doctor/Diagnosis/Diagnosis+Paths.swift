@@ -85,7 +85,7 @@ extension Diagnosis {
         let named = Set(findings.flatMap(\.machines))
         let explained = seen.machines.filter { named.contains($0.name) }.compactMap(\.address?.host)
         let isNeeded =
-            seen.warnings.contains { $0.contains(Self.cutOffText) }
+            seen.warning(.cutOff, .unknownNetwork) != nil
             && !seen.machines.contains(where: \.isHere) && !findings.hasProblem
         return seen.silentPeers.filter { !explained.contains($0.host) }.map { peer in
             var way = ""

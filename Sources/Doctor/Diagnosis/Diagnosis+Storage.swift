@@ -5,7 +5,7 @@ internal import PrivateFiles
 extension Diagnosis {
     var disk: [Finding] {
         let isFull = seen.freeBytes.map { $0 < DoctorLimits.freeBytes } ?? false
-        guard isFull || seen.warnings.contains(where: { $0.contains("cannot write to its disk") })
+        guard isFull || seen.warning(.diskFailing) != nil
         else { return [] }
         let cause =
             isFull
@@ -26,7 +26,7 @@ extension Diagnosis {
         let reports = seen.view?.folders ?? []
         let problems = reports.isEmpty ? seen.folders.problems : reports.flatMap(\.warnings)
         let findings = problems.map { Finding(.folderProblem, quoting: $0) }
-        guard seen.warnings.contains(where: { $0.contains(Self.watcherText) }) else {
+        guard seen.warning(.watcherStopped) != nil else {
             return findings
         }
         return findings + [

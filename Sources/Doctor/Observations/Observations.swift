@@ -74,7 +74,15 @@ struct Observations {
         if case .running(let view) = daemon { view } else { nil }
     }
 
-    var warnings: [String] { view?.status.warnings ?? [] }
+    /// A daemon before 0.9.0 gives its warnings no codes, so the doctor can only repeat them.
+    var warnings: [DaemonWarning] {
+        view?.status.warningDetails
+            ?? view?.status.warnings.map { DaemonWarning(WarningCode(rawValue: ""), $0) } ?? []
+    }
+
+    func warning(_ codes: WarningCode...) -> DaemonWarning? {
+        warnings.first { codes.contains($0.code) }
+    }
 
     /// Whether the machine is behind a router that is not the office's, as far as it knows one.
     var isAway: Bool {

@@ -42,12 +42,16 @@ final class FolderRegistry: Sendable {
         folders(in: state).map { _ in contents.withLock { $0.version } }
     }
 
-    func warnings(in state: NewsroomState) -> [String] {
-        if let folders = folders(in: state) { return folders.flatMap(\.warnings) }
+    func warnings(in state: NewsroomState) -> [DaemonWarning] {
+        if let folders = folders(in: state) {
+            return folders.flatMap(\.warnings).map { DaemonWarning(.folderProblem, $0) }
+        }
         guard access(home.folderSettings, F_OK) == 0 else { return [] }
         return [
-            "the folder watcher is not running, so opening a document does not claim it; start it "
-                + "with `\(home.watcherCommand)`"
+            DaemonWarning(
+                .watcherStopped,
+                "the folder watcher is not running, so opening a document does not claim it; "
+                    + "start it with `\(home.watcherCommand)`")
         ]
     }
 

@@ -16,6 +16,10 @@ extension LocalNewsroom {
                 let state = await node.read { $0 }
                 return await runOffLoop { Views(state: state).links }
             },
+            Route(.get, "/v1/links/report") { _ in
+                let state = await node.read { $0 }
+                return await runOffLoop { LinkReport(Views(state: state).links) }
+            },
             Route(.promote) { request in
                 let member = try await named(request)
                 return try await change(.promotion, of: member, request) { _ in .grant(member) }

@@ -23,7 +23,7 @@ public struct LocalNewsroom: Sendable {
     /// Returns the name of the discovery backend.
     let discovery: @Sendable () -> String
     /// Returns the warnings about the daemon's listening ports.
-    let portWarnings: @Sendable () -> [String]
+    let portWarnings: @Sendable () -> [DaemonWarning]
 
     /// The prefix of the counters whose names end with a member's id.
     static let clockAdvancePrefix = "clock.advance."
@@ -36,7 +36,7 @@ public struct LocalNewsroom: Sendable {
         node: NodeActor, identity: Wire.Identity, events: EventPublisher, board: Board,
         history: Result<Journal, StorageError>, home: HomeLocation,
         discovery: @escaping @Sendable () -> String,
-        portWarnings: @escaping @Sendable () -> [String]
+        portWarnings: @escaping @Sendable () -> [DaemonWarning]
     ) {
         self.node = node
         self.identity = identity
@@ -107,7 +107,8 @@ public struct LocalNewsroom: Sendable {
         let state = await node.read { $0 }
         let views = Views(state: state)
         let me = views.holder(state.member)
-        let summary = await summary(of: state)
+        let warnings = await warnings(about: state)
+        let summary = summary(of: state, warnings)
         var status = Status(
             newsroom: state.facts.format1ID?.hex ?? "\(state.membership.newsroom)",
             name: summary.name,
@@ -125,6 +126,7 @@ public struct LocalNewsroom: Sendable {
             pid: ProcessInfo.processInfo.processIdentifier, port: Int(state.node.port),
             board: board.status, warnings: summary.warnings,
             counters: await counters(state))
+        status.warningDetails = warnings
         status.peerVersions = views.peerVersions
         status.connectivity = views.connectivity
         status.cutOffReason = state.peers.connectivity.cutOffReason.map { .init($0) }
@@ -135,16 +137,24 @@ public struct LocalNewsroom: Sendable {
 
     /// Returns the daemon's status for subscribers.
     func summary(of state: NewsroomState) async -> DaemonSummary {
-        let interfaces = await node.interfaceWarnings
+        summary(of: state, await warnings(about: state))
+    }
+
+    private func warnings(about state: NewsroomState) async -> [DaemonWarning] {
+        var all = Warnings.all(about: state) + journalWarnings + (await node.interfaceWarnings)
+        all += sinks.hooks.problems.map { DaemonWarning(.hookProblem, $0) }
+        all += board.warnings.map { DaemonWarning(.boardUnavailable, $0) }
+        return all + portWarnings() + folders.warnings(in: state)
+    }
+
+    private func summary(of state: NewsroomState, _ warnings: [DaemonWarning]) -> DaemonSummary {
         let run = state.node.instance
         var summary = DaemonSummary(
             name: state.roster.genesis?.name.description ?? "",
             policy: state.roster.genesis?.policy.rawValue ?? "",
             cutOff: state.peers.isCutOff, version: Version.current,
             instance: "\(run.start.value)-\(String(run.nonce, radix: 16))",
-            warnings: Warnings.sentences(about: state) + journalWarnings
-                + interfaces + sinks.hooks.problems + board.warnings
-                + portWarnings() + folders.warnings(in: state))
+            warnings: warnings.map(\.text))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
         return summary
@@ -152,12 +162,16 @@ public struct LocalNewsroom: Sendable {
 
     var journal: Journal? { try? history.get() }
 
-    private var journalWarnings: [String] {
-        if case .failure(let error) = history { return ["\(error)"] }
+    private var journalWarnings: [DaemonWarning] {
+        if case .failure(let error) = history {
+            return [DaemonWarning(.historyUnavailable, "\(error)")]
+        }
         guard let refused = journal?.blockedChanges else { return [] }
         return [
-            "the history cannot be written to disk, and \(refused) changes are queued; "
-                + "free some space and check the log"
+            DaemonWarning(
+                .historyFailing,
+                "the history cannot be written to disk, and \(refused) changes are queued; "
+                    + "free some space and check the log")
         ]
     }
 

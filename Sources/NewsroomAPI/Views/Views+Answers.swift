@@ -24,7 +24,9 @@ extension Views {
             let verb = claim.isUnsaved ? claim.mayHave(or: "have") : "have no"
             return LockAnswer(
                 .reported, "you \(verb) unsaved changes in \(article)", lock: lock(for: command))
-        case .refused(let claim, let reason): return refused(command, for: claim, reason)
+        case .refused(let claim, let reason):
+            return refused(command, for: claim, reason).naming(
+                reason == .unsaved ? blockage(by: claim).time : nil)
         case .waiting(_, let place): return waiting(for: command, article, at: place)
         case .leftLine:
             let isAsked =
@@ -97,16 +99,16 @@ extension Views {
         let why =
             state.locking.unverifiedReason(about: claim).map { explanation(of: $0, about: claim) }
             ?? aloneNote
-        // `byline` finds this time by the words "by NAME at", and converts it to its own time zone.
+        let held = "you hold \(claim.article) (token \(lock.token)\(suffix))"
         let last = lock.lastRevision.map {
-            let at = $0.at.minute(now: timestamp(state.now.wall))
-            return "; the last revision is \($0.revision), saved by \($0.by) at \(at)"
+            TimedText(
+                "\(held); the last revision is \($0.revision), saved by \($0.by) at ", $0.at,
+                now: timestamp(state.now.wall))
         }
         return LockAnswer(
-            .held,
-            "you hold \(claim.article) (token \(lock.token)\(suffix))\(last ?? "")"
-                + (why.map { "; " + $0 } ?? ""),
-            lock: lock, warning: warning(claim, having: revision))
+            .held, (last?.text ?? held) + (why.map { "; " + $0 } ?? ""),
+            lock: lock, warning: warning(claim, having: revision)
+        ).naming(last?.time)
     }
 
     private func pending(_ claim: Claim, having revision: Text?) -> LockAnswer {
@@ -171,12 +173,11 @@ extension Views {
         let holder =
             command.requirements.article.flatMap { state.locking.lock(of: $0)?.claim }.map {
                 state.locking.isUnsavedOrphan($0)
-                    ? "; " + blockage(by: $0)
-                    : "; \(self.holder(of: $0))\(awayRemark($0.member)) holds it"
-            } ?? lock.map { "; \($0.holder) has a pending claim on it" }
-        return LockAnswer(
-            .waiting, "you are number \(place) in line for \(article)\(ahead)\(holder ?? "")",
-            lock: lock, place: place)
+                    ? blockage(by: $0).after("; ")
+                    : TimedText("; \(self.holder(of: $0))\(awayRemark($0.member)) holds it")
+            } ?? TimedText(lock.map { "; \($0.holder) has a pending claim on it" } ?? "")
+        let words = holder.after("you are number \(place) in line for \(article)\(ahead)")
+        return LockAnswer(.waiting, words.text, lock: lock, place: place).naming(words.time)
     }
 
     private func asked(_ claim: Claim) -> LockAnswer {
@@ -218,7 +219,7 @@ extension Views {
                 claim.agent.map {
                     "your agent \($0) holds \(article); wait until it has finished, or take it over"
                 } ?? "another program on this machine holds \(article); close it there first"
-        case (.unsaved, _): text = blockage(by: claim)
+        case (.unsaved, _): text = blockage(by: claim).text
         case (.pendingOther, _):
             text =
                 "\(holder) claimed \(article) and is waiting for acknowledgements; wait, "

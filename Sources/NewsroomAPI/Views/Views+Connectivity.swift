@@ -23,7 +23,7 @@ extension Views {
     }
 
     /// The warning for `status`; nil during the few seconds that connecting takes.
-    var connectivityWarning: String? {
+    var connectivityWarning: DaemonWarning? {
         switch state.peers.connectivity.cutOffReason {
         case nil, .listening, .sleeping: return nil
         case .syncing
@@ -36,8 +36,11 @@ extension Views {
                 . If the missing machines are lost for good, run `byline recover` with the \
                 newsroom's recovery code, so that the remaining members can form a majority
                 """ : ""
-            return "\(cause(reason)); locks are shown as last known. "
-                + remedy(reason) + recovery
+            var warning = DaemonWarning(
+                state.peers.networkFinding == .unknownNetwork ? .unknownNetwork : .cutOff,
+                "\(cause(reason)); locks are shown as last known. " + remedy(reason) + recovery)
+            warning.cause = cause(reason)
+            return warning
         }
     }
 

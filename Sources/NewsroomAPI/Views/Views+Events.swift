@@ -262,9 +262,14 @@ extension Views {
         let winner = notice.winner
         let who = winner.map(holder(of:)) ?? recipient(of: notice)
         let since = winner.map { timestamp(state.peers.localTime($0.since, of: $0.member)) }
-        let text = text(of: notice, to: who, since: since) + aftermath(of: notice)
+        var words = TimedText(text(of: notice, to: who))
+        if notice.reason == .takenOver, let since {
+            words = TimedText(words.text + " at ", since, now: timestamp(state.now.wall)).then(
+                saying(winner?.reason))
+        }
         let own = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
-        return Event(.lost, text, of: "\(notice.article)") {
+        return Event(.lost, words.text + aftermath(of: notice), of: "\(notice.article)") {
+            $0.textTime = words.time
             if own?.id == notice.claim {
                 $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }
@@ -281,18 +286,13 @@ extension Views {
         }
     }
 
-    /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over at
-    /// 14:03".
-    private func text(of notice: Notice, to holder: Holder?, since: Timestamp?) -> String {
+    /// Returns a loss message, such as "you lost budget-2025: Grace on host-2 took it over".
+    private func text(of notice: Notice, to holder: Holder?) -> String {
         let (article, who) = (notice.article, holder?.description ?? "someone")
         let lost = "you lost \(article): "
         switch notice.reason {
         case .tie: return lost + "\(who) had claimed it first"
-        case .takenOver:
-            let at = since.map { " at \($0.minute(now: timestamp(state.now.wall)))" } ?? ""
-            return lost
-                + "\(who) took it \(direction(of: notice.winner))\(at)"
-                + saying(notice.winner?.reason)
+        case .takenOver: return lost + "\(who) took it \(direction(of: notice.winner))"
         case .away: return lost + "\(who) claimed it while you were away"
         case .outvoted: return "your claim of \(article) lost to a claim by \(who)"
         case .unanswered: return lost + "\(who) asked for it, and you did not answer"

@@ -23,9 +23,16 @@ extension Views {
                 holder: holder(of: $0), claim: "\($0.id)", term: $0.term.number,
                 reason: $0.loss?.reason.map { .init($0) })
         }
-        return Explanation(
+        var explanation = Explanation(
             article: "\(article)", sentences: sentences + [permission], lock: lock(of: article),
             rule: decision.map { .init($0.rule) }, lost: lost, check: outcome)
+        if let unsaved = claim.map(unsavedChanges),
+            let index = sentences.firstIndex(of: unsaved.text)
+        {
+            explanation.textTime = unsaved.time
+            explanation.textTime?.sentence = index
+        }
+        return explanation
     }
 
     private func holding(_ claim: Claim) -> [String] {
@@ -39,7 +46,7 @@ extension Views {
         if let handover = state.locking.handover(before: claim) {
             sentences.append(report(handover).text)
         }
-        if claim.isUnsaved { sentences.append(unsavedChanges(in: claim)) }
+        if claim.isUnsaved { sentences.append(unsavedChanges(in: claim).text) }
         if let changes = claim.changes, changes.state == .saved {
             let time = ago(state.peers.localTime(changes.since, of: claim.member))
             sentences.append("the holder saved it \(time)")

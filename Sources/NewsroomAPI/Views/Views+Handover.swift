@@ -39,22 +39,22 @@ extension Views {
 
     /// Returns a message such as "Ada has unsaved changes in budget on host-1 since 14:03 (3 min
     /// ago)".
-    func unsavedChanges(in lock: Claim) -> String {
+    func unsavedChanges(in lock: Claim) -> TimedText {
         let who = holder(of: lock)
         let verb = lock.mayHave(or: who.isSelf && who.agent == nil ? "have" : "has")
-        let since = lock.changes.map { changes in
-            let time = state.peers.localTime(changes.since, of: lock.member)
-            return " since \(timestamp(time).minute(now: timestamp(state.now.wall))) (\(ago(time)))"
-        }
-        return
+        let words =
             "\(who.isSelf ? "\(who)" : who.editor)\(awayRemark(lock.member)) \(verb) unsaved "
-            + "changes in \(lock.article) on \(who.device)\(since ?? "")"
+            + "changes in \(lock.article) on \(who.device)"
+        guard let changes = lock.changes else { return TimedText(words) }
+        let time = state.peers.localTime(changes.since, of: lock.member)
+        return TimedText(words + " since ", timestamp(time), now: timestamp(state.now.wall))
+            .then(" (\(ago(time)))")
     }
 
     /// Explains that unsaved changes block a wait, and how to get the article.
-    func blockage(by lock: Claim) -> String {
+    func blockage(by lock: Claim) -> TimedText {
         unsavedChanges(in: lock)
-            + "; wait until they are saved, or take the article over without them"
+            .then("; wait until they are saved, or take the article over without them")
     }
 
     /// Describes the text's state since a loss: whether unsaved changes remain on this machine, and
@@ -97,7 +97,9 @@ extension Views {
     }
 
     func blocked(by lock: Claim) -> Event {
-        Event(.blocked, "you stay in line: " + blockage(by: lock), of: "\(lock.article)") {
+        let words = blockage(by: lock).after("you stay in line: ")
+        return Event(.blocked, words.text, of: "\(lock.article)") {
+            $0.textTime = words.time
             $0.lock = self.lock(of: lock.article)
         }
     }

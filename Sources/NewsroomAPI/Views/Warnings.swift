@@ -4,70 +4,87 @@ internal import Replication
 
 /// Warnings for the administrator, each with its remedy.
 public enum Warnings {
-    static func sentences(about state: NewsroomState) -> [String] {
-        var sentences = outdatedMembers(in: state)
+    static func all(about state: NewsroomState) -> [DaemonWarning] {
+        var warnings = outdatedMembers(in: state)
+        func warn(_ code: WarningCode, _ text: String, member: String? = nil) {
+            warnings.append(DaemonWarning(code, text, member: member))
+        }
         if let newcomer = state.peers.outdatedNewcomer {
-            sentences.append(
+            warn(
+                .outdatedNewcomer,
                 """
                 the machine at \(newcomer.host) could not join, because its Byline is too old \
                 for this newsroom. Install Byline 0.2.0 or later there, and try the same code \
                 again
                 """)
         }
-        if let warning = Views(state: state).connectivityWarning { sentences.append(warning) }
+        if let warning = Views(state: state).connectivityWarning { warnings.append(warning) }
         if state.locking.votersToRecover != nil && state.peers.connectivity == .connected {
-            sentences.append(
+            warn(
+                .votersLost,
                 """
                 claims are blocked, because members who were chosen as the next voters have \
                 since been removed. Run `byline recover` with the newsroom's recovery code
                 """)
         }
-        if let reason = nonVoterWarning(in: state) { sentences.append(reason) }
+        if let reason = nonVoterWarning(in: state) { warn(.notVoter, reason) }
         switch state.membershipState {
-        case .outsider: sentences.append(exclusion(in: state))
+        case .outsider:
+            warn(
+                .excluded,
+                exclusion(in: state))
         case .joining, .member, .cutOff, .stopping: break
         }
         for view in state.locking.ownPending {
             let missing = Views(state: state).lock(view).missing
-            sentences.append(
+            warn(
+                .pendingClaim,
                 "your claim of \(view.claim.article) is waiting for \(acks(missing)). If "
                     + "those members stay offline, release it")
         }
         for device in Views(state: state).devices where device.state == .offered {
             let name = "\(device.holder.editor) on \(device.holder.device)"
-            sentences.append(
+            warn(
+                .deviceOffered,
                 "\(name) claims to be one of your devices. If it is, run `byline devices "
-                    + "--add \(device.holder.member.prefix(12))`; if not, tell an admin")
+                    + "--add \(device.holder.member.prefix(12))`; if not, tell an admin",
+                member: device.holder.member)
         }
         if let since = state.peers.adminsMissingSince {
-            sentences.append(admins(in: state, missingSince: since))
+            warn(
+                .adminsMissing,
+                admins(in: state, missingSince: since))
         }
-        sentences += state.log.equivocatingMembers.prefix(NewsroomAPILimits.namedMembers).map {
-            fork(by: $0, in: state)
+        warnings += state.log.equivocatingMembers.prefix(NewsroomAPILimits.namedMembers).map {
+            DaemonWarning(
+                .equivocation,
+                fork(by: $0, in: state), member: "\($0)")
         }
-        sentences += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
-        sentences += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
-        if let warning = unsyncable(in: state) { sentences.append(warning) }
+        warnings += clones(in: state) + clocks(in: state) + logicalClocks(in: state)
+        warnings += overusedInvites(in: state) + quotas(in: state) + differences(in: state)
+        if let text = unsyncable(in: state) { warn(.cannotSync, text) }
         if state.log.isDiskRefusing {
-            sentences.append(
+            warn(
+                .diskFailing,
                 "this machine cannot write to its disk; free some space and check the log. "
                     + "Until then, new claims are unverified, because a restart would lose them"
                     + (state.log.isMute
                         ? ". Colleagues also receive nothing from this machine, and may "
                             + "claim the articles that you hold" : ""))
         }
-        return sentences
+        return warnings
     }
 
     /// Returns warnings about members whose daemons are too old to work with this one.
-    private static func outdatedMembers(in state: NewsroomState) -> [String] {
+    private static func outdatedMembers(in state: NewsroomState) -> [DaemonWarning] {
         let outdated = state.roster.orderedIDs.filter(state.peers.isTooOld)
         return outdated.prefix(NewsroomAPILimits.namedMembers).map {
             let who = Views(state: state).holder($0)
-            return
+            return DaemonWarning(
+                .outdatedMember,
                 "\(who.editor) on \(who.device) runs a Byline that is too old for this one, "
-                + "so you cannot see each other's locks. Install Byline 0.2.0 or later "
-                + "on that machine"
+                    + "so you cannot see each other's locks. Install Byline 0.2.0 or later "
+                    + "on that machine", member: who.member)
         }
     }
 
@@ -87,19 +104,23 @@ public enum Warnings {
 
     /// Returns warnings about invites that were used more often than allowed. Only admins and the
     /// machines involved see them, until the horizon has passed since the invite expired.
-    private static func overusedInvites(in state: NewsroomState) -> [String] {
+    private static func overusedInvites(in state: NewsroomState) -> [DaemonWarning] {
         let isAdmin = state.roster.members[state.member]?.role == .admin
         let since = state.now.wall.millisecondsSinceEpoch - NewsroomLimits.horizon.milliseconds
         return state.roster.overused.sorted { $0.key < $1.key }.filter { id, redeemers in
             guard case .invite(let invite)? = state.facts.facts[id]?.body else { return false }
             return invite.expires.millisecondsSinceEpoch > since
                 && (isAdmin || redeemers.contains(state.member))
-        }.map { Views(state: state).overuse(by: $0.value) }
+        }.map {
+            DaemonWarning(
+                .inviteOverused,
+                Views(state: state).overuse(by: $0.value))
+        }
     }
 
     /// Returns warnings about members with large clock skew. If most members are skewed, the
     /// warning blames this machine's clock.
-    private static func clocks(in state: NewsroomState) -> [String] {
+    private static func clocks(in state: NewsroomState) -> [DaemonWarning] {
         let off = state.peers.membersWithClockSkew
         guard let first = off.first else { return [] }
         let views = Views(state: state)
@@ -108,63 +129,70 @@ public enum Warnings {
                 state.peers.clockLead(of: first).map { difference(-max($0.milliseconds, -.max)) }
                 ?? ""
             return [
-                "this machine's clock is \(lead) most other members' clocks; correct it, "
-                    + "for example with `timedatectl`"
+                DaemonWarning(
+                    .clockSkew,
+                    "this machine's clock is \(lead) most other members' clocks; correct it, "
+                        + "for example with `timedatectl`")
             ]
         }
         return off.prefix(NewsroomAPILimits.namedMembers).map { other in
             let who = views.holder(other)
             let lead = state.peers.clockLead(of: other).map { difference($0.milliseconds) } ?? ""
-            return
+            return DaemonWarning(
+                .clockSkew,
                 """
                 the clock of \(who.editor) on \(who.device) is \(lead) this machine's; have it \
                 corrected, for example with `timedatectl`. Times from that machine are converted \
                 to this machine's clock
-                """
+                """, member: who.member)
         }
     }
 
     /// Returns warnings about members that advance the Lamport clock too fast, and about this
     /// machine's clock if it is too far ahead for the others to follow.
-    private static func logicalClocks(in state: NewsroomState) -> [String] {
+    private static func logicalClocks(in state: NewsroomState) -> [DaemonWarning] {
         let views = Views(state: state)
-        var sentences = state.node.clockDrivers.prefix(NewsroomAPILimits.namedMembers).map {
+        var warnings = state.node.clockDrivers.prefix(NewsroomAPILimits.namedMembers).map {
             other, advance in
             let who = views.holder(other)
-            return
+            return DaemonWarning(
+                .logicalClock,
                 """
                 \(who.editor) on \(who.device) is advancing the newsroom's logical clock too \
                 fast: it moved this machine's clock by \(advance), whereas normal work moves it \
                 by thousands. Run `byline status` on that machine. If it names another member, \
                 that member is the cause. Otherwise, ask an admin to remove the machine, then \
                 join it again
-                """
+                """, member: who.member)
         }
         if state.peers.isFarAhead {
-            sentences.append(
-                """
-                this machine's logical clock is far ahead of the other members' clocks. They \
-                ignore its messages until they catch up, which may take minutes or never happen. \
-                If this warning persists, move the home directory aside and join again with a \
-                new code
-                """)
+            warnings.append(
+                DaemonWarning(
+                    .logicalClock,
+                    """
+                    this machine's logical clock is far ahead of the other members' clocks. They \
+                    ignore its messages until they catch up, which may take minutes or never \
+                    happen. If this warning persists, move the home directory aside and join \
+                    again with a new code
+                    """))
         }
-        return sentences
+        return warnings
     }
 
     /// Returns warnings about members that exceed their quotas.
-    private static func quotas(in state: NewsroomState) -> [String] {
+    private static func quotas(in state: NewsroomState) -> [DaemonWarning] {
         let views = Views(state: state)
         return state.log.membersOverQuota.prefix(NewsroomAPILimits.namedMembers).map {
             other, quotas in
             let who = views.holder(other)
             let names = quotas.map(\.rawValue).joined(separator: ", ")
-            return
+            return DaemonWarning(
+                .overQuota,
                 """
                 \(who.editor) on \(who.device) is over its quota of \(names): this machine \
                 accepts no more of them, and other members are not affected. Check the programs \
                 on that machine; if nobody can explain it, ask an admin to remove the machine
-                """
+                """, member: who.member)
         }
     }
 
@@ -178,18 +206,19 @@ public enum Warnings {
     }
 
     /// Returns warnings about members whose state does not converge with this node's.
-    private static func differences(in state: NewsroomState) -> [String] {
+    private static func differences(in state: NewsroomState) -> [DaemonWarning] {
         let views = Views(state: state)
         return state.log.membersWithStalledSync.prefix(NewsroomAPILimits.namedMembers).map {
             other in
             let who = views.holder(other)
-            return
+            return DaemonWarning(
+                .syncStalled,
                 """
                 \(who.editor) on \(who.device) and this machine have been out of sync for more \
                 than \(NewsroomLimits.syncStallTimeout.milliseconds / 1_000) s, so either may \
                 show a held article as free. Restart bylined on that machine; if the problem \
                 persists, tell an admin
-                """
+                """, member: who.member)
         }
     }
 
@@ -224,8 +253,12 @@ public enum Warnings {
     }
 
     /// Returns warnings about members whose key is in use on two machines.
-    private static func clones(in state: NewsroomState) -> [String] {
-        state.roster.orderedIDs.filter { state.peers.isCloned($0) }.map { clone(of: $0, in: state) }
+    private static func clones(in state: NewsroomState) -> [DaemonWarning] {
+        state.roster.orderedIDs.filter { state.peers.isCloned($0) }.map {
+            var warning = DaemonWarning(.copiedKey, clone(of: $0, in: state), member: "\($0)")
+            warning.hosts = state.peers.hosts(ofCloned: $0)
+            return warning
+        }
     }
 
     /// Returns the warning about a member that signed two different entries with one version.

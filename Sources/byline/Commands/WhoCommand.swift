@@ -80,7 +80,7 @@ struct WhoCommand: AsyncParsableCommand {
         let map = LinkMap(members)
         let table = LinkMatrix(map: map, width: Terminal.size?.columns ?? LinkMatrix.usualWidth)
         try Output.write(table.lines.map { $0 + "\n" }.joined())
-        try Output.lines([""] + LinkFindings(map: map).lines)
+        try Output.lines([""] + LinkFindings(map: map).lines.map(\.text))
     }
 
     /// Returns the sort rank: this member first, and absent members last.

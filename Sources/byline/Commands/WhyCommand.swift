@@ -22,7 +22,6 @@ struct WhyCommand: AsyncParsableCommand {
         let article = try argument.id(in: daemon.home)
         let explanation = try await daemon.home.ask { try await $0.explain(article) }
         if daemon.json { return try Output.json(explanation) }
-        try Output.lines(
-            explanation.sentences.map { $0.withLocalTime(of: explanation.lock).asSentence })
+        try Output.lines(explanation.localSentences.map(\.asSentence))
     }
 }

@@ -70,7 +70,7 @@ struct ArticleWait: Sendable {
             guard answer.more == true else { return answer }
             // Acks take milliseconds: only an editor who waits in line wants progress messages.
             if request.acksOnly != true {
-                Output.error("byline: \(answer.text.withLocalTime(of: answer.lock))")
+                Output.error("byline: \(answer.localText)")
             }
             return nil
         }

@@ -36,7 +36,7 @@ enum Hints {
     }
 
     static func text(_ answer: LockAnswer) -> String {
-        add(answer.refusal.flatMap { refusals[$0] }, to: answer.text.withLocalTime(of: answer.lock))
+        add(answer.refusal.flatMap { refusals[$0] }, to: answer.localText)
     }
 
     private static func add(_ commands: String?, to text: String) -> String {

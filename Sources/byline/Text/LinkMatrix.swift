@@ -33,7 +33,7 @@ struct LinkMatrix {
         guard needed <= width else { return nil }
         let legend = looks(in: Array(indices)).map { [Cell($0.term), Cell($0.meaning)] }
         let reasons = indices.compactMap { index in
-            missingReport(of: index).map { "\(map.names[index]): \($0).".withoutControls }
+            map.missingReport(of: index).map { "\(map.names[index]): \($0).".withoutControls }
         }
         return Table.lines(nil, [header] + rows) + [""] + Table.lines(nil, legend)
             + (reasons.isEmpty ? [] : [""] + reasons)
@@ -65,7 +65,7 @@ struct LinkMatrix {
             + listeners.map { listener in
                 let name = Cell(label(of: listener), .strong).cut(toCells: labelWidth)
                 let cells =
-                    missingReport(of: listener).map {
+                    map.missingReport(of: listener).map {
                         [Cell($0, .faint).cut(toCells: max(1, width - labelWidth - 1))]
                     }
                     ?? speakers.map { speaker in
@@ -86,18 +86,6 @@ struct LinkMatrix {
     private func label(of member: Int) -> String {
         "\(number(of: member)) \(map.names[member])"
             + (map.members[member].holder.isSelf ? " (you)" : "")
-    }
-
-    /// Returns why it is unknown whom a member hears, or nil if it is known.
-    private func missingReport(of index: Int) -> String? {
-        let member = map.members[index]
-        guard member.hears == nil else { return nil }
-        if member.isAbsent { return "gone (switched off, or not reachable from here)" }
-        let numbers = (member.version ?? "").split(separator: ".").compactMap { Int($0) }
-        guard let version = member.version, numbers.lexicographicallyPrecedes([0, 5]) else {
-            return "no report of whom it hears"
-        }
-        return "version \(version) does not report whom it hears"
     }
 
     /// One look for each kind of path in these rows, in the order of the legend.

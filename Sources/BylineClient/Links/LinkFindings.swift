@@ -1,29 +1,41 @@
-internal import BylineClient
-
 /// States in sentences what a ``LinkMap`` shows.
-struct LinkFindings {
+package struct LinkFindings {
     /// A direction between two members, as indices into the map.
     private typealias Pair = (from: Int, to: Int)
 
     /// How many sentences report one kind of fault, and how many names a list has.
     private static let listed = 3
 
-    let map: LinkMap
+    private let map: LinkMap
+
+    package init(map: LinkMap) { self.map = map }
+
+    /// One sentence, and whether it names a fault.
+    package struct Line: Encodable, Sendable {
+        package let text: String
+        package let fault: Bool
+    }
 
     /// The faults, remarks on what the map cannot show, and the next step.
-    var lines: [String] {
-        let colleagues = map.members.filter { !$0.holder.isSelf }
+    package var lines: [Line] {
+        let faults = colleagues.allSatisfy(\.isAbsent) ? [] : faults
+        return faults.map { Line(text: $0, fault: true) }
+            + remarks(hasFaults: !faults.isEmpty).map { Line(text: $0, fault: false) }
+    }
+
+    private var colleagues: [MemberLinks] { map.members.filter { !$0.holder.isSelf } }
+
+    private func remarks(hasFaults: Bool) -> [String] {
         guard !colleagues.allSatisfy(\.isAbsent) else {
             return ["No colleague is heard. If some are at work, run `byline doctor`."]
         }
-        let faults = faults
         let known = pairs { hearing($0).isDirect || hearing($0) == .relay }
         let indirect = known.count { [.link, .relay].contains(hearing($0)) }
-        var lines = faults
+        var lines: [String] = []
         if indirect > 0 {
             lines.append("Multicast does not arrive on \(indirect) of \(known.count) paths.")
         }
-        if !faults.isEmpty { return lines + ["Run `byline doctor` to find the cause."] }
+        if hasFaults { return lines + ["Run `byline doctor` to find the cause."] }
         if indirect > 0 {
             return lines + ["That is normal over a VPN. On one network, run `byline doctor`."]
         }
@@ -90,7 +102,9 @@ struct LinkFindings {
 
     private func names(_ members: [Int]) -> String {
         let all = Set(members).sorted().map { map.names[$0] }
-        guard all.count > Self.listed else { return Phrases.list(all) }
-        return Phrases.list(all.prefix(Self.listed - 1) + ["\(all.count - Self.listed + 1) others"])
+        guard let last = all.last, all.count > 1 else { return all.first ?? "" }
+        let first = all.dropLast().prefix(Self.listed - 1)
+        let rest = all.count > Self.listed ? "\(all.count - first.count) others" : last
+        return first.joined(separator: ", ") + " and " + rest
     }
 }

@@ -1,9 +1,7 @@
-internal import BylineClient
-
-/// Who hears whom, arranged for display. The board's links.js follows the same rules.
-struct LinkMap {
+/// Who hears whom, arranged for display. `byline who --links` and the board both show it.
+package struct LinkMap {
     /// How one member hears another.
-    enum Hearing: Equatable {
+    package enum Hearing: Equatable {
         case itself
         case multicast(loss: Int)
         case link
@@ -18,19 +16,19 @@ struct LinkMap {
         }
 
         /// The percentage of lost multicast, if it is too high to be ordinary Wi-Fi noise.
-        var notableLoss: Int? {
+        package var notableLoss: Int? {
             if case .multicast(let loss) = self, loss >= 10 { loss } else { nil }
         }
     }
 
     /// The members: the local one first, and absent ones last.
-    let members: [MemberLinks]
+    package let members: [MemberLinks]
     /// Each member's shortest name that is unique.
-    let names: [String]
+    package let names: [String]
     /// Each listener's paths, by the speaker's id.
     private let paths: [[String: MemberPath]]
 
-    init(_ links: [MemberLinks]) {
+    package init(_ links: [MemberLinks]) {
         func key(_ one: MemberLinks) -> (Int, String, String) {
             (one.holder.isSelf ? 0 : one.isAbsent ? 2 : 1, one.holder.editor, one.holder.device)
         }
@@ -49,8 +47,20 @@ struct LinkMap {
         paths[listener][members[speaker].holder.member]
     }
 
+    /// Returns why it is unknown whom a member hears, or nil if it is known.
+    package func missingReport(of index: Int) -> String? {
+        let member = members[index]
+        guard member.hears == nil else { return nil }
+        if member.isAbsent { return "gone (switched off, or not reachable from here)" }
+        let numbers = (member.version ?? "").split(separator: ".").compactMap { Int($0) }
+        guard let version = member.version, numbers.lexicographicallyPrecedes([0, 5]) else {
+            return "no report of whom it hears"
+        }
+        return "version \(version) does not report whom it hears"
+    }
+
     /// Returns how a listener hears a speaker.
-    func hearing(from speaker: Int, to listener: Int) -> Hearing {
+    package func hearing(from speaker: Int, to listener: Int) -> Hearing {
         guard speaker != listener else { return .itself }
         guard let path = path(from: speaker, to: listener) else { return .unknown }
         return switch path.via {

@@ -1,0 +1,82 @@
+/// A problem that the administrator should fix.
+public struct DaemonWarning: Codable, Hashable, Sendable {
+    /// The kind of problem.
+    public let code: WarningCode
+    /// The problem and its remedy, for people. The wording may change.
+    public let text: String
+    /// The id of the member that the warning is about, if it is about one.
+    public var member: String?
+    /// For `copiedKey`: the hosts that are known to use the key, besides this one.
+    public var hosts: [String]?
+    /// For `cutOff` and `unknownNetwork`: the cause alone, for people.
+    public var cause: String?
+
+    /// Creates a warning.
+    public init(_ code: WarningCode, _ text: String, member: String? = nil) {
+        (self.code, self.text, self.member) = (code, text, member)
+    }
+}
+
+/// The stable name of a kind of warning.
+public typealias WarningCode = OpenEnum<DaemonWarning>
+
+extension WarningCode {
+    /// A member's daemon is too old to work with this one.
+    public static var outdatedMember: Self { named() }
+    /// A machine could not join, because its version is too old.
+    public static var outdatedNewcomer: Self { named() }
+    /// The daemon is cut off, and refuses saves.
+    public static var cutOff: Self { named() }
+    /// The daemon is cut off, and does not know this network's router.
+    public static var unknownNetwork: Self { named() }
+    /// The next voters have been removed.
+    public static var votersLost: Self { named() }
+    /// This machine is not a voter yet.
+    public static var notVoter: Self { named() }
+    /// This machine is no longer a member.
+    public static var excluded: Self { named() }
+    /// A claim is waiting for acknowledgements.
+    public static var pendingClaim: Self { named() }
+    /// A member claims to be one of this editor's devices.
+    public static var deviceOffered: Self { named() }
+    /// No admin has been reachable for a long time.
+    public static var adminsMissing: Self { named() }
+    /// A member has signed two entries with the same version.
+    public static var equivocation: Self { named() }
+    /// Two machines use one key.
+    public static var copiedKey: Self { named() }
+    /// A machine's wall clock is wrong.
+    public static var clockSkew: Self { named() }
+    /// A machine's logical clock runs far ahead.
+    public static var logicalClock: Self { named() }
+    /// An invite was used more often than it allows.
+    public static var inviteOverused: Self { named() }
+    /// A member exceeds a quota.
+    public static var overQuota: Self { named() }
+    /// A sync makes no progress.
+    public static var syncStalled: Self { named() }
+    /// Members are heard, but TCP connections to them fail.
+    public static var cannotSync: Self { named() }
+    /// The daemon cannot write its state.
+    public static var diskFailing: Self { named() }
+    /// The daemon cannot write its history.
+    public static var historyFailing: Self { named() }
+    /// The history could not be opened.
+    public static var historyUnavailable: Self { named() }
+    /// This machine has more network interfaces than the daemon uses.
+    public static var interfacesUnused: Self { named() }
+    /// A configured network interface is down.
+    public static var interfaceMissing: Self { named() }
+    /// The daemon listens on a port that a firewall may not allow.
+    public static var unusualPort: Self { named() }
+    /// The board is not served.
+    public static var boardUnavailable: Self { named() }
+    /// The metrics are not served.
+    public static var metricsUnavailable: Self { named() }
+    /// A hook cannot run.
+    public static var hookProblem: Self { named() }
+    /// The folder watcher is not running.
+    public static var watcherStopped: Self { named() }
+    /// The folder watcher reports a problem.
+    public static var folderProblem: Self { named() }
+}

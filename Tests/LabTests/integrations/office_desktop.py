@@ -223,6 +223,14 @@ class Desktop:
     def sees_title(self, title):
         wait(f"host {self.machine.number} shows the window {title}", lambda: title in self.title())
 
+    def switch_to(self, name):
+        self.name = name
+        self._xdotool("search", "--onlyvisible", "--name", name, "windowactivate")
+        wait(f"{name} has the focus", lambda: self.has_focus(name))
+
+    def has_focus(self, name):
+        return name in self.ask("active_title") and name in self.title()
+
     def answer(self, title, key):
         """Closes a dialog with a key."""
         self.sees_title(title)

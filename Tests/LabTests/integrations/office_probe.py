@@ -110,6 +110,10 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
     def is_dialog_open(self):
         return sys.modules["byline_office.dialogs"].is_dialog_open()
 
+    def active_title(self):
+        """The window that LibreOffice takes for active. With GTK it can differ from the X server's."""
+        return self.desktop.CurrentFrame.Title
+
     def dialog_buttons(self):
         dialog = service("awt.Toolkit").ActiveTopWindow
         controls = controls_in(dialog.AccessibleContext) if dialog else []

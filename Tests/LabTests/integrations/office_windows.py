@@ -247,6 +247,34 @@ def passwords(*machines):
             assert grace.kept_text("secret") == DRAFT + HALF + REST
 
 
+def change_in_background(ada, colleague):
+    """Ada types her notes while the held article behind them reloads and changes its bars."""
+    def keeps_typing(word, **article_shows):
+        ada.name = name
+        ada.sees(**article_shows)
+        ada.name = "notes.odt"
+        steadily("the notes keep the focus", lambda: ada.name in ada.title(), 3)
+        # With GTK, the extension corrects LibreOffice after the layout of a bar.
+        wait("LibreOffice takes the notes for active", lambda: ada.has_focus(ada.name))
+        ada.type(word)
+        ada.sees(word)
+
+    name, article = ada.name, ada.article
+    ada.create("notes.odt", DRAFT)
+    ada.open("notes.odt")
+    colleague.byline("release", article)
+    keeps_typing("free ", editable=True)
+    ada.switch_to(name)
+    ada.append(REST)
+    ada.sees(REST)
+    colleague.sees("Ada", "unsaved", article=article)
+    ada.switch_to("notes.odt")
+    colleague.byline("take", article, "--yes")
+    keeps_typing("held ", editable=False)
+    ada.keys("ctrl+s")
+    ada.sees(modified=False)
+
+
 def under_dialogs(*machines, toolkit="gen"):
     """Ada's text is saved at once, and her window switches when her dialog or menu has closed."""
     share(*machines)
@@ -264,6 +292,7 @@ def under_dialogs(*machines, toolkit="gen"):
             ada.keys("Escape")
             ada.sees(HALF, editable=False)
             ada.picture(f"held-{toolkit}")
+        change_in_background(ada, machines[1])
         ada.quit()
 
 

@@ -9,6 +9,7 @@ from com.sun.star.frame.InfobarType import DANGER, INFO, WARNING
 from com.sun.star.uno import RuntimeException
 
 from .connection import Json
+from .focus import kept_in_background
 
 BUTTON_PROTOCOL = "org.byline.button:"
 ERROR_SEVERITY, WARNING_SEVERITY, INFO_SEVERITY = 1, 2, 3
@@ -71,4 +72,5 @@ class Bars:
 
 def remove_bar(controller: Any, name: str) -> None:
     if controller.hasInfobar(name):
-        controller.removeInfobar(name)
+        with kept_in_background(controller):
+            controller.removeInfobar(name)

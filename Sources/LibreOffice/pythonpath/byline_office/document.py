@@ -313,6 +313,13 @@ class Document:
         if self._message and all(bar.message != self._message.message for bar in bars):
             bars.append(self._message)
         self._lock_edit_mode(self._is_read_only and not self._is_view_only and self._server.is_available)
+        if self._is_office_busy():
+            # While a window opens, the previous one can still count as active, and would take the focus back.
+            self._postpone()
+            return
+        if self._is_edit_mode_locked:
+            for controller in controllers_of(self.model):
+                remove_bar(controller, "readonly")
         if not self._is_hidden() and not self._bars.show(bars, controllers_of(self.model)):
             self._postpone()
 
@@ -321,6 +328,3 @@ class Document:
         if is_locked != self._is_edit_mode_locked:
             self._is_edit_mode_locked = is_locked
             self.model.setArgs(properties(LockEditDoc=is_locked))
-        if is_locked:
-            for controller in controllers_of(self.model):
-                remove_bar(controller, "readonly")

@@ -13,6 +13,7 @@ from .bars import Bar
 from .connection import Json
 from .document import Document
 from .files import is_in_folder, is_writable, path_of
+from .focus import FocusRestorer
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
 from .office import EventListener, controllers_of, service, value_of
@@ -24,6 +25,7 @@ class Extension(unohelper.Base, XTerminateListener):
     def __init__(self) -> None:
         self._main = MainThread()
         self._server = Server(self._main, self)
+        self._focus = FocusRestorer(self._main)
         self._documents: dict[pathlib.Path, Document] = {}
         # The files that are being opened.
         self._plans: dict[pathlib.Path, LoadPlan | None] = {}
@@ -115,6 +117,7 @@ class Extension(unohelper.Base, XTerminateListener):
 
     def _did_create_view(self, model: Any) -> None:
         if document := self._document_of(model):
+            self._focus.watch(model)
             document.did_add_window()
         elif _is_article(model):
             path = path_of(model.getURL())
@@ -141,6 +144,7 @@ class Extension(unohelper.Base, XTerminateListener):
     def _add(self, model: Any) -> Document:
         document = Document(model, self._server, self._main, self._is_busy)
         self._documents[path_of(document.url)] = document
+        self._focus.watch(model)
         return document
 
     def _remove(self, document: Document) -> None:

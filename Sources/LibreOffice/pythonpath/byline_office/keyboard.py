@@ -8,7 +8,8 @@ from com.sun.star.awt import XKeyHandler
 from com.sun.star.awt.Key import BACKSPACE, ESCAPE, RETURN, TAB
 from com.sun.star.awt.KeyModifier import MOD1, MOD2
 
-from .office import controllers_of, is_spreadsheet, run_command, service
+from .focus import is_active
+from .office import controllers_of, is_spreadsheet, run_command
 
 
 class Keyboard(unohelper.Base, XKeyHandler):
@@ -47,9 +48,8 @@ class Keyboard(unohelper.Base, XKeyHandler):
 
     def focus(self) -> None:
         """Directs keys to the text, if its window is active. In a bar, Space would press a button."""
-        active = service("awt.Toolkit").getActiveTopWindow()
         for controller in controllers_of(self._model):
-            if active == controller.getFrame().getContainerWindow():
+            if is_active(controller):
                 controller.ComponentWindow.setFocus()
 
     def keyPressed(self, event: Any) -> bool:

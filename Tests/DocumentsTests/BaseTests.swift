@@ -70,6 +70,13 @@ import Testing
         #expect(DocumentRun(scenario).result.alerts == [[], []])
     }
 
+    @Test func `on SMB, a save that does not fit the file's size stays in doubt`() {
+        let result = play(
+            .smb, [.neovim, .vim], ada(.open, .type, .sed), ada(.writeOther, after: 400),
+            grace(.open))
+        #expect(result.holder == 0)
+    }
+
     @Test func `on SMB, closing right after a colleague's write is no save`() {
         let result = play(
             .smb, [.neovim, .vim], grace(.open), ada(.open, .type), grace(.sed),

@@ -54,6 +54,9 @@ package struct Buffer: Sendable {
     var formerBase: (revision: String?, at: Duration)?
     /// When the program last reported a save that the file does not confirm.
     var unconfirmedSave: Duration?
+    /// Where the file cannot be read: its size does not fit the text that was reported as saved.
+    /// That may be an encoding or a formatter, or the program has written another file.
+    var isSaveInDoubt = false
     var closed: (at: Duration, isDiscarded: Bool)?
 
     /// Whether the program has left. It may only be restarting its server.
@@ -66,6 +69,10 @@ package struct Buffer: Sendable {
     }
 
     package var isClosed: Bool { closed != nil }
+
+    fileprivate var changes: ChangeState {
+        isDirty ? .unsaved : isSaveInDoubt && !isClosed ? .possiblyUnsaved : .unchanged
+    }
 }
 
 /// A document whose program reports its text. It is claimed at the first change.
@@ -114,7 +121,7 @@ extension Document {
 
     private var demand: SessionClaim.Demand {
         SessionClaim.Demand(
-            changes: buffer?.isDirty == true ? .unsaved : .unchanged, context: Lock.reporterContext,
+            changes: buffer?.changes ?? .unchanged, context: Lock.reporterContext,
             joins: claim.isWaiting && lock?.isEditorsOwn == true)
     }
 
@@ -239,6 +246,7 @@ extension Document {
         guard var buffer else { return }
         if isBehindFile { buffer.formerBase = (buffer.base.revision, now.monotonic) }
         (buffer.base, buffer.isDirty, buffer.isBaseGuessed) = (base(of: buffer.text), false, false)
+        buffer.isSaveInDoubt = false
         self.buffer = buffer
     }
 
@@ -282,6 +290,7 @@ extension Document {
         }
         adoptFile()
         guard before.isDirty || claim.isHeld else { return }
+        buffer?.isSaveInDoubt = !hasSize && before.changes.isUnsaved
         emit(.keep(.buffer, .saved))
         noteSave(
             of: before.text.revision, from: before.base.revision, under: claim.held?.claim,

@@ -240,7 +240,7 @@ import Testing
         let time = try #require(event.textTime)
         let later = Timestamp(milliseconds: time.at.milliseconds + 200_000_000)
         #expect(time.localize(event.text, now: later).contains("since \(time.at.dayAndMinute) ("))
-        let note = "e\u{301} \(time.at.minute) "
+        let note = "e\u{301} \(time.at.minute(now: time.at)) "
         let words = TimedText("at ", time.at, now: time.at).after(note).then(".")
         #expect(
             words.time?.localize(words.text, now: later) == "\(note)at \(time.at.dayAndMinute).")

@@ -101,6 +101,17 @@ import Testing
         #expect(document.reduce(.lookedUp(records), at: time) == [.openSession])
     }
 
+    @Test(arguments: [false, true])
+    func `a restarted watcher is silent about a conflict that she has merged`(isMerged: Bool) {
+        var (document, signs) = (Document("a.md", .init(.watcher, access: .always)), signs)
+        signs.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
+        (signs.ownRevisions, signs.mergedRevisions) = (["ab"], isMerged ? ["ab"] : [])
+        let steps: [Observation] = [.look(Look(view, signs)), .read(content), .lookedUp(records)]
+        let effects = steps.flatMap { document.reduce($0, at: time) }
+        #expect(
+            effects.contains { if case .alert(.conflict) = $0 { true } else { false } } != isMerged)
+    }
+
     @Test func `an agent may not write while the daemon is away`() {
         var document = Document("a.md", .init(.writer, access: .never))
         #expect(

@@ -92,8 +92,7 @@ package final class DocumentRunner {
         case .leaveSave(let save): store(save, isAbandoned: true)
         case .storeArrival(let revision): services.notes.storeArrival(of: revision, for: article)
         case .storeBase(let base, nil): services.notes.store(base, of: article, in: writer)
-        case .storeConflict(let texts):
-            _ = try? services.conflicts.update(article, at: file.path) { $0.add(texts) }
+        case .storeConflict(let texts): store(texts)
         case .askGit: return .askedGit(isCommitted: isCheckedOut)
         case .openSession: openSession()
         case .alert where document.setup.role == .watcher, .send, .broadcast, .reportActivity,
@@ -165,6 +164,14 @@ package final class DocumentRunner {
             )
         }
         return revertAnswer?.isRevert == true ? stamp : nil
+    }
+
+    private func store(_ texts: [OpenConflict.Text]) {
+        do {
+            try services.conflicts.update(document.article, at: file.path) { $0.add(texts) }
+        } catch {
+            services.log("warning: \(error)")
+        }
     }
 
     private func store(_ save: Save?, isAbandoned: Bool) {

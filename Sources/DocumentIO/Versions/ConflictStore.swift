@@ -32,6 +32,11 @@ package struct ConflictStore: Sendable {
         entry(article.shortHash)?.conflict.isOpen == true
     }
 
+    /// The texts of an article's conflict that has been resolved.
+    package func mergedRevisions(of article: String) -> [String] {
+        entry(article.shortHash).flatMap { $0.conflict.isOpen ? nil : $0.conflict.resolved } ?? []
+    }
+
     /// Changes an article's conflict, and returns the result.
     @discardableResult
     package func update(

@@ -50,6 +50,8 @@ package struct FileSigns: Sendable {
     package var conflictFiles: [ConflictFile] = []
     /// If there are conflict files, the revisions that this editor has saved.
     package var ownRevisions: Set<String> = []
+    /// If there are conflict files, the revisions that she has merged.
+    package var mergedRevisions: [String] = []
 
     package init(_ stamp: FileStamp?) { self.stamp = stamp }
 }

@@ -33,7 +33,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package let article: String
     package private(set) var texts: [Text] = []
     /// The texts that have been merged. Their notices may come again.
-    private var resolved: [String] = []
+    package private(set) var resolved: [String] = []
 
     package init(of article: String) { self.article = article }
 

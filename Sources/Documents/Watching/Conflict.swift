@@ -77,7 +77,9 @@ extension Document {
         where [conflict.displaced, conflict.current].contains(.thisEditor)
             || !watch.own.programs.isEmpty
         {
-            if watch.told.note(.conflictFile(conflict.file.name)) {
+            let isMerged =
+                file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
+            if !isMerged, watch.told.note(.conflictFile(conflict.file.name)) {
                 alert(.conflict(conflict))
             }
         }

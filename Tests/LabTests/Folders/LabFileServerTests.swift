@@ -60,11 +60,17 @@ extension GuestSuite {
             }
         }
 
-        private func expectNoAlert(on stations: Workstation...) async throws {
+        private func alerts(on stations: [Workstation]) throws -> [String] {
+            try stations.flatMap { try $0.listing().alerts.map(\.text) }
+        }
+
+        private func expectNoAlert(on stations: Workstation..., after earlier: [String] = [])
+            async throws
+        {
             // An SMB server sets a file's time up to two seconds late.
             try await steadily("nobody is alarmed", for: .seconds(4)) {
-                let texts = try stations.flatMap { try $0.listing().alerts.map(\.text) }
-                guard texts.isEmpty else { throw NotAsExpected(description: "\(texts)") }
+                let texts = try alerts(on: stations)
+                guard texts == earlier else { throw NotAsExpected(description: "\(texts)") }
                 return true
             }
         }
@@ -140,7 +146,7 @@ extension GuestSuite {
         }
 
         private func changeNames(_ ada: Workstation, _ grace: Workstation) async throws {
-            let alerts = try [ada, grace].map { try $0.listing().alerts.count }
+            let earlier = try alerts(on: [ada, grace])
             try ada.sh("mkdir Desk; echo Budget > Desk/Budget.md")
             let vim = try Terminal.vim(ada, "desk/budget.md")
             try await grace.sees("Ada", holding: "Desk/Budget.md")
@@ -162,7 +168,7 @@ extension GuestSuite {
             try await eventually("all is free", within: .seconds(25)) {
                 try grace.host.locks().isEmpty
             }
-            #expect(try [ada, grace].map { try $0.listing().alerts.count } == alerts)
+            try await expectNoAlert(on: ada, grace, after: earlier)
         }
 
         /// The language server and the guard open no document. `edit` does so around its command,
@@ -201,7 +207,7 @@ extension GuestSuite {
         private func loseServer(with office: Office, _ ada: Workstation, _ grace: Workstation)
             async throws
         {
-            let alerts = try [ada, grace].map { try $0.listing().alerts.count }
+            let earlier = try alerts(on: [ada, grace])
             let versions = try ada.versions(of: "story.md")
             let onServer = { try Command.run("stat", "-c", "%i %s %y", ada.path("report.odt")) }
             let report = try onServer()
@@ -239,7 +245,7 @@ extension GuestSuite {
             try vim.type("A Back.", "Escape", ":wq", "Enter")
             for name in ["story.md", "report.odt"] { try await grace.seesFree(name) }
             #expect(try ada.text(of: "story.md").hasSuffix("Back.\n"))
-            #expect(try [ada, grace].map { try $0.listing().alerts.count } == alerts)
+            try await expectNoAlert(on: ada, grace, after: earlier)
         }
     }
 }

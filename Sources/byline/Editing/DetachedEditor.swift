@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+internal import Glibc
 
 /// Detects a command that returns while its editor is still open, which ends the lock too early.
 struct DetachedEditor {
@@ -49,9 +50,24 @@ struct DetachedEditor {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         return names.contains { name in
             guard Int32(name) != nil,
-                let environment = FileManager.default.contents(atPath: "/proc/\(name)/environ")
+                let environment = Self.environment(of: name)
             else { return false }
             return environment.split(separator: 0).contains { $0.elementsEqual(entry) }
         }
+    }
+
+    /// In the middle of `execve`, a process shows neither an environment nor a command line.
+    private static func environment(of process: String) -> Data? {
+        let read = { FileManager.default.contents(atPath: "/proc/\(process)/" + $0) }
+        let deadline = ContinuousClock.now + CommandLimits.launcher
+        var environment = read("environ")
+        // Kernel threads and zombies have no program.
+        while environment?.isEmpty == true, access("/proc/\(process)/exe", F_OK) == 0 {
+            let isStarting = read("cmdline")?.isEmpty == true
+            environment = read("environ")
+            guard isStarting, .now < deadline else { break }
+            usleep(1_000)
+        }
+        return environment
     }
 }

@@ -88,7 +88,11 @@ struct ReplayCommand: ParsableCommand {
         _ action: Action, _ number: Int, from old: NewsroomState, to new: NewsroomState
     ) throws {
         let event = Inspection(of: action.event).line
-        let changes = Inspection.changes(from: old, to: new).map { "    \($0)\n" }.joined()
+        let changes = Inspection.changes(from: old, to: new).map { change in
+            // The layers contain each other, and would begin nearly every path.
+            let layers = ["log.", "peers.", "membership.", "node."]
+            return "    \(layers.reduce(change.description[...]) { $0.trimmingPrefix($1) })\n"
+        }.joined()
         try StandardStream.output.write(
             "\(number) \(event.prefix(ReplayCommand.longestEvent))\n\(changes)")
     }

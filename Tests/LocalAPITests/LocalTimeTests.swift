@@ -17,9 +17,11 @@ import Testing
         let start =
             "you hold mayor (token 4711); the last revision is 42, saved by Grace on host-2 at "
         // The daemon is one hour ahead of the command, which runs in UTC.
-        let answer = LockAnswer(
+        var answer = LockAnswer(
             .held, start + "2025-11-23 13:00" + rest,
             lock: FakeNewsroom.lock("mayor", FakeNewsroom.ada))
+        answer.textTime = TextTime(try #require(answer.lock?.lastRevision?.at), length: 16)
+        answer.textTime?.offset = start.count
         let claimed = try await claim(answeredWith: answer)
         #expect(claimed.status == 0)
         #expect(claimed.output.contains("on host-2 at 2025-11-23 12:00" + rest), "\(claimed)")

@@ -30,7 +30,7 @@ struct DetachedEditor {
     init(command: [String], id: String) { (self.command, self.id) = (command, id) }
 
     /// The warning for a command that has just ended successfully; nil if its work seems finished.
-    func warning(about article: String) -> String? {
+    func warning(about article: String, hasLeftProcesses: Bool) -> String? {
         guard start.duration(to: .now) < CommandLimits.launcher else { return nil }
         let name = String(command[0].split(separator: "/").last ?? "")
         let flags = Self.waitFlags.first { $0.editors.contains(name) }?.flags ?? []
@@ -45,19 +45,18 @@ struct DetachedEditor {
     }
 
     /// Whether a process that the command started is still running.
-    var hasLeftProcesses: Bool {
+    func hasLeftProcesses() async -> Bool {
         let entry = "\(Self.marker)=\(id)".utf8
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
-        return names.contains { name in
-            guard Int32(name) != nil,
-                let environment = Self.environment(of: name)
-            else { return false }
-            return environment.split(separator: 0).contains { $0.elementsEqual(entry) }
+        for name in names where Int32(name) != nil {
+            let entries = await Self.environment(of: name)?.split(separator: 0) ?? []
+            if entries.contains(where: { $0.elementsEqual(entry) }) { return true }
         }
+        return false
     }
 
     /// In the middle of `execve`, a process shows neither an environment nor a command line.
-    private static func environment(of process: String) -> Data? {
+    private static func environment(of process: String) async -> Data? {
         let read = { FileManager.default.contents(atPath: "/proc/\(process)/" + $0) }
         let deadline = ContinuousClock.now + CommandLimits.launcher
         var environment = read("environ")
@@ -66,7 +65,7 @@ struct DetachedEditor {
             let isStarting = read("cmdline")?.isEmpty == true
             environment = read("environ")
             guard isStarting, .now < deadline else { break }
-            usleep(1_000)
+            try? await Task.sleep(for: .milliseconds(1))
         }
         return environment
     }

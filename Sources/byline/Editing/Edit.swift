@@ -42,8 +42,11 @@ extension EditCommand {
                 if agent == nil { await ActivityReporter(client: client).run(in: session) }
                 await monitoring
             }
-            await file?.recordSave(hasEnded: !editor.hasLeftProcesses)
-            if status == 0, let warning = editor.warning(about: article) {
+            let isDetached = await editor.hasLeftProcesses()
+            await file?.recordSave(hasEnded: !isDetached)
+            if status == 0,
+                let warning = editor.warning(about: article, hasLeftProcesses: isDetached)
+            {
                 Output.error("byline: warning: \(warning)")
             }
             return status

@@ -55,7 +55,18 @@ extension GuestSuite {
                 try await work(in: office, ada, grace)
                 try await expectNoAlert(on: ada, grace)
                 try await takeOver(from: office, ada, grace)
-                if fileSystem == "smb" { try await changeNames(ada, grace) }
+                if fileSystem == "smb" {
+                    try await changeNames(ada, grace)
+                } else {
+                    // Where files have hashes, the late saves are conflicts until they are
+                    // resolved.
+                    for station in [ada, grace] {
+                        for name in ["story.md", "report.odt"] {
+                            try await station.isWarned("\(name) has a conflict")
+                            try station.sh("byline conflicts --resolved \(name)")
+                        }
+                    }
+                }
                 try await loseServer(with: office, ada, grace)
             }
         }

@@ -111,6 +111,21 @@ extension LabSuite {
             #expect(count > 0)
         }
 
+        @Test("an open conflict is listed with its texts")
+        func conflicts() async throws {
+            try await Lab.with(hosts: 1) { lab in
+                let homes = try ReleasedHomes(Release("0.9.0"), policy: "advisory", in: lab)
+                let conflicts = try #require(homes.shown[1]?.conflicts)
+                let paths = try #require(conflicts.first).texts.compactMap(\.path)
+                try lab.run(
+                    "exec", "1", "sh", "-ec",
+                    "mount -t tmpfs none /srv; mkdir /srv/Articles; cd /srv/Articles; "
+                        + "echo Articles > .byline; echo Won. > \(paths[0]); "
+                        + "echo Lost. > \(paths[1])")
+                #expect(try lab[1].succeed("conflicts", "--json").decoded() == conflicts)
+            }
+        }
+
         @Test("a lock whose id is no longer valid is released, because no command could do so")
         func refusedID() async throws {
             let directory = try Release("d7f7a53").unpack("eventful")

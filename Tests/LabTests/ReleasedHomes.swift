@@ -11,9 +11,11 @@ struct ReleasedHomes {
         let notices: [Notice]
         /// Those of Articles/lead.md; nil if the home has no folder.
         let versions: [Version]?
+        /// Nil before 0.9.0.
+        let conflicts: [Conflict]?
 
         enum CodingKeys: String, CodingKey {
-            case members, locks, history, versions
+            case members, locks, history, versions, conflicts
             case notices = "notices --keep"
         }
     }
@@ -23,6 +25,18 @@ struct ReleasedHomes {
         let at: String
         let reason: String
         let bytes: Int
+    }
+
+    struct Conflict: Decodable, Equatable {
+        struct Text: Decodable, Equatable {
+            let revision: String?
+            let at: String?
+            let place: String
+            let path: String?
+        }
+
+        let article: String
+        let texts: [Text]
     }
 
     struct Member: Decodable, Hashable {

@@ -13,6 +13,7 @@ from pathlib import Path
 from lab import Host, lab, pack, settle, wait_until
 
 FOLDER = "/srv/Articles"
+CONFLICT_FILE = f"{FOLDER}/match.sync-conflict-20260101-120000-ABCDEFG.md"
 
 
 def play(hosts: list[Host], policy: str) -> None:
@@ -37,10 +38,10 @@ def play(hosts: list[Host], policy: str) -> None:
 
 
 def keep_versions(host: Host, hosts: list[Host]) -> None:
-    """Adds a folder, in which the watcher keeps three versions of a file that stays held."""
+    """Adds a folder, with three kept versions of a file that stays held, and a conflict of another."""
     story = f"{FOLDER}/lead.md"
     host.run("mount", "-t", "tmpfs", "tmpfs", "/srv")
-    host.run("sh", "-c", f"mkdir {FOLDER}; echo 'Draft 1.' > {story}")
+    host.run("sh", "-c", f"mkdir {FOLDER}; echo 'Draft 1.' > {story}; echo 'Won.' > {FOLDER}/match.md")
     host.run("byline", "folder", "add", FOLDER, "--copy", "--quiet-time", "5m", "--keep-days", "3650")
     watcher = host.spawn("byline", "folder", "watch")
     host.byline("claim", story)
@@ -52,6 +53,8 @@ def keep_versions(host: Host, hosts: list[Host]) -> None:
     for number in (2, 3):
         host.run("sh", "-c", f"echo 'Draft {number}.' > {story}")
         await_versions(number)
+    host.run("sh", "-c", f"echo 'Lost.' > {CONFLICT_FILE}")
+    wait_until("the conflict is stored", lambda: bool(host.byline("conflicts")))
     watcher.terminate()
     watcher.wait()
     settle(hosts)
@@ -67,6 +70,7 @@ def main(policy: str, archive: str) -> None:
         shown = Path(scratch, "shown.json")
         outputs = {name: host.show() for name, host in homes.items()}
         outputs["home1"]["versions"] = hosts[0].byline("versions", f"{FOLDER}/lead.md")
+        outputs["home1"]["conflicts"] = hosts[0].byline("conflicts")
         shown.write_text(json.dumps(outputs, indent=1))
         for host in hosts:
             host.stop(signal.SIGKILL)

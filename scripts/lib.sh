@@ -21,6 +21,9 @@ swift_sources() {
         -name '*.swift' ! -name '*.pb.swift' -print0
 }
 
+# swift_directory: prints the directory that has the toolchain's bin and lib.
+swift_directory() { realpath "$(command -v swift)" | sed 's|/bin/[^/]*$||'; }
+
 # as_root COMMAND...: runs it as root. With NONINTERACTIVE set, as in background jobs, sudo is not tried.
 as_root() {
     if [[ $EUID == 0 ]]; then

@@ -9,10 +9,14 @@ extension LSPServer {
         guard let file = documents[uri] else { return }
         defer { wake() }
         do {
-            guard let answer = try await request(action, for: file, member: member),
-                // A window shows a success in its state.
-                !file.document.isWindow || answer.outcome == .refused || action == .ask
-            else { return }
+            guard let answer = try await request(action, for: file, member: member) else { return }
+            guard !file.document.isWindow else {
+                // Its state shows a success, and a holder who cannot be reached.
+                if answer.outcome == .refused, file.unreachableClaim == nil {
+                    show(answer.text, as: .warning)
+                }
+                return
+            }
             let text = [
                 answer.text, answer.warning, action == .take ? answer.lock?.handover?.text : nil,
                 action == .take && answer.refusal == .cutOff ? "to do so, choose it again" : nil,
@@ -21,7 +25,9 @@ extension LSPServer {
                 text.compactMap(\.self).joined(separator: "; "),
                 as: answer.outcome == .refused ? .warning : .information)
         } catch {
-            show(error.description, as: .error)
+            show(
+                file.document.isWindow ? "that did not work; try again" : error.description,
+                as: .error)
         }
     }
 
@@ -56,6 +62,11 @@ extension LSPServer {
             return action == .ask ? try await client.perform(.ask, article, request) : answer
         case .edit:
             runner.observe(.chose(.edit))
+            return nil
+        case .start:
+            if await !startDaemon() {
+                show("starting failed; ask whoever looks after this machine", as: .error)
+            }
             return nil
         case .unwait:
             runner.observe(.chose(.leaveLine))

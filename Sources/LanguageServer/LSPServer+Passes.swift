@@ -27,7 +27,10 @@ extension LSPServer {
                     at: uri)
             }
         }
-        if isDaemonAway, !documents.isEmpty, !exchange(&hasReportedAbsence, with: true) {
+        // A session that is closed views nothing.
+        if documents.isEmpty { viewing = ViewingState() }
+        let hasText = documents.values.contains { !$0.document.isWindow }
+        if isDaemonAway, hasText, !exchange(&hasReportedAbsence, with: true) {
             show(
                 "the daemon is not running, so your documents are not protected; run `byline "
                     + "daemon start`", as: .warning)
@@ -44,6 +47,7 @@ extension LSPServer {
             file.loss, file.note, file.unreachableClaim
         )
         view.messages = askMessages[file.document.article] ?? [:]
+        view.namesakes = mirror.view.snapshot.namesakes
         return view
     }
 
@@ -78,11 +82,7 @@ extension LSPServer {
 
     private func reportViewing() async {
         let open = documents.values.filter(\.isOpen).sorted { $0.lastUsed > $1.lastUsed }
-        guard let lastUsed = open.first?.lastUsed else {
-            // A session that is closed views nothing.
-            if documents.isEmpty { viewing = ViewingState() }
-            return
-        }
+        guard let lastUsed = open.first?.lastUsed else { return }
         let link =
             viewing.link
             ?? SessionLink(client: client) { [wake] in if case .item = $0 { wake() } }

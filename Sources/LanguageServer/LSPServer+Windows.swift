@@ -23,6 +23,7 @@ extension LSPServer {
                         source, isReadOnly: fields.readOnly == true,
                         isModified: fields.modified == true,
                         isViewOnly: fields.viewOnly == true)))
+            if fields.detached == true { file.report(.window(.detached)) }
         case "byline/didModify":
             openWindow(at: fields.uri)?.report(.window(.modified(fields.modified != false)))
         case "byline/didSave":
@@ -83,7 +84,7 @@ extension LSPServer {
     }
 
     func publishState(of file: OpenFile, at uri: String) {
-        let state = file.isOpen ? WindowState(of: file.document, view(of: file), at: uri) : nil
+        let state = file.isOpen ? WindowState(of: file, view(of: file), at: uri) : nil
         guard exchange(&file.state, with: state) != state, let state else { return }
         connection.notify("byline/state", state)
     }

@@ -15,6 +15,8 @@ public actor LSPServer {
     let connection: Connection
     let home: HomeLocation
     let client: DaemonClient
+    /// Starts the daemon, and returns whether it answers.
+    let startDaemon: @Sendable () async -> Bool
     /// By URI. Files outside a folder are not listed.
     var documents: [String: OpenFile] = [:]
     let mirror = NewsroomMirror()
@@ -31,8 +33,11 @@ public actor LSPServer {
     private(set) var editor: LocalProcess?
 
     /// Creates a server for the daemon of a home.
-    public init(connection: Connection, home: HomeLocation) {
-        (self.connection, self.home) = (connection, home)
+    public init(
+        connection: Connection, home: HomeLocation,
+        startDaemon: @escaping @Sendable () async -> Bool
+    ) {
+        (self.connection, self.home, self.startDaemon) = (connection, home, startDaemon)
         client = DaemonClient(socketPath: home.socket)
         let (wakes, waker) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         (self.wakes, wake) = (wakes, { waker.yield() })

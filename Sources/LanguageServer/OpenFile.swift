@@ -7,6 +7,8 @@ internal import PrivateFiles
 /// signs for the model, which makes every decision.
 final class OpenFile {
     let runner: DocumentRunner
+    /// A marker of another machine means nothing in a copy.
+    let isCopy: Bool
     /// Nil if the server has missed a message, and so does not know the text.
     var text: TextBuffer?
     var version: Int?
@@ -30,8 +32,6 @@ final class OpenFile {
 
     private let home: HomeLocation
     private let show: (String, Severity) -> Void
-    /// A marker of another machine means nothing in a copy.
-    private let isCopy: Bool
     private var signs = FileSigns(nil)
     private var nextListing = ContinuousClock.now
     private var fileUsesCRLF = false
@@ -135,15 +135,15 @@ final class OpenFile {
             let withKeptText = [message, keptText.take()].compactMap(\.self).joined(
                 separator: "; ")
             switch alert {
-            case .lost where !document.claim.isLost:
-                show("\(message); all your changes are saved", .information)
+            // A window shows these in its state.
+            case .lost where document.isWindow, .note where document.isWindow: break
             case .lost:
                 loss = withKeptText
-                if !document.isWindow { show(loss, .error) }
+                show(loss, .error)
             case .yielding, .released: show(withKeptText, .warning)
             case .note(let handover):
                 note = handover.text
-                if !document.isWindow { show(message, .information) }
+                show(message, .information)
             default: show(message, .error)
             }
         default: break

@@ -11,6 +11,7 @@ struct WindowParameters: Decodable {
     let readOnly: Bool?
     let viewOnly: Bool?
     let modified: Bool?
+    let detached: Bool?
     let saved: Bool?
 }
 
@@ -47,13 +48,17 @@ struct WindowState: Encodable, Hashable {
     let base: String?
     let mode: String
     let reload: Bool
+    let detach: Bool
+    let saveRefusal: String?
     let holder: Holder?
     let since: Timestamp?
     let note: String?
     let askers: [Holder]
     let bars: [Bar]
 
-    init(of document: Document, _ view: LockView, at uri: String) {
+    init(of file: OpenFile, _ view: LockView, at uri: String) {
+        let document = file.document
+        (detach, saveRefusal) = (!file.isCopy && document.isInColleaguesWay, view.saveRefusal)
         (self.uri, base) = (uri, document.buffer?.base.token)
         (mode, reload) = (
             document.shouldBeReadOnly ? "readOnly" : "editable", document.shouldReload

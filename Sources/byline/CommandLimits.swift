@@ -30,6 +30,8 @@ enum CommandLimits {
     static let pastedCharacters = 12_000
     /// How many characters of an action's payload appear in text output. `--json` prints all of it.
     static let payloadShown = 160
+    /// How long a daemon that was started without systemd may take to answer.
+    static let daemonStart = Duration.seconds(15)
     /// How long to wait for xdg-open to fail before assuming that it succeeded.
     static let opener = Duration.seconds(3)
     /// How long a lock may take to move after a yield starts: the yield's deadline plus a margin.

@@ -55,6 +55,20 @@ import Testing
         #expect(throws: FolderError.self) { try store.keep(content, of: "a", because: .saved) }
     }
 
+    @Test func `an unsaved text that was kept as OpenDocument is restored under that suffix`()
+        throws
+    {
+        let header = "PK\u{3}\u{4}" + String(repeating: "\0", count: 26)
+        let archive = header + "mimetypeapplication/vnd.oasis.opendocument.spreadsheetPK"
+        for text in [archive, "a,b"] {
+            try store.keep(text: Array(text.utf8), of: "a", because: .unsaved)
+        }
+        let paths = try store.versions(of: "a").map {
+            try store.restore($0, beside: scratch.root + "/a.csv")
+        }
+        #expect(paths.map { $0.suffix(4) } == [".ods", ".csv"])
+    }
+
     @Test func `a restore overwrites nothing, and rejects a damaged copy`() throws {
         try save("abc")
         let (version, document) = (store.versions(of: "a")[0], try scratch.write("a.md", "new"))

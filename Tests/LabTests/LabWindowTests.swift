@@ -11,14 +11,54 @@ extension LabSuite {
         }
     }
 
+    /// A holder has five seconds for several stores, so these need the machine for themselves.
+    @Suite(.enabled(if: Lab.hasDesktop, "needs the desktop that scripts/test installs"))
+    struct OfficeSafety {
+        @Test(arguments: ["second_sheet", "new_password", "input_line"])
+        func `a save or a reload destroys nothing`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "office_safety")
+        }
+
+        @Test(arguments: ["private_cell", "search_field", "place"])
+        func `the keyboard stays with its editor`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "office_keyboard")
+        }
+    }
+
     @Suite(.enabled(if: Lab.hasDesktop && Lab.hasMounts, "needs the desktop, bindfs and FUSE"))
     struct OfficeVariants {
         @Test(arguments: [
-            "formats", "asking", "readers", "refusals", "passwords", "under_dialogs",
-            "under_gtk_dialogs", "outages", "no_handle", "autosave",
+            "formats", "asking", "readers", "refusals", "passwords", "outages", "no_handle",
+            "autosave",
         ])
         func `a window follows its lock`(scenario: String) async throws {
             try await Lab.play(scenario, of: "office_windows")
+        }
+
+        @Test(arguments: ["own_save", "microsoft_copy"])
+        func `another format is first kept as OpenDocument`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "office_safety")
+        }
+
+        @Test(arguments: ["other_program", "dialogs", "changed_while_detached"])
+        func `a take-over finishes without the holder's window`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "office_keyboard")
+        }
+    }
+
+    @Suite(
+        .enabled(
+            if: FileManager.default.fileExists(
+                atPath: "/usr/lib/libreoffice/program/libvclplug_kf6lo.so"),
+            "needs scripts/debian13"))
+    struct OfficeDesktops {
+        @Test(arguments: ["under_wayland", "under_kde"])
+        func `a hand-over loses no word`(scenario: String) async throws {
+            try await Lab.play(scenario, of: "office_windows")
+        }
+
+        @Test func `under KDE, the search field keeps its keys`() async throws {
+            try await Lab.play("search_field_under_kde", of: "office_keyboard")
         }
     }
 
@@ -45,7 +85,7 @@ extension GuestSuite {
 extension Lab {
     fileprivate static let hasDesktop =
         hasEditors
-        && ["Xvfb", "openbox", "xdotool", "nautilus"].allSatisfy {
+        && ["Xvfb", "openbox", "xdotool", "xterm", "nautilus"].allSatisfy {
             FileManager.default.isExecutableFile(atPath: "/usr/bin/\($0)")
         }
 }

@@ -34,6 +34,11 @@ package struct Snapshot: Sendable {
         Set(here.values.filter { !$0.isSelf && $0.viewing.contains(article) }.map(\.member))
     }
 
+    /// The names that more than one present member has.
+    package var namesakes: Set<String> {
+        Set(Dictionary(grouping: here.values, by: \.editor).filter { $0.value.count > 1 }.keys)
+    }
+
     /// Applies the locks and members of a `refreshed` event.
     package mutating func refresh(with event: Event) {
         for lock in event.locks ?? [] { setLock(lock, of: lock.article) }

@@ -58,9 +58,10 @@ public struct VersionStore: Sendable {
         let (parent, name) = Path.split(document)
         // The document's directory may have been deleted with it.
         let directory = Path.ancestors(from: parent).first { FileStamp($0) != nil } ?? parent
-        let suffix =
+        let own =
             name.fileExtension.isEmpty ? "" : String(name.suffix(name.fileExtension.count + 1))
-        var stem = name.dropLast(suffix.count)
+        let suffix = version.reason == .unsaved ? Self.openDocumentSuffix(of: version) ?? own : own
+        var stem = name.dropLast(own.count)
         while stem.utf8.count + suffix.utf8.count > 220, !stem.isEmpty { stem = stem.dropLast() }
         let paths = (1...).lazy.map { number in
             let label = "restored-\(version.revision.prefix(8))" + (number > 1 ? "-\(number)" : "")
@@ -78,6 +79,19 @@ public struct VersionStore: Sendable {
             return isCopied
         }
         return path
+    }
+
+    /// A window's unsaved text is kept as OpenDocument, whatever format its file has. Such an
+    /// archive begins with its media type.
+    private static func openDocumentSuffix(of version: Version) -> String? {
+        let head = Files.text(of: version.path, limit: 128) ?? ""
+        let suffixes = [
+            "text": ".odt", "spreadsheet": ".ods", "presentation": ".odp", "graphics": ".odg",
+        ]
+        return suffixes.first {
+            head.hasPrefix("PK")
+                && head.contains("mimetypeapplication/vnd.oasis.opendocument.\($0.key)PK")
+        }?.value
     }
 
     /// Reads a document without copying it; nil if that fails.

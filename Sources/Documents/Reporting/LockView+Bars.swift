@@ -1,32 +1,56 @@
 internal import BylineClient
 
 /// The same for a window, which shows each message as a bar with buttons, and reloads by itself.
+/// Its editor may never have opened a terminal, so no bar names a command or the daemon.
 extension LockView {
     package var bars: [Message] {
-        let general = diagnostics.filter { ![.held, .lost, .stale, .asked].contains($0.code) }
         guard !document.isDaemonAway else {
-            return [dangerBar, waitingBar].compactMap(\.self) + general
+            return [dangerBar, waitingBar, absenceBar].compactMap(\.self)
         }
-        return [dangerBar, holderBar, waitingBar].compactMap(\.self) + general + askers.map(bar)
+        return [dangerBar, holderBar, waitingBar, claimBar, handoverBar].compactMap(\.self)
+            + askers.map(bar)
+    }
+
+    /// Why the window must not save.
+    package var saveRefusal: String? { document.refusal(naming: name)?.withoutControls }
+
+    private func name(_ holder: Holder) -> String {
+        let isPerson = holder.agent == nil && holder.kind != .agent && !holder.isSelf
+        return isPerson && !namesakes.contains(holder.editor) ? holder.editor : "\(holder)"
+    }
+
+    /// The name at the beginning of a sentence.
+    private func subject(_ holder: Holder) -> String {
+        let name = name(holder)
+        return name.hasPrefix(holder.editor) ? name : name.prefix(1).uppercased() + name.dropFirst()
+    }
+
+    private var absenceBar: Message {
+        let holder = document.newsroom.obstacle.map { " \(subject($0.holder)) had it last." }
+        var bar = Message(
+            .unverified, .warning,
+            "Byline is not running, so a colleague may be editing this document too."
+                + (holder ?? ""))
+        bar.actions = [(.start, "Start Byline", nil)]
+        return bar
     }
 
     /// Why her changes cannot go into the file.
     private var dangerBar: Message? {
         let advice = "Save a copy to keep your changes."
         var bar: Message
-        if case .refused(let cause)? = document.window?.saving {
+        if document.window?.saving == .refused, let saveRefusal {
             bar = Message(
-                .refused, .error, "The document was not saved, because \(cause). \(advice)")
-        } else if document.claim.isLost {
-            let isKept =
-                if case .answered(.copied, _)? = document.window?.yield { true } else { false }
-            let kept = isKept ? "Byline has kept your text as it was then. " : ""
-            bar = Message(
-                .lost, .error, "You lost this document before it was saved. " + kept + advice)
-        } else if isDirty, document.isBehindFile, !document.isSaving {
-            let change = document.othersSave(of: document.revision).map {
-                "\($0.by) saved a newer version at \($0.at.minute(now: now))"
+                .refused, .error, "The document was not saved, because \(saveRefusal). \(advice)")
+        } else if isDirty, document.claim.isLost || document.newsroom.obstacle != nil {
+            var kept = ""
+            if case .answered(.copied, let moment)? = document.window?.yield {
+                let time = Timestamp(since1970: document.now.wall - document.age(of: moment))
+                kept = "Byline kept your text at \(time.minute(now: now)). "
             }
+            bar = Message(.lost, .error, "Your changes are not in the file. " + kept + advice)
+        } else if isDirty, document.isBehindFile, !document.isSaving {
+            let change = document.othersSave(of: document.revision).map(sentence)
             bar = Message(
                 .stale, .error,
                 "\(change ?? "The file may have changed since you opened it"). \(advice)")
@@ -37,14 +61,41 @@ extension LockView {
         return bar
     }
 
+    private func sentence(about save: Revision) -> String {
+        "\(subject(save.by)) saved a newer version at \(save.at.minute(now: now))"
+    }
+
     private var holderBar: Message? {
         guard let lock = document.newsroom.obstacle else { return nil }
-        let note = lock.note.map { " Note: \"\($0)\"" } ?? ""
-        var bar = Message(.held, isDirty ? .error : .warning, describe(lock) + note)
-        let take = lock.claim == unreachableClaim ? "Take over anyway" : "Take over"
+        let (holder, since) = (subject(lock.holder), lock.since.minute(now: now))
+        let hasSaved = document.window?.savedForTenure == lock.since && !isDirty
+        let isUnreachable = lock.claim == unreachableClaim
+        let beginning =
+            hasSaved
+            ? "\(holder) took over at \(since)" : "\(holder) has had this document since \(since)"
+        let details = [
+            beginning,
+            lock.changes?.state == .unsaved ? "has unsaved changes" : nil,
+            lock.changes?.state == .possiblyUnsaved ? "may have unsaved changes" : nil,
+            lock.state == .orphaned ? "is offline" : nil,
+            lock.away.map { "is away: \"\($0.note)\"" },
+        ]
+        let hasAsked = lock.line.contains { $0.who.isSelf && $0.asks }
+        let sentences = [
+            details.compactMap(\.self).joined(separator: ", and ") + ".",
+            hasSaved ? "Your changes were saved." : nil,
+            isUnreachable ? "\(holder) cannot be reached, and may still be editing." : nil,
+            placeInLine.map {
+                "You \(hasAsked ? "asked for it, and " : "")are number \($0) in line."
+            },
+            lock.note.map { "Note: \"\($0)\"" },
+        ]
+        var bar = Message(
+            .held, isDirty ? .error : hasSaved ? .information : .warning,
+            sentences.compactMap(\.self).joined(separator: " "))
+        let take = isUnreachable ? "Take over anyway" : "Take over"
         let titles: [LockAction: String] = [.ask: "Ask", .wait: "Wait", .take: take]
         bar.actions = actions.map { ($0.action, titles[$0.action] ?? $0.title, $0.member) }
-        bar.offersCopy = isDirty && dangerBar == nil
         return bar
     }
 
@@ -58,16 +109,11 @@ extension LockView {
         } else if let since = document.window?.markedSince,
             document.age(of: since) > DocumentLimits.reopening
         {
-            let user = document.openOutside?.user.map { " (\($0))" } ?? ""
-            bar = Message(
-                .held, .warning,
-                "This document may be open in another window\(user), or was when that crashed.")
+            bar = Message(.held, .warning, markerText)
         } else if let save = document.missingSave, reason != .held {
             bar = Message(
                 .stale, .warning,
-                "\(save.by) saved a newer version at \(save.at.minute(now: now)), which "
-                    + "has not reached this machine yet."
-            )
+                "\(sentence(about: save)), which has not reached this machine yet.")
         } else {
             return nil
         }
@@ -77,9 +123,51 @@ extension LockView {
         return bar
     }
 
+    private var markerText: String {
+        if let last = lock?.handover?.from, document.newsroom.viewers.contains(last.member) {
+            return "\(subject(last)) still has this document open. You can edit it once that "
+                + "window is closed."
+        }
+        let user = document.openOutside?.user.map { " (\($0))" } ?? ""
+        return "This document may be open in another window\(user), or was when that crashed."
+    }
+
+    /// What is wrong with her own claim.
+    private var claimBar: Message? {
+        guard document.newsroom.obstacle == nil else { return nil }
+        let risk = "a colleague may be editing this document too."
+        if lock?.state == .unverified {
+            return Message(.unverified, .warning, "Not confirmed: \(risk)")
+        }
+        if document.claim.isPending {
+            return Message(
+                .pending, .information,
+                "This document is yours once your colleagues' machines have confirmed it.")
+        }
+        guard document.claim.problem != nil, document.claim.isRequested else { return nil }
+        return Message(.unprotected, .error, "Byline could not tell your colleagues, so \(risk)")
+    }
+
+    /// What the last holder has left behind, until the first save.
+    private var handoverBar: Message? {
+        guard let lock, lock.isEditorsOwn, let handover = lock.handover, !handover.from.isSelf,
+            lock.lastRevision.map({ !$0.by.isSelf || $0.at < lock.since }) ?? true
+        else { return nil }
+        let (last, isUnsaved) = (subject(handover.from), handover.state.isUnsaved)
+        let verb = handover.state == .unsaved ? "has" : "may have"
+        let sentences = [
+            isUnsaved ? "\(last) \(verb) changes that are not in this document." : nil,
+            handover.note.map { "\(last) left a note: \"\($0)\"" },
+        ].compactMap(\.self)
+        return sentences.isEmpty
+            ? nil
+            : Message(.note, isUnsaved ? .warning : .information, sentences.joined(separator: " "))
+    }
+
     private func bar(for asker: Holder) -> Message {
         let message = messages[asker.member].map { ": \"\($0)\"" } ?? "."
-        var bar = Message(.asked, .warning, "\(asker) asks you for this document\(message)")
+        var bar = Message(
+            .asked, .warning, "\(subject(asker)) asks you for this document\(message)")
         bar.actions = [
             (.give, "Give", asker.member), (.decline, "Decline", asker.member),
             (.later, "In \(DocumentLimits.laterMinutes) min", asker.member),

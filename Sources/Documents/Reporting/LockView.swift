@@ -12,6 +12,7 @@ package enum LockAction: String, CaseIterable, Sendable {
     case decline = "byline.decline"
     case later = "byline.later"
     case edit = "byline.edit"
+    case start = "byline.start"
 }
 
 /// What the editor of a reporting program sees of a document's lock, and what she can do.
@@ -51,6 +52,8 @@ package struct LockView {
     package var unreachableClaim: String?
     /// The messages of colleagues' requests, by member id.
     package var messages: [String: String] = [:]
+    /// The names of the editors who are at more than one machine.
+    package var namesakes: Set<String> = []
 
     package init(of document: Document) { self.document = document }
 
@@ -110,7 +113,7 @@ package struct LockView {
         }
     }
 
-    func describe(_ lock: Lock) -> String {
+    private func describe(_ lock: Lock) -> String {
         let details = [
             lock.changes?.state == .unsaved ? "with unsaved changes" : nil,
             lock.changes?.state == .possiblyUnsaved ? "who may have unsaved changes" : nil,

@@ -11,6 +11,8 @@ package enum WindowEvent: Sendable {
     /// - Parameter isViewOnly: the editor herself has opened it read-only.
     case willLoad(isViewOnly: Bool)
     case loaded(Source, isReadOnly: Bool, isModified: Bool, isViewOnly: Bool)
+    /// The window has closed the file and removed its marker, without a reload.
+    case detached
     case modified(Bool)
     /// Answered by ``Effect/permitSave(refusal:)``.
     case willSave
@@ -32,12 +34,13 @@ struct Window: Sendable {
         /// The editor may yet cancel that.
         case opening(since: Duration)
         case readOnly, editable
+        /// It still shows its text, but cannot save it.
+        case detached
     }
 
     enum Saving: Hashable, Sendable {
-        case idle, permitted
+        case idle, permitted, refused
         case asked(since: Duration)
-        case refused(String)
     }
 
     enum Yield: Hashable, Sendable {
@@ -56,6 +59,8 @@ struct Window: Sendable {
     var earlierViewers: Set<String>?
     /// Since when only another's marker keeps the window read-only.
     var markedSince: Duration?
+    /// The beginning of the colleague's tenure for which the window has saved.
+    var savedForTenure: Timestamp?
 }
 
 /// A document whose window Byline makes read-only, reloads, and saves at a hand-over.
@@ -86,8 +91,13 @@ extension Document {
             return false
         }
         // On SMB, a reload could break the holder's save.
-        return shouldBeReadOnly != (window.mode == .readOnly)
+        return window.mode == .detached || shouldBeReadOnly != (window.mode == .readOnly)
             || isBehindFile && (isSafeToRead || newsroom.obstacle == nil)
+    }
+
+    /// Whether the window's marker, on a share, keeps a colleague's window read-only.
+    package var isInColleaguesWay: Bool {
+        window?.mode == .editable && (readOnlyReason == .held || readOnlyReason == .laterViewer)
     }
 
     var isSaving: Bool { window?.saving == .permitted || window?.yield == .asked(saves: true) }
@@ -122,6 +132,7 @@ extension Document {
             load(from: source, as: isReadOnly ? .readOnly : .editable)
             window?.isViewOnly = isViewOnly
             modify(isModified)
+        case .detached: window?.mode = .detached
         case .modified(let isModified): modify(isModified)
         case .willSave:
             buffer?.window?.saving = .asked(since: now.monotonic)
@@ -187,7 +198,7 @@ extension Document {
     mutating func yieldWindow() {
         if case .asked? = window?.yield { return }
         guard buffer?.isDirty == true, buffer?.isClosed == false else { return }
-        let saves = claim.isHeld && !claim.isPending && refusal == nil
+        let saves = claim.isHeld && !claim.isPending && refusal == nil && window?.mode != .detached
         window?.yield = .asked(saves: saves)
         emit(.yield(saves: saves))
     }
@@ -203,19 +214,21 @@ extension Document {
             window.earlierViewers = newsroom.viewers.intersection(
                 window.earlierViewers ?? newsroom.viewers)
         }
-        if newsroom.obstacle != nil {
+        if let lock = newsroom.obstacle {
             window.insists = false
-            if case .answered(.saved, _) = window.yield { window.yield = .none }
+            if case .answered(.saved, _) = window.yield {
+                (window.yield, window.savedForTenure) = (.none, lock.since)
+            }
         }
         window.markedSince = readOnlyReason == .marker ? window.markedSince ?? now.monotonic : nil
-        if case .refused = window.saving, refusal == nil { window.saving = .idle }
+        if window.saving == .refused, refusal == nil { window.saving = .idle }
         if case .asked(let since) = window.saving,
             refusal != nil || claim.isHeld && !claim.isPending || isDaemonAway
                 || age(of: since) > DocumentLimits.savePermission
         {
             // A program may fail to stop its save.
             keep(file.content, because: refusal == nil ? .opened : .replaced)
-            window.saving = refusal.map(Window.Saving.refused) ?? .permitted
+            window.saving = refusal == nil ? .permitted : .refused
             emit(.permitSave(refusal: refusal))
         }
         self.window = window
@@ -227,9 +240,11 @@ extension Document {
     }
 
     /// Why the window must not save.
-    private var refusal: String? {
+    private var refusal: String? { refusal { "\($0)" } }
+
+    func refusal(naming name: (Holder) -> String) -> String? {
         if let lock = newsroom.obstacle, !isDaemonAway, !claim.isHeld {
-            return "\(lock.holder) holds it"
+            return "\(name(lock.holder)) holds it"
         }
         return isBehindFile ? "the file may have changed since you opened it" : nil
     }

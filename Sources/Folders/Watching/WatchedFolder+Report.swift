@@ -39,7 +39,13 @@ extension WatchedFolder {
         let own = Set(probes.map(\.markerPath))
         // A colleague's claim takes a moment.
         return table.markers.filter { !own.contains($0.key) }.values
-            .filter { $0.seen.duration(to: .now) > DocumentLimits.flicker }
+            .filter { $0.seen.duration(to: .now) > DocumentLimits.flicker && !isReaders($0) }
+    }
+
+    /// An unchanged window with the extension has a marker, and gives it up for a claim.
+    private func isReaders(_ seen: SeenMarker) -> Bool {
+        guard seen.name.kind == .libreOffice, let path = seen.document else { return false }
+        return !context.newsroom.snapshot.viewers(of: folder.article(of: path)).isEmpty
     }
 
     /// What does not work in an available folder, a sentence each.

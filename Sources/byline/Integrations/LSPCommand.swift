@@ -27,7 +27,9 @@ struct LSPCommand: AsyncParsableCommand {
     func run() async throws {
         let location = try home.location()
         let connection = Connection(.headers, limit: LanguageServerLimits.messageBytes)
-        let server = LSPServer(connection: connection, home: location)
+        let server = LSPServer(connection: connection, home: location) {
+            await DaemonProgram.start(at: location)
+        }
         // The protocol asks for status 1 if the editor exits without a shutdown request.
         guard await StdioServer.run(at: location, server.run) else { throw Failure(.other, nil) }
     }

@@ -3,7 +3,7 @@ internal import BylineClient
 internal import FoundationEssentials
 internal import Glibc
 
-/// Runs `bylined` for the operations that need the network or the database.
+/// Runs `bylined`: as the daemon, or for an operation that needs the network or the database.
 enum DaemonProgram {
     /// Runs `bylined` and decodes its JSON output, which must fit in a pipe's buffer.
     ///
@@ -17,6 +17,24 @@ enum DaemonProgram {
         close(writer)
         guard status == 0 else { throw ExitCode(status) }
         return try APICoding.decode(Answer.self, from: Data(contentsOf: reader))
+    }
+
+    /// Starts the daemon so that it outlives this process, and returns whether it answers.
+    static func start(at home: HomeLocation) async -> Bool {
+        let client = DaemonClient(socketPath: home.socket)
+        guard !home.hasUnit else { return await UserUnit.control("start") }
+        guard await !client.isListening() else { return true }
+        let options = home.named.map { ["--home", $0] } ?? []
+        guard await HelperProgram.run(["setsid", "--fork", path] + options) == 0 else {
+            return false
+        }
+        let end = ContinuousClock.now + CommandLimits.daemonStart
+        while await !client.isListening() {
+            guard .now < end, (try? await Task.sleep(for: .milliseconds(100))) != nil else {
+                return false
+            }
+        }
+        return true
     }
 
     /// The `bylined` installed beside this program, or else the first in the search path.

@@ -18,13 +18,12 @@ from harness import ROOT, eventually, start
 SOFFICE = "/usr/lib/libreoffice/program/soffice.bin"
 RESTART_STATUS = 81
 # LibreOffice is slow on a busy machine.
-PATIENCE = 90
+PATIENCE = int(os.environ.get("BYLINE_PATIENCE", "90"))
 SETTINGS = {
     "/org.openoffice.Setup/Product/ooSetupLastVersion": "99.0",
     "/org.openoffice.Office.Common/Misc/FirstRun": "false",
     "/org.openoffice.Office.Common/Misc/ShowTipOfTheDay": "false",
     "/org.openoffice.Office.Common/Misc/UseSystemFileDialog": "false",
-    "/org.openoffice.Office.Common/Save/Document/WarnAlienFormat": "false",
     "/org.openoffice.Office.Common/AutoCorrect/CapitalAtStartSentence": "false",
     "/org.openoffice.Office.Writer/AutoFunction/Completion/Enable": "false",
     "/org.openoffice.Office.Linguistic/SpellChecking/IsSpellAuto": "false",
@@ -46,12 +45,19 @@ def on_host(machine, *command, **variables):
 
 
 class Desktop:
-    def __init__(self, machine, toolkit="gen"):
+    def __init__(self, machine, toolkit="gtk3", is_wayland=False):
         self.machine, self.name, self.process, self.window = machine, None, None, None
         self.log = machine.scratch / "office.log"
         self.socket = machine.scratch / "probe"
-        self.variables = {"SAL_USE_VCLPLUGIN": toolkit, "TMPDIR": machine.scratch, "NO_AT_BRIDGE": 1}
+        self.variables = {
+            "SAL_USE_VCLPLUGIN": toolkit, "TMPDIR": machine.scratch, "NO_AT_BRIDGE": 1,
+            # The script soffice sets this.
+            "SAL_ENABLE_FILE_LOCKING": 1,
+        }
+        self.is_wayland = is_wayland
         self._start_screen()
+        if is_wayland:
+            self._start_compositor()
         self._install_extensions()
         self._create_profile()
 
@@ -65,6 +71,21 @@ class Desktop:
             ["openbox", "--config-file", settings, "--startup", f"touch {ready}"],
             env=self.machine.environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         wait("the window manager runs", ready.exists)
+
+    def _start_compositor(self):
+        """Weston fills the X screen, whose keys and clicks it passes on."""
+        runtime = self.machine.scratch / "run"
+        runtime.mkdir(mode=0o700)
+        settings = runtime / "weston.ini"
+        settings.write_text("[shell]\npanel-position=none\nstartup-animation=none\n")
+        command = [
+            "weston", "--backend=x11", "--renderer=pixman", "--fullscreen", "--width=1100", "--height=700",
+            f"--config={settings}", "--socket=wayland",
+        ]
+        environment = self.machine.environment | {"XDG_RUNTIME_DIR": runtime}
+        start(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        wait("the compositor runs", (runtime / "wayland").exists)
+        self.variables.update(XDG_RUNTIME_DIR=runtime, WAYLAND_DISPLAY="wayland", DISPLAY="")
 
     def _install_extensions(self):
         byline, probe = (self.machine.scratch / "extensions" / name for name in ("byline", "probe"))
@@ -120,9 +141,12 @@ class Desktop:
         """Starts after a crash, and confirms the recovery."""
         self.launch()
         self.sees_title("Document Recovery")
-        self.keys("Return")
-        wait("the recovery has ended", lambda: "Finish" in self.ask("dialog_buttons"))
-        self.answer("Document Recovery", "Return")
+        self.choose("Start|Recover")
+        # Newer versions close the dialog by themselves.
+        wait("the recovery has ended", lambda: self.name in self.title() or self._button("Finish"))
+        if "Recovery" in self.title():
+            self.choose("Finish")
+        self.sees_title(self.name)
 
     def quit(self):
         self.keys("ctrl+q")
@@ -175,17 +199,23 @@ class Desktop:
         return self.ask("read", shutil.copy(file, self.machine.scratch / f"read{file.suffix}"), password)
 
     def kept_text(self, password=None):
-        """The text of the newest unsaved version in `byline versions`."""
+        return self.read(self.kept_file(), password)
+
+    def kept_file(self):
+        """The newest unsaved version in `byline versions`."""
         def unsaved():
             return [one for one in self.machine.byline("versions", self.file) if one["reason"] == "unsaved"]
 
         version = wait("an unsaved version is kept", unsaved)[-1]["revision"]
         assert self.machine.run("restore", self.file, version).returncode == 0
         copy = next(self.machine.folder.glob("*.restored-*"))
-        return self.read(copy.rename(self.machine.scratch / copy.name), password)
+        return copy.rename(self.machine.scratch / copy.name)
 
     def sees_holder(self, editor, changes=None):
         self.machine.sees(editor, changes, article=self.article)
+
+    def has_marker(self):
+        return self.file.with_name(f".~lock.{self.name}#").exists()
 
     def has_handle(self):
         return str(self.file) in map(os.path.realpath, pathlib.Path(f"/proc/{self.process.pid}/fd").iterdir())
@@ -203,12 +233,33 @@ class Desktop:
         if password:
             self.sees_title("Enter Password")
             self.type(f"{password}\n")
+        if name.endswith(".csv"):
+            self.sees_title("Text Import")
+            self.keys("Return")
         assert opener.wait(PATIENCE) == 0
         self.sees_title(pathlib.Path(name).name)
+        if self.is_wayland:
+            # Otherwise a button's place on the screen would be unknown.
+            self.ask("maximize")
+        else:
+            # With GTK, a second window begins with a size of one pixel.
+            self._xdotool("getwindowfocus", "windowsize", "100%", "97%")
 
     def close(self):
         self.keys("ctrl+w")
         wait("the window closes", lambda: self.title() == "LibreOffice")
+
+    def close_one(self, next_name):
+        self.keys("ctrl+w")
+        self.sees_title(next_name)
+
+    def save(self):
+        self.keys("ctrl+s")
+        if not self.name.endswith((".odt", ".ods", ".odp")):
+            self.keep_format()
+
+    def keep_format(self):
+        self.choose("Use (?!ODF).*Format")
 
     # Eyes and hands.
 
@@ -218,18 +269,34 @@ class Desktop:
             capture_output=True, timeout=PATIENCE).stdout.strip()
 
     def title(self):
+        if self.is_wayland:
+            return self.ask("gtk_title") if self.process.poll() is None else ""
         return self._xdotool("getwindowfocus", "getwindowname", check=False).replace("Openbox", "")
 
     def sees_title(self, title):
         wait(f"host {self.machine.number} shows the window {title}", lambda: title in self.title())
 
+    def activate(self, title):
+        self._xdotool("search", "--onlyvisible", "--name", title, "windowactivate")
+        self.sees_title(title)
+
     def switch_to(self, name):
         self.name = name
-        self._xdotool("search", "--onlyvisible", "--name", name, "windowactivate")
+        self.activate(name)
         wait(f"{name} has the focus", lambda: self.has_focus(name))
 
     def has_focus(self, name):
         return name in self.ask("active_title") and name in self.title()
+
+    def _button(self, pattern):
+        buttons = self.ask("dialog_buttons")
+        return next((at for label, at in buttons.items() if re.match(pattern, label)), None)
+
+    def choose(self, pattern):
+        """Clicks a button of a dialog."""
+        wait(f"a dialog offers {pattern}", lambda: self._button(pattern))
+        self.ask("finish_layout")
+        self._xdotool("mousemove", *self._button(pattern), "click", 1)
 
     def answer(self, title, key):
         """Closes a dialog with a key."""
@@ -251,18 +318,25 @@ class Desktop:
     def keys(self, *keys):
         self._xdotool("key", *keys)
 
+    def shortcuts(self, *keys):
+        """Waits for each. LibreOffice queues a shortcut's command, which later characters can overtake."""
+        for key in keys:
+            self.keys(key)
+            self.ask("finish_layout")
+
     def type(self, text):
         self._xdotool("type", text.replace("\n", "\r"))
 
     def append(self, text):
         """Types at the end of the text, and stays in the cell or the title."""
         self.sees(editable=True)
-        if self.name.endswith((".ods", ".xlsx")):
-            self.keys("ctrl+Home", "F2")
+        if self.name.endswith((".ods", ".xlsx", ".csv")):
+            self.shortcuts("ctrl+Home", "F2")
         elif self.name.endswith((".odp", ".pptx")):
-            self.keys("Tab", "F2", "ctrl+End")
+            self.ask("select_title")
+            self.shortcuts("F2", "ctrl+End")
         else:
-            self.keys("ctrl+End")
+            self.shortcuts("ctrl+End")
         self.type(text)
 
     def point_at(self, button):
@@ -276,6 +350,10 @@ class Desktop:
 
     def click(self):
         self._xdotool("click", 1)
+
+    def click_at(self, x, y):
+        self._xdotool("mousemove", x, y, "click", 1)
+        self.ask("finish_layout")
 
     def press(self, button):
         self.point_at(button)

@@ -23,6 +23,7 @@ from com.sun.star.task import XJob
 FORMATS = {
     "odt": ("swriter", "writer8"), "docx": ("swriter", "MS Word 2007 XML"),
     "ods": ("scalc", "calc8"), "xlsx": ("scalc", "Calc MS Excel 2007 XML"),
+    "csv": ("scalc", "Text - txt - csv (StarCalc)"), "txt": ("swriter", "Text"),
     "odp": ("simpress", "impress8"), "pptx": ("simpress", "Impress MS PowerPoint 2007 XML"),
 }
 
@@ -50,10 +51,48 @@ def controls_in(context):
             yield from controls_in(part) if part.AccessibleRole in (PANEL, FILLER) else [part]
 
 
+def gtk():
+    """GTK 3, if LibreOffice uses it. UNO does not see its widgets."""
+    if os.environ["SAL_USE_VCLPLUGIN"] != "gtk3":
+        return None
+    import gi
+    gi.require_version("Gtk", "3.0")
+    from gi.repository import Gtk
+    return Gtk
+
+
+def widgets_in(widget):
+    if widget.get_mapped():
+        yield widget
+        for child in widget.get_children() if isinstance(widget, gtk().Container) else ():
+            yield from widgets_in(child)
+
+
+def gtk_buttons(widgets):
+    buttons = {}
+    for button in (one for one in widgets if isinstance(one, gtk().Button)):
+        area, (_, x, y) = button.get_allocation(), button.get_window().get_origin()
+        for label in (one for one in widgets_in(button) if isinstance(one, gtk().Label)):
+            buttons[label.get_text()] = [x + area.x + area.width // 2, y + area.y + area.height // 2]
+    return buttons
+
+
+def gtk_bars_in(frame):
+    windows = [one for one in gtk().Window.list_toplevels() if one.get_title() == frame.Title]
+    bars = [one for top in windows for one in widgets_in(top) if gtk().Buildable.get_name(one) == "InfoBar"]
+    widgets = [widget for bar in bars for widget in widgets_in(bar)]
+    messages = [one.get_buffer().props.text for one in widgets if isinstance(one, gtk().TextView)]
+    return {"bars": " ".join(messages), "buttons": gtk_buttons(widgets)}
+
+
 def bars_in(frame):
+    return gtk_bars_in(frame) if gtk() else controls_of(frame.ComponentWindow)
+
+
+def controls_of(window):
     """The messages of the bars, and the centre of each button on the screen."""
     messages, buttons = [], {}
-    for control in controls_in(frame.ComponentWindow.AccessibleContext):
+    for control in controls_in(window.AccessibleContext):
         if control.AccessibleRole == PUSH_BUTTON:
             corner, size = control.LocationOnScreen, control.Size
             buttons[control.AccessibleName] = [corner.X + size.Width // 2, corner.Y + size.Height // 2]
@@ -114,10 +153,25 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
         """The window that LibreOffice takes for active. With GTK it can differ from the X server's."""
         return self.desktop.CurrentFrame.Title
 
+    def maximize(self):
+        self.desktop.CurrentFrame.ContainerWindow.IsMaximized = True
+
+    def has_search_field(self):
+        return self.desktop.CurrentFrame.LayoutManager.isElementVisible("private:resource/toolbar/findbar")
+
+    def gtk_title(self):
+        return next((one.get_title() for one in gtk().Window.list_toplevels() if one.is_active()), "")
+
     def dialog_buttons(self):
-        dialog = service("awt.Toolkit").ActiveTopWindow
-        controls = controls_in(dialog.AccessibleContext) if dialog else []
-        return [one.AccessibleName for one in controls if one.AccessibleRole == PUSH_BUTTON]
+        """The centre of each button of the open dialogs, with GTK."""
+        windows = [one for one in gtk().Window.list_toplevels() if isinstance(one, gtk().Dialog)]
+        buttons = gtk_buttons(widget for window in windows for widget in widgets_in(window))
+        # An extension's message box is not native.
+        toolkit = service("awt.Toolkit")
+        for window in map(toolkit.getTopWindow, range(toolkit.TopWindowCount)):
+            if hasattr(window, "MessageText") and window.isVisible():
+                buttons |= controls_of(window)["buttons"]
+        return buttons
 
     def count_dialogs(self):
         return self.dialogs
@@ -132,9 +186,23 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
                 return {
                     "text": text_in(model).String, "editable": not model.isReadonly(),
                     "modified": model.isModified(), "input": frame.Controller.ComponentWindow.isEnabled(),
+                    "active": service("awt.Toolkit").ActiveTopWindow == frame.ContainerWindow,
                     **bars_in(frame),
                 }
         return None
+
+    def place(self):
+        """In Writer, the cursor's position and the top of the visible area, in twips."""
+        x, y, _, _, top, *_ = map(int, self.desktop.CurrentFrame.Controller.ViewData.split(";"))
+        return {"cursor": [x, y], "top": top}
+
+    def select_title(self):
+        self.desktop.CurrentFrame.Controller.select(text_in(self.desktop.CurrentComponent))
+
+    def add_sheet(self):
+        model = self.desktop.CurrentComponent
+        model.Sheets.insertNewByName("Notes", 1)
+        model.CurrentController.ActiveSheet = model.Sheets[1]
 
     def create(self, path, text, password):
         factory, name = FORMATS[path.rpartition(".")[2]]
@@ -185,10 +253,31 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
     def command(self, command):
         service("frame.DispatchHelper").executeDispatch(self.desktop.CurrentFrame, command, "", 0, ())
 
+    def post_command(self, command):
+        """Returns at once, for a command that opens a dialog."""
+        url = uno.createUnoStruct("com.sun.star.util.URL")
+        url.Complete = command
+        url = service("util.URLTransformer").parseStrict(url)[1]
+        self.desktop.CurrentFrame.queryDispatch(url, "", 0).dispatch(url, ())
+
+    def recent_documents(self):
+        path = "/org.openoffice.Office.Histories/Histories"
+        return sys.modules["byline_office.office"].configuration(path)["PickList"].ItemList.ElementNames
+
     def configure(self, path, name, value):
         settings = sys.modules["byline_office.office"].configuration(path)
         settings.setPropertyValue(name, value)
         settings.commitChanges()
+
+    def save_every_minute(self):
+        old, new = "/org.openoffice.Office.Common/Save/Document", "/org.openoffice.Office.Recovery/AutoSave"
+        settings = {
+            (old, "AutoSave"): True, (old, "AutoSaveTimeIntervall"): 1,
+            (new, "Enabled"): True, (new, "TimeIntervall"): 1, (new, "UserAutoSaveEnabled"): True,
+        }
+        for (path, name), value in settings.items():
+            if sys.modules["byline_office.office"].configuration(path).hasByName(name):
+                self.configure(path, name, value)
 
     def write_recovery_files(self):
         url = uno.createUnoStruct("com.sun.star.util.URL")

@@ -24,23 +24,24 @@ def begin(ada, grace, name="story.odt", password=None):
         ada.sees(HALF)
     grace.machine.sees("Ada", "unsaved", article=ada.article)
     grace.open(name, password)
-    assert "Ada on host-1" in grace.sees(DRAFT, editable=False, bar="unsaved changes")["bars"]
+    assert "Ada has had" in grace.sees(DRAFT, editable=False, bar="unsaved changes")["bars"]
 
 
 def take_over(ada, grace):
     grace.press("Take over")
     grace.sees(DRAFT + HALF, editable=True)
-    ada.sees(DRAFT + HALF, editable=False, bar="Grace on host-2", button="Take over")
+    ada.sees(DRAFT + HALF, editable=False, bar="Grace took over", button="Take over")
+    wait("no bar follows", lambda: ada.shows() and ada.window["bars"].endswith("Your changes were saved."))
 
 
 def finish_sentence(grace):
     grace.append(REST)
-    grace.keys("ctrl+s")
+    grace.save()
     grace.sees(REST, modified=False)
 
 
-def hand_over(*machines):
-    with desktops(*machines) as (ada, grace):
+def hand_over(*machines, **options):
+    with desktops(*machines, **options) as (ada, grace):
         begin(ada, grace)
         ada.picture("typing")
         grace.picture("held")
@@ -60,6 +61,16 @@ def hand_over(*machines):
 def on_share(*machines):
     share(*machines)
     hand_over(*machines)
+
+
+def under_wayland(*machines):
+    share(*machines)
+    hand_over(*machines, is_wayland=True)
+
+
+def under_kde(*machines):
+    share(*machines)
+    hand_over(*machines, toolkit="kf6")
 
 
 def with_syncthing(*machines):
@@ -128,11 +139,12 @@ def asking(*machines):
         grace.press("Leave the line")
         grace.sees(button="Wait")
         grace.press("Ask")
-        ada.sees(bar="Grace on host-2 asks", button="In 10 min")
+        ada.sees(bar="Grace asks", button="In 10 min")
         ada.picture("asked")
+        grace.sees(bar="You asked")
         grace.picture("asking")
         ada.press("Give")
-        grace.sees(DRAFT + HALF, editable=True)
+        grace.sees(DRAFT + HALF, editable=True, bars="")
         grace.append(" the")
         ada.sees(editable=False, bar="unsaved changes")
         ada.press("Ask")
@@ -154,6 +166,7 @@ def readers(*machines):
         grace.machine.sees_viewing("Ada", [ada.article])
         # If both opened it within a few seconds, each would give way to the other.
         steadily("reading locks nothing", lambda: not grace.machine.lock(ada.article), 6)
+        assert "outside" not in grace.machine.run("locks").stdout
         grace.open("story.odt")
         grace.sees(editable=True)
         ada.sees(editable=False, button="Edit")
@@ -167,6 +180,8 @@ def readers(*machines):
         grace.sees(editable=False)
         steadily("it stays read-only", lambda: grace.shows(editable=False), 3)
         assert ada.ask("count_dialogs") == grace.ask("count_dialogs") == 0
+        grace.close()
+        ada.machine.sees_viewing("Grace", [])
 
 
 def refusals(*machines):
@@ -184,6 +199,8 @@ def refusals(*machines):
         grace.press("Take over")
         ada.sees(HALF, modified=True, bar="kept your text", button="Save a copy")
         ada.picture("lost")
+        assert "Ada has changes" in grace.sees(bar="Ada still has this document open")["bars"]
+        grace.picture("left-behind")
         assert ada.kept_text() == DRAFT + HALF
         ada.keys("ctrl+s")
         is_refused(1)
@@ -195,7 +212,7 @@ def refusals(*machines):
         is_refused(3)
         ada.keys("ctrl+shift+s")
         ada.save_as(ada.file)
-        ada.answer("Confirm", "alt+y")
+        ada.choose("Yes")
         is_refused(4)
 
         ada.press("Save a copy")
@@ -206,6 +223,8 @@ def refusals(*machines):
         ada.keys("ctrl+shift+s")
         ada.name = "mine.odt"
         ada.save_as(ada.file)
+        ada.sees_title("Byline")
+        ada.choose("Yes")
         ada.sees(HALF, modified=False, buttons={})
         grace.sees(DRAFT, editable=True)
 
@@ -214,9 +233,7 @@ def autosave(*machines):
     """LibreOffice's timer, which cannot be set below a minute, does not save without the lock."""
     share(*machines)
     with desktops(machines[0]) as (ada,):
-        ada.ask("configure", "/org.openoffice.Office.Common/Save/Document", "AutoSave", True)
-        ada.ask("configure", "/org.openoffice.Office.Common/Save/Document", "AutoSaveTimeIntervall", 1)
-        ada.ask("configure", "/org.openoffice.Office.Recovery/AutoSave", "UserAutoSaveEnabled", True)
+        ada.ask("save_every_minute")
         ada.name = "story.odt"
         ada.create(ada.name, DRAFT)
         ada.quit()
@@ -245,59 +262,6 @@ def passwords(*machines):
             ada.machine.byline("take", ada.article, "--yes", "--now")
             assert grace.kept_text() is None
             assert grace.kept_text("secret") == DRAFT + HALF + REST
-
-
-def change_in_background(ada, colleague):
-    """Ada types her notes while the held article behind them reloads and changes its bars."""
-    def keeps_typing(word, **article_shows):
-        ada.name = name
-        ada.sees(**article_shows)
-        ada.name = "notes.odt"
-        steadily("the notes keep the focus", lambda: ada.name in ada.title(), 3)
-        # With GTK, the extension corrects LibreOffice after the layout of a bar.
-        wait("LibreOffice takes the notes for active", lambda: ada.has_focus(ada.name))
-        ada.type(word)
-        ada.sees(word)
-
-    name, article = ada.name, ada.article
-    ada.create("notes.odt", DRAFT)
-    ada.open("notes.odt")
-    colleague.byline("release", article)
-    keeps_typing("free ", editable=True)
-    ada.switch_to(name)
-    ada.append(REST)
-    ada.sees(REST)
-    colleague.sees("Ada", "unsaved", article=article)
-    ada.switch_to("notes.odt")
-    colleague.byline("take", article, "--yes")
-    keeps_typing("held ", editable=False)
-    ada.keys("ctrl+s")
-    ada.sees(modified=False)
-
-
-def under_dialogs(*machines, toolkit="gen"):
-    """Ada's text is saved at once, and her window switches when her dialog or menu has closed."""
-    share(*machines)
-    with desktops(machines[0], toolkit=toolkit) as (ada,):
-        for name, key in (("dialog.odt", "alt+shift+p"), ("menu.odt", "shift+F10")):
-            ada.create(name, DRAFT)
-            ada.open(name)
-            ada.append(HALF)
-            ada.keys(key)
-            wait("it is open", lambda: ada.ask("is_dialog_open"))
-            machines[1].sees("Ada", "unsaved", article=ada.article)
-            machines[1].byline("take", ada.article, "--yes")
-            ada.sees(HALF, modified=False)
-            steadily("the window waits", lambda: ada.shows(editable=True), 2)
-            ada.keys("Escape")
-            ada.sees(HALF, editable=False)
-            ada.picture(f"held-{toolkit}")
-        change_in_background(ada, machines[1])
-        ada.quit()
-
-
-def under_gtk_dialogs(*machines):
-    under_dialogs(*machines, toolkit="gtk3")
 
 
 def no_handle(*machines):
@@ -330,15 +294,27 @@ def outages(*machines):
         ada.signal_server(signal.SIGKILL)
         ada.sees(bars="")
         ada.machine.stop_daemon()
-        ada.sees(bar="daemon")
+        ada.sees(bar="Byline is not running")
         finish_sentence(ada)
         ada.picture("no-daemon")
         assert ada.read(ada.file) == DRAFT + HALF + REST
+        ada.press("Start Byline")
+        ada.sees(bars="")
+
+        ada.close_one("private.odt")
+        machines[1].sees_free(ada.article)
+        machines[1].byline("claim", ada.article)
+        ada.open("story.odt")
+        ada.sees(editable=False, button="Take over")
+        os.kill(ada.machine.byline("status")["pid"], signal.SIGTERM)
+        ada.sees(editable=True, bar="Grace had it last")
+        ada.press("Start Byline")
+        ada.sees(editable=False, button="Take over")
 
 
 SCENARIOS = (
-    on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, under_dialogs,
-    under_gtk_dialogs, no_handle, outages, autosave,
+    on_share, with_syncthing, kills, formats, asking, readers, refusals, passwords, no_handle, outages,
+    autosave, under_wayland, under_kde,
 )
 
 if __name__ == "__main__":

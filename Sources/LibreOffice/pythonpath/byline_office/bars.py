@@ -9,7 +9,8 @@ from com.sun.star.frame.InfobarType import DANGER, INFO, WARNING
 from com.sun.star.uno import RuntimeException
 
 from .connection import Json
-from .focus import kept_in_background
+from .focus import has_focus
+from .office import controllers_of
 
 BUTTON_PROTOCOL = "org.byline.button:"
 ERROR_SEVERITY, WARNING_SEVERITY, INFO_SEVERITY = 1, 2, 3
@@ -30,11 +31,28 @@ class Bars:
         self._shown: dict[str, Bar] = {}
         self._dismissed: list[Bar] = []
 
-    def show(self, bars: list[Bar], controllers: list[Any]) -> bool:
-        """Makes these the only bars of Byline in the windows, apart from those that the editor has closed.
+    def show(self, bars: list[Bar], model: Any, hides_edit_button: bool, is_office_busy: bool) -> bool:
+        """Makes these the only bars of Byline, apart from those that the editor has closed.
 
-        Returns false if a window cannot show bars yet, as during the recovery after a crash.
+        Returns false if that must wait, because it would move her focus or the window is not ready.
         """
+        controllers = controllers_of(model)
+        # LibreOffice's own bar has the button Edit Document.
+        offering = [one for one in controllers if hides_edit_button and one.hasInfobar("readonly")]
+        shown = list(self._shown.values()) if controllers == self._controllers else []
+        if not offering and shown == [bar for bar in bars if bar not in self._dismissed]:
+            return True
+        # While a window opens, the previous one can still count as active, and would take the focus back.
+        if is_office_busy or not has_focus(model):
+            return False
+        for controller in offering:
+            controller.removeInfobar("readonly")
+        return self._replace(bars, controllers)
+
+    def clear(self, model: Any) -> None:
+        self._replace([], controllers_of(model))
+
+    def _replace(self, bars: list[Bar], controllers: list[Any]) -> bool:
         kept = list(self._shown.items()) if controllers == self._controllers else []
         closed = [bar for name, bar in kept if not all(one.hasInfobar(name) for one in controllers)]
         self._dismissed = [bar for bar in bars if bar in self._dismissed + closed and not bar.actions]
@@ -43,12 +61,14 @@ class Bars:
             kept.pop()
         for name in list(self._shown)[len(kept):]:
             for controller in controllers:
-                remove_bar(controller, name)
+                if controller.hasInfobar(name):
+                    controller.removeInfobar(name)
         self._controllers, self._shown = controllers, dict(kept)
         try:
             for bar in bars[len(kept):]:
                 self._append(bar)
         except RuntimeException:
+            # As during the recovery after a crash.
             self._controllers = []
             return False
         return True
@@ -68,9 +88,3 @@ class Bars:
         ]
         for controller in self._controllers:
             controller.appendInfobar(name, "Byline", bar.message, kind, tuple(buttons), not buttons)
-
-
-def remove_bar(controller: Any, name: str) -> None:
-    if controller.hasInfobar(name):
-        with kept_in_background(controller):
-            controller.removeInfobar(name)

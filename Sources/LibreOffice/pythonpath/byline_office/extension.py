@@ -9,14 +9,15 @@ from typing import Any
 import unohelper
 from com.sun.star.frame import XTerminateListener
 
+from . import detaching
 from .bars import Bar
 from .connection import Json
 from .document import Document
 from .files import is_in_folder, is_writable, path_of
-from .focus import FocusRestorer
+from .focus import focus_opened
 from .loading import LoadPlan, plan_load
 from .main_thread import MainThread
-from .office import EventListener, controllers_of, service, value_of
+from .office import EventListener, controllers_of, format_of, service, value_of
 from .opening import OpenInterceptor
 from .server import Reply, Server
 
@@ -25,7 +26,6 @@ class Extension(unohelper.Base, XTerminateListener):
     def __init__(self) -> None:
         self._main = MainThread()
         self._server = Server(self._main, self)
-        self._focus = FocusRestorer(self._main)
         self._documents: dict[pathlib.Path, Document] = {}
         # The files that are being opened.
         self._plans: dict[pathlib.Path, LoadPlan | None] = {}
@@ -104,6 +104,7 @@ class Extension(unohelper.Base, XTerminateListener):
         finally:
             self._plans.pop(path, None)
             if document := self._documents.get(path):
+                self._main.post(functools.partial(focus_opened, document.model))
                 self._main.post(document.update)
 
     def _handle_event(self, name: str, model: Any) -> None:
@@ -117,8 +118,9 @@ class Extension(unohelper.Base, XTerminateListener):
 
     def _did_create_view(self, model: Any) -> None:
         if document := self._document_of(model):
-            self._focus.watch(model)
             document.did_add_window()
+        elif origin := detaching.origin_of(model):
+            self._main.post(functools.partial(self._load_instead, origin, model))
         elif _is_article(model):
             path = path_of(model.getURL())
             document = self._documents.get(path) or self._add(model)
@@ -128,9 +130,13 @@ class Extension(unohelper.Base, XTerminateListener):
                 self._message_for_opening = None
                 self._main.post(functools.partial(document.show_message, message))
 
+    def _load_instead(self, url: str, model: Any) -> None:
+        with self._opening(url, format_of(model)) as arguments:
+            model.getCurrentController().getFrame().loadComponentFromURL(url, "_self", 0, arguments)
+
     def _did_save_as(self, model: Any) -> None:
         old = self._document_of(model)
-        if old and old.url == model.getURL():
+        if old and (old.is_working or old.url == model.getURL()):
             return
         if old:
             self._remove(old)
@@ -144,7 +150,6 @@ class Extension(unohelper.Base, XTerminateListener):
     def _add(self, model: Any) -> Document:
         document = Document(model, self._server, self._main, self._is_busy)
         self._documents[path_of(document.url)] = document
-        self._focus.watch(model)
         return document
 
     def _remove(self, document: Document) -> None:

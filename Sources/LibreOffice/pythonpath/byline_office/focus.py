@@ -1,59 +1,50 @@
-"""Leaves the keyboard focus in the window where the editor has put it.
+"""Decides whether a window can be changed without disturbing the editor.
 
-LibreOffice focuses a document whenever the height of its bars changes, even in an inactive window.
+A reload or a change of bars moves the keyboard focus to the document's text. It does so from a field, from
+another document, and in some versions from another program.
 """
 
-import contextlib
-from collections.abc import Iterator
 from typing import Any
 
-import unohelper
-from com.sun.star.awt import XFocusListener
+from com.sun.star.accessibility.AccessibleRole import LIST, TEXT
+from com.sun.star.accessibility.AccessibleStateType import FOCUSED
 
-from . import gtk
-from .main_thread import MainThread
+from .dialogs import is_dialog_open
 from .office import controllers_of, service
 
 
-class FocusRestorer(unohelper.Base, XFocusListener):
-    """With GTK, a new bar gets its height in a later layout, which `kept_in_background` cannot surround."""
-
-    def __init__(self, main: MainThread) -> None:
-        self._main = main
-
-    def watch(self, model: Any) -> None:
-        for controller in controllers_of(model):
-            window = controller.getFrame().getContainerWindow()
-            # The window keeps its listeners across a reload.
-            window.removeFocusListener(self)
-            window.addFocusListener(self)
-
-    def focusGained(self, event: Any) -> None:
-        self._main.post(gtk.announce_focus)
-
-    def focusLost(self, event: Any) -> None:
-        pass
-
-    def disposing(self, event: Any) -> None:
-        pass
-
-
 def is_active(controller: Any) -> bool:
+    """False also while a dialog has the focus, or one of GTK's fields, such as the search field."""
     return bool(service("awt.Toolkit").getActiveTopWindow() == controller.getFrame().getContainerWindow())
 
 
-@contextlib.contextmanager
-def kept_in_background(controller: Any) -> Iterator[None]:
-    """Stops an inactive window from taking the focus.
+def has_focus(model: Any) -> bool:
+    """Whether her keys go to this document, and not to a field of a toolbar."""
+    return any(is_active(one) and not _is_in_toolbar(one) for one in controllers_of(model))
 
-    Do not reload in this context: the new document would never accept input.
-    """
-    window = controller.getFrame().getContainerWindow()
-    with gtk.background_focus_ignored(), contextlib.ExitStack() as cleanup:
-        if not is_active(controller) and window.isEnabled():
-            if not controller.ComponentWindow.isEnabled():
-                # Enabling a window also resumes the input to its children.
-                cleanup.callback(controller.ComponentWindow.setEnable, False)
-            window.setEnable(False)
-            cleanup.callback(window.setEnable, True)
-        yield
+
+def focus_opened(model: Any) -> None:
+    """With GTK, a document that has just replaced the Start Center may have no focus until it is clicked."""
+    controller = model.getCurrentController()
+    is_current = controller and controller.getFrame() == service("frame.Desktop").getCurrentFrame()
+    if is_current and not is_active(controller) and not is_dialog_open():
+        controller.ComponentWindow.setFocus()
+
+
+def _is_in_toolbar(controller: Any) -> bool:
+    elements = controller.getFrame().LayoutManager.getElements()
+    toolbars = [one.getRealInterface() for one in elements if "/toolbar/" in one.ResourceURL]
+    return any(map(_has_focused_field, toolbars))
+
+
+def _has_focused_field(control: Any) -> bool:
+    context = control and control.getAccessibleContext()
+    # A list of fonts has thousands of children.
+    if not context or context.getAccessibleRole() == LIST:
+        return False
+    if context.getAccessibleRole() == TEXT:
+        states = context.getAccessibleStateSet()
+        # It is a bit mask from version 7.5 on.
+        return bool(states & FOCUSED if isinstance(states, int) else states.contains(FOCUSED))
+    children = map(context.getAccessibleChild, range(context.getAccessibleChildCount()))
+    return any(map(_has_focused_field, children))

@@ -5,21 +5,27 @@ from typing import Any
 
 import unohelper
 from com.sun.star.awt import XKeyHandler
-from com.sun.star.awt.Key import BACKSPACE, ESCAPE, RETURN, TAB
+from com.sun.star.awt.Key import BACKSPACE, DELETE, RETURN, TAB, V, X
 from com.sun.star.awt.KeyModifier import MOD1, MOD2
 
+from . import cells
 from .focus import is_active
-from .office import controllers_of, is_spreadsheet, run_command
+from .office import controllers_of, run_command
 
 
 class Keyboard(unohelper.Base, XKeyHandler):
-    """Text in a Calc cell that is being edited is not in the document yet, so only its keys reveal it."""
-
     def __init__(self, model: Any, on_key: Callable[[], None]) -> None:
         self._model, self._on_key = model, on_key
-        self._has_cells = is_spreadsheet(model)
+        self._has_typed = False
         self.is_stopped = False
-        self.is_in_cell = False
+        # Unlike a stopped window, one that only refuses typing can be scrolled, searched and closed.
+        self.refuses_typing = False
+
+    def may_have_changed_cell(self) -> bool:
+        """Handlers do not see the keys in GTK's input line, so the focus there counts as typing."""
+        editing = [controller for controller in controllers_of(self._model) if cells.is_in_cell(controller)]
+        self._has_typed = any(self._has_typed or not is_active(controller) for controller in editing)
+        return self._has_typed
 
     def attach(self) -> None:
         self.detach()
@@ -32,10 +38,14 @@ class Keyboard(unohelper.Base, XKeyHandler):
 
     def stop(self) -> None:
         """Puts all typed text into the document, and accepts no more: a reload would discard it."""
-        self.is_stopped, self.is_in_cell = True, False
+        self.is_stopped = True
         for controller in controllers_of(self._model):
-            if self._has_cells:
+            # This command ends the input of whichever spreadsheet has one.
+            if cells.is_in_cell(controller):
                 run_command(controller, ".uno:AcceptFormula")
+            elif hasattr(controller, "setCurrentPage"):
+                # That ends the editing of a shape's text, which a save may otherwise omit.
+                controller.setCurrentPage(controller.getCurrentPage())
             controller.ComponentWindow.setEnable(False)
 
     def resume(self) -> None:
@@ -44,21 +54,13 @@ class Keyboard(unohelper.Base, XKeyHandler):
         self.is_stopped = False
         for controller in controllers_of(self._model):
             controller.ComponentWindow.setEnable(True)
-        self.focus()
-
-    def focus(self) -> None:
-        """Directs keys to the text, if its window is active. In a bar, Space would press a button."""
-        for controller in controllers_of(self._model):
             if is_active(controller):
                 controller.ComponentWindow.setFocus()
 
     def keyPressed(self, event: Any) -> bool:
-        if self.is_stopped:
+        if self.is_stopped or (self.refuses_typing and _changes_text(event)):
             return True
-        if event.KeyCode in (ESCAPE, RETURN, TAB):
-            self.is_in_cell = False
-        elif self._has_cells and _changes_text(event) and not self._model.isReadonly():
-            self.is_in_cell = True
+        self._has_typed = self._has_typed or _changes_text(event)
         self._on_key()
         return False
 
@@ -70,5 +72,8 @@ class Keyboard(unohelper.Base, XKeyHandler):
 
 
 def _changes_text(event: Any) -> bool:
-    is_shortcut = event.Modifiers & (MOD1 | MOD2)
-    return not is_shortcut and bool(event.KeyCode == BACKSPACE or event.KeyChar.value.isprintable())
+    if event.KeyCode in (BACKSPACE, DELETE, RETURN, TAB):
+        return True
+    if event.Modifiers & (MOD1 | MOD2):
+        return event.KeyCode in (V, X)
+    return bool(event.KeyChar.value.isprintable())

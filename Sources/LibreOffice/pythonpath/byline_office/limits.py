@@ -16,8 +16,16 @@ START_PERIOD_SECONDS = 60.0
 # After the save of a hand-over, input resumes by then even if the window was not told to turn read-only.
 STOPPED_INPUT_SECONDS = 5.0
 
-# How often a postponed reload is considered again: not every dialog reports that it has closed.
+# After a reload, input resumes by then even if the cursor could not be put back, as in an empty text.
+PLACE_SECONDS = 1.5
+# Between the attempts at that.
+PAINT_SECONDS = 0.03
+
+# How often a postponed reload or bar is considered again: not every change of the focus has an event.
 POSTPONE_SECONDS = 0.25
+
+# How often a spreadsheet is checked for text in its input line.
+CELL_SECONDS = 0.5
 
 # Typing is reported this often, so that colleagues see the editor as active.
 ACTIVITY_SECONDS = 30.0

@@ -1,6 +1,5 @@
 """Loads a document in the mode that the server asks for."""
 
-import contextlib
 import dataclasses
 from typing import Any
 
@@ -10,7 +9,7 @@ from com.sun.star.uno import Exception as UnoException
 
 from .connection import RequestError
 from .files import path_of
-from .office import configuration, controllers_of, format_of, is_spreadsheet, properties, service, value_of
+from .office import controllers_of, format_of, properties, service, value_of
 from .server import Server
 
 
@@ -54,7 +53,6 @@ def reload(model: Any, plan: LoadPlan) -> Any:
     The commands Reload and Edit Mode would keep the marker of a Microsoft format, or choose the wrong mode.
     """
     current = model.getCurrentController()
-    place = _place_in(model)
     # A colleague may have changed the macros, so an earlier permission does not carry over.
     arguments = format_of(model) + properties(MacroExecutionMode=USE_CONFIG_REJECT_CONFIRMATION)
     # The loader of Microsoft's formats ignores EncryptionData.
@@ -69,43 +67,10 @@ def reload(model: Any, plan: LoadPlan) -> Any:
         loaded = current.getFrame().loadComponentFromURL(plan.url, "_self", 0, arguments)
     except (OSError, UnoException):
         return None
-    if loaded and place is not None:
-        _go_to(place, loaded)
-    return loaded
+    # A cancelled question for the password leaves the old model.
+    return None if loaded == model else loaded
 
 
 def is_recovered(model: Any) -> bool:
     """Whether a model that has just been loaded has its text from a recovery file."""
     return bool(model.isModified()) or value_of("SalvagedFile", model.getArgs()) is not None
-
-
-def forget_read_only(url: str) -> None:
-    """Recent Documents remembers the mode, and would reopen the file as if the editor had chosen it."""
-    with contextlib.suppress(UnoException):
-        histories = configuration("/org.openoffice.Office.Histories/Histories")
-        histories.getByName("PickList").ItemList.getByName(url).setPropertyValue("ReadOnly", False)
-        histories.commitChanges()
-
-
-def _place_in(model: Any) -> Any:
-    """Calc's view data, or the number of the page or slide. None in other views, such as a print preview."""
-    controller = model.getCurrentController()
-    with contextlib.suppress(AttributeError, UnoException):
-        if is_spreadsheet(model):
-            return controller.getViewData()
-        if hasattr(controller, "getViewCursor"):
-            return controller.getViewCursor().getPage()
-        return controller.getCurrentPage().Number
-    return None
-
-
-def _go_to(place: Any, model: Any) -> None:
-    controller = model.getCurrentController()
-    with contextlib.suppress(AttributeError, UnoException):
-        if is_spreadsheet(model):
-            controller.restoreViewData(place)
-        elif hasattr(controller, "getViewCursor"):
-            if controller.getViewCursor().getPage() != place:
-                controller.getViewCursor().jumpToPage(place)
-        else:
-            controller.setCurrentPage(model.getDrawPages().getByIndex(place - 1))

@@ -1,5 +1,7 @@
 """Saves without the editor's help, and stops a save of hers."""
 
+import contextlib
+import enum
 import itertools
 import pathlib
 import tempfile
@@ -7,16 +9,29 @@ from typing import Any, NoReturn
 
 import uno
 import unohelper
+from com.sun.star.awt.MessageBoxButtons import BUTTONS_YES_NO, DEFAULT_BUTTON_NO
+from com.sun.star.awt.MessageBoxResults import YES
+from com.sun.star.awt.MessageBoxType import QUERYBOX
 from com.sun.star.task import ErrorCodeIOException, XInteractionHandler
 from com.sun.star.uno import Exception as UnoException
 
+from . import formats
 from .connection import RequestError
 from .files import path_of
-from .office import configuration, format_of, properties, value_of
+from .office import configuration, format_of, properties, service, value_of
 from .server import Server
 
 # LibreOffice shows no error for this code, and leaves the window open and modified.
 ERRCODE_ABORT = 283
+
+
+class Copy(enum.Enum):
+    """The result of keeping a copy."""
+
+    FAILED = enum.auto()
+    KEPT = enum.auto()
+    # The file's own format would drop some of its words.
+    KEPT_MORE_THAN_FITS = enum.auto()
 
 
 class _Answers(unohelper.Base, XInteractionHandler):
@@ -35,12 +50,31 @@ class _Answers(unohelper.Base, XInteractionHandler):
                 return
 
 
+def silently() -> tuple[Any, ...]:
+    """The argument that makes a store cancel every question."""
+    return properties(InteractionHandler=_Answers(approvals=0))
+
+
 def veto() -> NoReturn:
     """Stops a save, if it is called at OnSave in a listener of the document itself.
 
     This is no official interface: the broadcaster merely does not catch the exception.
     """
     raise ErrorCodeIOException("Byline refused the save", None, ERRCODE_ABORT)
+
+
+def confirms_other_name(model: Any, refusal: str) -> bool:
+    """Asks the editor, because the events of Save As do not name its target."""
+    question = (
+        f"Do not save over “{path_of(model.getURL()).name}”: {refusal}.\n\n"
+        "Have you chosen another name or folder?")
+    parent = model.getCurrentController().getFrame().getContainerWindow()
+    box = service("awt.Toolkit").createMessageBox(
+        parent, QUERYBOX, BUTTONS_YES_NO | DEFAULT_BUTTON_NO, "Byline", question)
+    try:
+        return bool(box.execute() == YES)
+    finally:
+        box.dispose()
 
 
 def saves_at_handover() -> bool:
@@ -65,14 +99,22 @@ def save(model: Any) -> bool:
     return not model.isModified()
 
 
-def keep_copy(model: Any, url: str, server: Server) -> bool:
-    """Has the text kept as an unsaved version, and returns whether that succeeded."""
-    arguments = format_of(model) + properties(InteractionHandler=_Answers(approvals=0))
-    try:
-        with tempfile.TemporaryDirectory(prefix="byline-") as directory:
-            copy = pathlib.Path(directory, path_of(url).name)
-            model.storeToURL(copy.as_uri(), arguments)
-            server.request("byline/keep", {"uri": url, "path": str(copy)})
-    except (OSError, RequestError, UnoException):
-        return False
-    return True
+def keep_copy(model: Any, url: str, server: Server) -> Copy:
+    """Has the text kept as an unsaved version: as OpenDocument, which holds all of it, with its password."""
+    password = tuple(one for one in format_of(model) if one.Name in ("EncryptionData", "Password"))
+    native = properties(FilterName=formats.open_document_filter(model))
+    result = Copy.FAILED
+    with (
+        contextlib.suppress(OSError, RequestError, UnoException),
+        tempfile.TemporaryDirectory(prefix="byline-") as directory,
+    ):
+        copy, exported = pathlib.Path(directory, "copy"), pathlib.Path(directory, "exported")
+        model.storeToURL(copy.as_uri(), native + password + silently())
+        server.request("byline/keep", {"uri": url, "path": str(copy)})
+        if formats.may_drop_words(model):
+            result = Copy.KEPT_MORE_THAN_FITS
+            model.storeToURL(exported.as_uri(), format_of(model) + silently())
+            if not formats.has_all_words(exported, copy, model):
+                return result
+        result = Copy.KEPT
+    return result

@@ -1,0 +1,84 @@
+import BylineClient
+import Testing
+
+@testable import Documents
+
+/// What a window is told, from one state of its document.
+@Suite struct BarTests {
+    private let time = ClockReading(monotonic: .seconds(100), wall: .seconds(1_000))
+    private var document = Document("a.odt", .init(.buffer, access: .always))
+    private var signs = FileSigns(.with(modified: .seconds(1), changed: .seconds(1)))
+    private var digest = "0123456789abcdef"
+
+    private var texts: [String] { LockView(of: document).bars.map(\.text) }
+
+    init() {
+        report(.loaded(.file, isReadOnly: false, isModified: false, isViewOnly: false))
+        see(nil)
+    }
+
+    private func lock(of holder: Holder, state: LockState = .held) -> Lock {
+        Lock(
+            article: "a.odt", state: state, holder: holder, term: 1, token: 1, claim: "1-aa",
+            since: Timestamp(milliseconds: 1), established: true)
+    }
+
+    private mutating func observe(_ observation: Observation) {
+        for effect in document.reduce(observation, at: time) {
+            if case .read = effect { observe(.read(FileContent(digest: digest))) }
+            if effect == .send(.lookUp) { observe(.lookedUp(nil)) }
+        }
+    }
+
+    private mutating func report(_ event: WindowEvent) {
+        observe(.buffer(.window(event), BufferText(nil), signs))
+    }
+
+    private mutating func see(_ lock: Lock?, absence: Duration? = nil) {
+        var view = ArticleView()
+        (view.lock, view.absence, view.isConnected) = (lock, absence, true)
+        observe(.look(Look(view, signs)))
+    }
+
+    @Test mutating func `a refused save names only a cause that still holds`() {
+        report(.modified(true))
+        see(lock(of: .ada))
+        report(.willSave)
+        #expect(texts.first?.contains("not saved, because Ada holds it") == true)
+        signs.stamp?.size = 11
+        digest = "fedcba9876543210"
+        see(nil)
+        #expect(texts.first?.contains("not saved, because the file may have changed") == true)
+    }
+
+    @Test mutating func `a hand-over that has saved everything is no alarm`() {
+        report(.yielded(.saved))
+        see(lock(of: .ada))
+        #expect(LockView(of: document).bars.map(\.severity) == [.information])
+        #expect(texts.first?.hasSuffix("Your changes were saved.") == true)
+    }
+
+    @Test mutating func `a machine is named only if its editor has two`() {
+        see(lock(of: .ada))
+        var view = LockView(of: document)
+        #expect(view.bars.first?.text.hasPrefix("Ada has") == true)
+        view.namesakes = ["Ada"]
+        #expect(view.bars.first?.text.hasPrefix("Ada on host-1 has") == true)
+    }
+
+    @Test mutating func `a reader without a daemon can start it, and no bar names a command`() {
+        see(lock(of: .me, state: .unverified))
+        let unverified = texts
+        see(lock(of: .ada), absence: .seconds(5))
+        #expect(LockView(of: document).bars.flatMap(\.actions).map(\.action) == [.start])
+        #expect(unverified.count == 1)
+        #expect(!(unverified + texts).contains { $0.contains("`") || $0.contains("daemon") })
+    }
+
+    @Test mutating func `a detached window is out of the way, and still needs a reload`() {
+        see(lock(of: .ada))
+        #expect(document.isInColleaguesWay)
+        report(.detached)
+        #expect(!document.isInColleaguesWay && document.shouldReload)
+    }
+}

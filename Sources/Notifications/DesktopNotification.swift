@@ -10,6 +10,15 @@ struct DesktopNotification: Hashable, Sendable {
     var buttons: [NotificationButton] = []
     /// A notification replaces the last one with the same topic.
     var topic: String?
+    var isAlarm = false
+    var cause: Cause?
+
+    /// Whether it stays until the editor dismisses it, or its cause ends.
+    var isLasting: Bool { isAlarm || !buttons.isEmpty }
+
+    private static let alarms: Set<EventName> = [
+        .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned,
+    ]
 
     init(_ text: String, about article: String?) {
         summary = Self.truncated(article ?? "Byline")
@@ -22,7 +31,15 @@ struct DesktopNotification: Hashable, Sendable {
         guard event.isPersonal, event.name != .moved else { return nil }
         self.init(event.text, about: event.article)
         buttons = NotificationButton.all(for: event)
-        if [.fileChanged, .revisionForked].contains(event.name) { topic = event.article }
+        (isAlarm, cause) = (Self.alarms.contains(event.name), Cause(of: event))
+        let kind: String? =
+            switch event.name {
+            case .fileChanged, .revisionForked: "change"
+            case .asked: "request by \(event.by?.member ?? "")"
+            case .fileHeld, .fileStale, .blocked: event.name.rawValue
+            default: nil
+            }
+        topic = kind.map { "\($0) \(event.article ?? "")" }
     }
 
     /// Truncates a text to `NotificationLimits.textBytes`, adding an ellipsis.

@@ -5,14 +5,9 @@ public struct NotificationLimits: Sendable {
     static let waiting = 16
     /// The maximum size of a text: about as much as fits in one notification.
     static let textBytes = 512
-    /// The maximum number of notifications with active buttons, each of which uses a thread.
-    /// Further notifications have no buttons.
-    static let withButtons = 8
-    /// A notification can be replaced until this many others have been shown.
-    static let replaceable: UInt64 = 256
+    /// The maximum number of open notifications. Beyond it, the oldest is withdrawn.
+    static let open = 256
 
-    /// How long buttons work. The notification is then withdrawn.
-    public var buttons = Duration.seconds(600)
     /// How long the notification service may take to start: D-Bus's default for a call.
     public var startup = Duration.seconds(25)
     /// How long a running service may take to accept a notification.

@@ -10,7 +10,7 @@ internal import Synchronization
 ///
 /// No method blocks the caller's thread.
 public final class Notifier: Sendable {
-    private let environment: [String: String]
+    private let desktop: Desktop
     private let limits: NotificationLimits
     private let logger: Logger
     private let queue = DispatchQueue(label: "byline.notifications")
@@ -18,22 +18,20 @@ public final class Notifier: Sendable {
 
     /// The buttons that the editor presses. The stream supports only one consumer.
     public let presses: AsyncStream<NotificationButton>
-    private let pressed: AsyncStream<NotificationButton>.Continuation
 
     private struct State {
-        /// The number of notifications whose buttons may still be pressed.
-        var listeners = 0
         var waiting: [Waiting] = []
-        /// The last notification of each topic, with its number among all that were shown.
-        var topics: [String: (shown: ShownNotification, number: UInt64)] = [:]
         /// Whether the queue is being processed, or a retry is scheduled.
         var isBusy = false
         var isClosed = false
         var counts = Counts()
+        /// The number of notifications so far. An event can outdate only those before it.
+        var enqueued: UInt64 = 0
     }
 
     private struct Waiting {
         let notification: DesktopNotification
+        let number: UInt64
         var tries = 0
     }
 
@@ -52,18 +50,29 @@ public final class Notifier: Sendable {
         environment: [String: String]? = nil, limits: NotificationLimits = NotificationLimits(),
         logger: Logger
     ) {
-        self.environment = environment ?? ProcessInfo.processInfo.environment
         self.limits = limits
         self.logger = logger
-        (presses, pressed) = AsyncStream.makeStream()
+        let (presses, pressed) = AsyncStream<NotificationButton>.makeStream()
+        self.presses = presses
+        desktop = Desktop(
+            environment: environment ?? ProcessInfo.processInfo.environment, limits: limits,
+            queue: queue
+        ) { pressed.yield($0) }
         dbus_threads_init_default()
     }
 
     /// The counters since the daemon started.
     public var counts: Counts { state.withLock { $0.counts } }
 
-    /// Shows an event if it needs attention. Never blocks.
+    /// Shows an event if it needs attention, and withdraws what it has outdated. Never blocks.
     public func take(_ event: Event) {
+        let last = state.withLock { state in
+            state.waiting.removeAll { $0.notification.cause?.isEnded(by: event) == true }
+            return state.enqueued
+        }
+        if last > 0, event.action == nil {
+            queue.async { self.desktop.withdraw(endedBy: event, upTo: last) }
+        }
         DesktopNotification(event).map(enqueue)
     }
 
@@ -82,7 +91,8 @@ public final class Notifier: Sendable {
                 state.waiting.removeFirst()
                 state.counts.dropped += 1
             }
-            state.waiting.append(Waiting(notification: notification))
+            state.enqueued += 1
+            state.waiting.append(Waiting(notification: notification, number: state.enqueued))
             defer { state.isBusy = true }
             return !state.isBusy
         }
@@ -97,54 +107,20 @@ public final class Notifier: Sendable {
         }
     }
 
-    /// Shows the queued notifications. If no desktop is available, schedules a retry.
+    /// Shows a queued notification. If no desktop is available, schedules a retry.
     private func work() {
-        while let next = state.withLock({ $0.waiting.first }) {
-            var notification = next.notification
-            if state.withLock({ $0.listeners >= NotificationLimits.withButtons }) {
-                notification.buttons = []
-            }
-            let topic = notification.topic
-            let (earlier, number) = state.withLock {
-                ($0.topics[topic ?? ""]?.shown, $0.counts.shown)
-            }
-            let outcome = SessionBus(in: environment)?.show(
-                notification, replacing: earlier, within: limits)
-            switch outcome ?? .absent("there is no session bus") {
-            case .shown(let shown, let listener):
-                if let topic, let shown { remember(shown, number: number, for: topic) }
-                if let listener { listen(with: listener, number: number, topic: topic) }
-                finish(next.notification) { $0.shown += 1 }
-            case .unknown: finish(next.notification) { $0.dropped += 1 }
+        var pause = Duration.zero
+        if let next = state.withLock({ $0.waiting.first }) {
+            switch desktop.show(next.notification, number: next.number) {
+            case .shown: finish(next.notification) { $0.shown += 1 }
+            case .dropped: finish(next.notification) { $0.dropped += 1 }
             case .absent(let problem):
                 recordFailedAttempt(because: problem)
-                guard updateIsBusy() else { return }
-                queue.asyncAfter(deadline: .now() + limits.pause / .seconds(1)) { self.work() }
-                return
+                pause = limits.pause
             }
         }
-        // A notification may have been queued since the last check.
-        if updateIsBusy() { queue.async { self.work() } }
-    }
-
-    private func remember(_ shown: ShownNotification, number: UInt64, for topic: String) {
-        state.withLock { state in
-            state.topics = state.topics.filter {
-                $0.value.number + NotificationLimits.replaceable > number
-            }
-            state.topics[topic] = (shown, number)
-        }
-    }
-
-    private func listen(with listener: ButtonListener, number: UInt64, topic: String?) {
-        state.withLock { $0.listeners += 1 }
-        DispatchQueue(label: "byline.buttons").async { [self] in
-            let button = listener.awaitPress(within: limits.buttons) {
-                state.withLock { $0.topics[topic ?? ""]?.number ?? number } != number
-            }
-            if let button { pressed.yield(button) }
-            state.withLock { $0.listeners -= 1 }
-        }
+        guard updateIsBusy() else { return }
+        queue.asyncAfter(deadline: .now() + pause / .seconds(1)) { self.work() }
     }
 
     private func updateIsBusy() -> Bool {

@@ -2,22 +2,72 @@ internal import BylineClient
 internal import CDBus
 internal import Foundation
 
-/// A client of the notification service on the session D-Bus (Desktop Notifications Specification
-/// 1.2). Notifications are rare, so each opens its own connection, and a bus that starts, stops or
-/// restarts needs no special handling.
-struct SessionBus {
+/// A private connection to the notification service on the session D-Bus (Desktop Notifications
+/// Specification 1.2). Its calls block, so never make them on a thread that serves requests.
+final class SessionBus: @unchecked Sendable {
+    struct Failure: Error {
+        enum Kind { case absent, unanswered, refused }
+
+        let kind: Kind
+        let summary: String
+    }
+
+    struct Capabilities {
+        /// The unique bus name of the service.
+        var service: String?
+        var names: [String] = []
+    }
+
+    /// A notification's button was pressed or, without a key, the notification has closed.
+    struct Signal {
+        let sender: String?
+        let id: UInt32
+        var key: String?
+    }
+
     /// The name of the service, and of its interface.
-    static let service = "org.freedesktop.Notifications"
+    private static let service = "org.freedesktop.Notifications"
 
-    /// The bus address, such as `unix:path=/run/user/1000/bus`.
-    let address: String
+    private let connection: OpaquePointer
+    /// A copy of the connection's socket, for a dispatch source. libdbus closes its own at any time.
+    let descriptor: Int32
 
-    /// Finds this user's session bus. Returns nil if there is currently none.
-    init?(in environment: [String: String] = ProcessInfo.processInfo.environment) {
-        if let named = environment["DBUS_SESSION_BUS_ADDRESS"], !named.isEmpty {
-            address = named
-            return
+    /// Connects to this user's session bus.
+    init(in environment: [String: String]) throws(Failure) {
+        guard let address = Self.address(in: environment) else {
+            throw Failure(kind: .absent, summary: "there is no session bus")
         }
+        var (error, socket) = (DBusError(), Int32(-1))
+        dbus_error_init(&error)
+        defer { dbus_error_free(&error) }
+        guard let connection = dbus_connection_open_private(address, &error) else {
+            throw Failure(error)
+        }
+        // Otherwise libdbus exits the process when the bus disconnects.
+        dbus_connection_set_exit_on_disconnect(connection, 0)
+        guard dbus_bus_register(connection, &error) != 0,
+            dbus_connection_get_socket(connection, &socket) != 0,
+            case let copy = fcntl(socket, F_DUPFD_CLOEXEC, 0), copy >= 0
+        else {
+            dbus_connection_close(connection)
+            dbus_connection_unref(connection)
+            throw Failure(error)
+        }
+        (self.connection, descriptor) = (connection, copy)
+        dbus_bus_add_match(connection, "type='signal',interface='\(Self.service)'", nil)
+    }
+
+    /// Ends the connection. Nothing may be called afterwards.
+    func close() {
+        dbus_connection_close(connection)
+        dbus_connection_unref(connection)
+        Glibc.close(descriptor)
+    }
+
+    var isConnected: Bool { dbus_connection_get_is_connected(connection) != 0 }
+
+    private static func address(in environment: [String: String]) -> String? {
+        if let named = environment["DBUS_SESSION_BUS_ADDRESS"], !named.isEmpty { return named }
         // Try the standard location: a daemon started outside the login session lacks the variable.
         let runtime = environment["XDG_RUNTIME_DIR"] ?? "/run/user/\(geteuid())"
         guard runtime.hasPrefix("/"), access("\(runtime)/bus", F_OK) == 0 else { return nil }
@@ -25,66 +75,70 @@ struct SessionBus {
         let plain = CharacterSet(
             charactersIn: "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_/.*")
         let path = "\(runtime)/bus".addingPercentEncoding(withAllowedCharacters: plain)
-        address = "unix:path=\(path ?? "")"
+        return "unix:path=\(path ?? "")"
     }
 
-    /// Shows a notification. Blocks until the service replies, so never call it on a thread that
-    /// serves requests.
-    func show(
-        _ notification: DesktopNotification, replacing earlier: ShownNotification?,
-        within limits: NotificationLimits
-    )
-        -> NotificationOutcome
-    {
-        var error = DBusError()
-        dbus_error_init(&error)
-        defer { dbus_error_free(&error) }
-        guard let bus = BusConnection(address: address, &error) else {
-            return NotificationOutcome(error)
-        }
-        defer { withExtendedLifetime(bus) {} }
-        let connection = bus.pointer
-        // This call starts the service. Unlike `Notify`, it can be repeated after a timeout.
-        guard
-            let (service, capabilities) = Self.capabilities(
-                on: connection, within: limits.startup, &error)
-        else { return .absent(error.summary) }
-        let hasMarkup = capabilities.contains("body-markup")
-        let body = hasMarkup ? notification.escapedBody : notification.body
-        let buttons = capabilities.contains("actions") ? notification.buttons : []
-        if !buttons.isEmpty {
-            dbus_bus_add_match(connection, "type='signal',interface='\(Self.service)'", nil)
-        }
-        // A service that has restarted gives its ids to other notifications.
-        let replaced = earlier.flatMap { $0.service == service ? $0.id : nil } ?? 0
+    /// Shows a notification, and returns its id.
+    func notify(
+        _ notification: DesktopNotification, replacing id: UInt32?, _ capabilities: Capabilities,
+        within limit: Duration
+    ) throws(Failure) -> UInt32? {
+        let hasMarkup = capabilities.names.contains("body-markup")
         let call = Self.notifyCall(
-            summary: notification.summary, body: body, buttons: buttons, replacing: replaced)
-        guard let answer = Self.send(call, on: connection, within: limits.answer, &error) else {
-            return NotificationOutcome(error)
-        }
+            notification, body: hasMarkup ? notification.escapedBody : notification.body,
+            buttons: capabilities.names.contains("actions") ? notification.buttons : [],
+            replacing: id ?? 0)
+        let answer = try send(call, within: limit)
         defer { dbus_message_unref(answer) }
-        guard let id = Self.number(in: answer),
-            let sender = dbus_message_get_sender(answer)
-        else { return .shown(nil, nil) }
-        let shown = ShownNotification(id: id, service: String(cString: sender))
-        return .shown(
-            shown,
-            buttons.isEmpty ? nil : ButtonListener(connection: bus, shown: shown, buttons: buttons))
+        return Self.number(in: answer)
     }
 
     /// Removes a notification from the desktop.
-    static func withdraw(_ id: UInt32, on connection: BusConnection) {
-        guard let call = call("CloseNotification") else { return }
+    func withdraw(_ id: UInt32) {
+        guard let call = Self.call("CloseNotification") else { return }
         defer { dbus_message_unref(call) }
         var arguments = DBusMessageIter()
         dbus_message_iter_init_append(call, &arguments)
-        guard append(id, "u", to: &arguments) else { return }
-        dbus_connection_send(connection.pointer, call, nil)
-        dbus_connection_flush(connection.pointer)
+        guard Self.append(id, "u", to: &arguments) else { return }
+        dbus_connection_send(connection, call, nil)
+        dbus_connection_flush(connection)
+    }
+
+    /// Returns the signals that have arrived, without waiting.
+    func signals() -> [Signal] {
+        dbus_connection_read_write(connection, 0)
+        var signals: [Signal] = []
+        while let message = dbus_connection_pop_message(connection) {
+            if let signal = Self.signal(in: message) { signals.append(signal) }
+            dbus_message_unref(message)
+        }
+        return signals
+    }
+
+    private static func signal(in message: OpaquePointer) -> Signal? {
+        func isSignal(_ name: String, _ signature: String) -> Bool {
+            dbus_message_is_signal(message, service, name) != 0
+                && dbus_message_has_signature(message, signature) != 0
+        }
+        guard let id = number(in: message) else { return nil }
+        var signal = Signal(sender: sender(of: message), id: id)
+        if isSignal("NotificationClosed", "uu") { return signal }
+        guard isSignal("ActionInvoked", "us") else { return nil }
+        var arguments = DBusMessageIter()
+        var key: UnsafePointer<CChar>?
+        dbus_message_iter_init(message, &arguments)
+        dbus_message_iter_next(&arguments)
+        dbus_message_iter_get_basic(&arguments, &key)
+        signal.key = key.map { String(cString: $0) }
+        return signal
+    }
+
+    private static func sender(of message: OpaquePointer) -> String? {
+        dbus_message_get_sender(message).map { String(cString: $0) }
     }
 
     /// Returns a message's first argument if it is an unsigned 32-bit integer.
-    static func number(in message: OpaquePointer) -> UInt32? {
+    private static func number(in message: OpaquePointer) -> UInt32? {
         var (arguments, number) = (DBusMessageIter(), UInt32(0))
         guard dbus_message_iter_init(message, &arguments) != 0,
             dbus_message_iter_get_arg_type(&arguments) == Int32(UInt8(ascii: "u"))
@@ -93,19 +147,19 @@ struct SessionBus {
         return number
     }
 
-    /// Returns the service's unique name and its capabilities, or nil if no service answers.
-    private static func capabilities(
-        on connection: OpaquePointer, within limit: Duration, _ error: inout DBusError
-    ) -> (String?, [String])? {
-        guard let answer = send(call("GetCapabilities"), on: connection, within: limit, &error)
-        else {
-            guard dbus_error_has_name(&error, "org.freedesktop.DBus.Error.UnknownMethod") != 0
-            else { return nil }
-            dbus_error_free(&error)
-            return (nil, [])
+    /// Asks the service what it can do, which also starts it.
+    func capabilities(within limit: Duration) throws(Failure) -> Capabilities {
+        let answer: OpaquePointer
+        do {
+            answer = try send(Self.call("GetCapabilities"), within: limit)
+        } catch {
+            guard error.summary.hasPrefix("org.freedesktop.DBus.Error.UnknownMethod") else {
+                throw error
+            }
+            return Capabilities()
         }
         defer { dbus_message_unref(answer) }
-        guard dbus_message_has_signature(answer, "as") != 0 else { return (nil, []) }
+        guard dbus_message_has_signature(answer, "as") != 0 else { return Capabilities() }
         var (results, items) = (DBusMessageIter(), DBusMessageIter())
         dbus_message_iter_init(answer, &results)
         dbus_message_iter_recurse(&results, &items)
@@ -116,18 +170,22 @@ struct SessionBus {
             if let name { names.append(String(cString: name)) }
             dbus_message_iter_next(&items)
         }
-        return (dbus_message_get_sender(answer).map { String(cString: $0) }, names)
+        return Capabilities(service: Self.sender(of: answer), names: names)
     }
 
     /// Sends a call, releases it, and returns the reply.
-    private static func send(
-        _ call: OpaquePointer?, on connection: OpaquePointer, within limit: Duration,
-        _ error: inout DBusError
-    ) -> OpaquePointer? {
-        guard let call else { return nil }
+    private func send(_ call: OpaquePointer?, within limit: Duration) throws(Failure)
+        -> OpaquePointer
+    {
+        var error = DBusError()
+        dbus_error_init(&error)
+        defer { dbus_error_free(&error) }
+        guard let call else { throw Failure(error) }
         defer { dbus_message_unref(call) }
-        return dbus_connection_send_with_reply_and_block(
+        let answer = dbus_connection_send_with_reply_and_block(
             connection, call, Int32(limit / .milliseconds(1)), &error)
+        guard let answer else { throw Failure(error) }
+        return answer
     }
 
     private static func call(_ method: String) -> OpaquePointer? {
@@ -136,7 +194,8 @@ struct SessionBus {
 
     /// `Notify(app_name, replaces_id, app_icon, summary, body, actions, hints, expire_timeout)`.
     private static func notifyCall(
-        summary: String, body: String, buttons: [NotificationButton], replacing id: UInt32
+        _ notification: DesktopNotification, body: String, buttons: [NotificationButton],
+        replacing id: UInt32
     )
         -> OpaquePointer?
     {
@@ -144,15 +203,14 @@ struct SessionBus {
         var arguments = DBusMessageIter()
         dbus_message_iter_init_append(call, &arguments)
         var isWhole = append("Byline", to: &arguments) && append(id, "u", to: &arguments)
-        for text in ["", summary, body] {
+        for text in ["", notification.summary, body] {
             isWhole = isWhole && append(text, to: &arguments)
         }
         let actions = buttons.flatMap { [$0.key, $0.label] }
         isWhole =
-            isWhole && appendArray(of: "s", actions, to: &arguments)
-            && appendArray(of: "{sv}", [], to: &arguments)
-        // Use the desktop's default expiry time.
-        isWhole = isWhole && append(-1 as Int32, "i", to: &arguments)
+            isWhole && append(actions, to: &arguments) && appendHints(to: &arguments)
+        // 0 is never, and -1 the desktop's default.
+        isWhole = isWhole && append(Int32(notification.isLasting ? 0 : -1), "i", to: &arguments)
         guard isWhole else {
             dbus_message_unref(call)
             return nil
@@ -178,45 +236,43 @@ struct SessionBus {
         }
     }
 
-    private static func appendArray(
-        of element: String, _ texts: [String], to arguments: inout DBusMessageIter
-    ) -> Bool {
-        var array = DBusMessageIter()
-        return dbus_message_iter_open_container(
-            &arguments, Int32(UInt8(ascii: "a")), element, &array) != 0
-            && texts.allSatisfy { append($0, to: &array) }
-            && dbus_message_iter_close_container(&arguments, &array) != 0
-    }
-}
-
-/// A notification on the desktop.
-struct ShownNotification: Sendable {
-    let id: UInt32
-    /// The unique bus name of the service that shows it.
-    let service: String
-}
-
-/// The result of trying to show a notification.
-enum NotificationOutcome {
-    /// The notification was shown. It has a listener if it has buttons.
-    case shown(ShownNotification?, ButtonListener?)
-    /// The service did not reply. A retry could show the notification twice.
-    case unknown
-    case absent(String)
-
-    init(_ error: DBusError) {
-        let name = error.name.map { String(cString: $0) }
-        let isUnanswered = ["NoReply", "Timeout", "TimedOut"].contains {
-            name == "org.freedesktop.DBus.Error.\($0)"
+    private static func append(_ texts: [String], to arguments: inout DBusMessageIter) -> Bool {
+        appendContainer("a", of: "s", to: &arguments) { array in
+            texts.allSatisfy { append($0, to: &array) }
         }
-        self = isUnanswered ? .unknown : .absent(error.summary)
+    }
+
+    /// Plasma keeps a notification in its history only if it names its application's menu entry.
+    private static func appendHints(to arguments: inout DBusMessageIter) -> Bool {
+        appendContainer("a", of: "{sv}", to: &arguments) { hints in
+            appendContainer("e", of: nil, to: &hints) { hint in
+                append("desktop-entry", to: &hint)
+                    && appendContainer("v", of: "s", to: &hint) { append("byline", to: &$0) }
+            }
+        }
+    }
+
+    private static func appendContainer(
+        _ type: Unicode.Scalar, of element: String?, to arguments: inout DBusMessageIter,
+        _ fill: (inout DBusMessageIter) -> Bool
+    ) -> Bool {
+        var inner = DBusMessageIter()
+        return dbus_message_iter_open_container(&arguments, Int32(type.value), element, &inner) != 0
+            && fill(&inner) && dbus_message_iter_close_container(&arguments, &inner) != 0
     }
 }
 
-extension DBusError {
-    /// The error's name and message. libdbus sets neither if it runs out of memory for a call.
-    fileprivate var summary: String {
-        guard let name, let message else { return "out of memory" }
-        return "\(String(cString: name)): \(String(cString: message))"
+extension SessionBus.Failure {
+    /// libdbus sets neither a name nor a message if it runs out of memory.
+    fileprivate init(_ error: DBusError) {
+        let name = error.name.map { String(cString: $0) } ?? ""
+        func isAny(of names: String...) -> Bool {
+            names.contains { name.hasPrefix("org.freedesktop.DBus.Error.\($0)") }
+        }
+        let isAbsent = isAny(
+            of: "ServiceUnknown", "NameHasNoOwner", "Disconnected", "NoServer", "Spawn")
+        self.init(
+            kind: isAny(of: "NoReply", "Time") ? .unanswered : isAbsent ? .absent : .refused,
+            summary: error.message.map { "\(name): \(String(cString: $0))" } ?? "out of memory")
     }
 }

@@ -68,6 +68,7 @@ extension LabSuite {
                     "Ada on host-1 will hand over front-page in 20 min, \"after the print run\"; "
                     + "you stay in line."
                 try await shown(grace, [answer])
+                try await eventually("the answered request is withdrawn") { ada.open.isEmpty }
                 try lab[1].succeed("release", Self.article)
                 try await shown(grace, [answer, "Ada on host-1 handed front-page over to you."])
                 #expect(ada.shown.count == 1, "what Ada did herself needs no word")

@@ -37,6 +37,9 @@ final class SessionBus {
     /// The summary and body of each notification.
     var shown: [[String]] { desktop.shown.map { [$0.summary, $0.body] } }
 
+    /// The bodies of those that are still on the screen.
+    var open: [String] { desktop.open.map(\.body) }
+
     /// The keys and labels of the last notification that had buttons.
     var buttons: [String] { desktop.offeredButtons }
 

@@ -209,4 +209,65 @@ import Testing
         #expect(service.shown.map(\.isReplacement) == [false, false, true, false])
         service.stop()
     }
+
+    private func withDesktop(_ body: (Notifier, NotificationService) async throws -> Void)
+        async throws
+    {
+        #expect(try await bus.start())
+        let service = NotificationService(at: bus.address, capabilities: ["body", "actions"])
+        defer { service.stop() }
+        #expect(await eventually { service.isReady })
+        try await body(notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address]), service)
+    }
+
+    private let grace = Holder(member: "aa", editor: "Grace", device: "host-2", isSelf: false)
+
+    private func request(for article: String) -> Event {
+        Event(.asked, "Grace asks", of: article) { $0.by = grace }
+    }
+
+    @Test func `alarms and requests outlast the default expiry, and a dismissed one returns`()
+        async throws
+    {
+        try await withDesktop { notifier, service in
+            let change = Event(.fileChanged, "changed", of: "a")
+            [change, request(for: "b"), Event(.given, "yours", of: "c")].forEach(notifier.take)
+            #expect(await eventually { notifier.counts.shown == 3 })
+            service.expire()
+            #expect(service.open.map(\.summary) == ["a", "b"])
+            service.expire(all: true)
+            #expect(await eventually { service.isIdle })
+            notifier.take(change)
+            #expect(await eventually { service.open.map(\.summary) == ["a"] })
+        }
+    }
+
+    @Test func `a refusal affects one notification, and a request has buttons after many others`()
+        async throws
+    {
+        try await withDesktop { notifier, service in
+            service.refuse("3")
+            for number in 1...12 {
+                notifier.take(Event(.fileChanged, "two", of: "\(number)") { $0.conflict = true })
+            }
+            notifier.take(request(for: "a"))
+            #expect(await eventually { notifier.counts == .init(shown: 12, dropped: 1) })
+            #expect(service.offeredButtons.first == "give")
+        }
+    }
+
+    @Test func `a notification is withdrawn when its cause ends`() async throws {
+        try await withDesktop { notifier, service in
+            let stale = Event(.fileStale, "stale", of: "d")
+            [request(for: "a"), request(for: "b"), lost("c"), stale].forEach(notifier.take)
+            #expect(await eventually { service.open.count == 4 })
+            notifier.take(Event(.line, "", of: "a") { $0.line = [] })
+            notifier.take(Event(.seen, "") { $0.notices = ["7-aa"] })
+            notifier.take(Event(.fileArrived, "arrived", of: "d"))
+            #expect(await eventually { service.open.map(\.body) == ["Grace asks.", "Arrived."] })
+            notifier.take(.change(.released, of: "b", lock: nil))
+            notifier.take(request(for: "b"))
+            #expect(await eventually { service.open.map(\.summary) == ["d", "b"] })
+        }
+    }
 }

@@ -4,6 +4,9 @@ internal import Synchronization
 
 /// A stand-in for a desktop's notification service. It owns the service's name on the bus and
 /// records the notifications.
+///
+/// It has the rules of two real desktops. As in GNOME, only a notification's sender may replace it.
+/// As in Plasma, one with the default expiry closes, and a closed one's replacement is not shown.
 public final class NotificationService: Sendable {
     /// One call of `Notify`.
     public struct Shown: Equatable, Sendable {
@@ -27,10 +30,28 @@ public final class NotificationService: Sendable {
         }
     }
 
-    private static let id: UInt32 = 7
-    private let state = Mutex((shown: [Shown](), isStopped: false, isReady: false))
-    /// The keys and labels of the last notification that had buttons, and the keys to be pressed.
-    private let buttons = Mutex((offered: [String](), pressed: [String]()))
+    private struct Open {
+        let id: UInt32
+        let sender: String
+        let shown: Shown
+        /// Alternating keys and labels.
+        let buttons: [String]
+        let expires: Bool
+    }
+
+    private struct State {
+        var shown: [Shown] = []
+        var open: [Open] = []
+        var offered: [String] = []
+        /// The signals to send: a press or, without a key, a closing.
+        var signals: [(id: UInt32, key: String?)] = []
+        var lastID: UInt32 = 0
+        var refusedSummary: String?
+        var isStopped = false
+        var isReady = false
+    }
+
+    private let state = Mutex(State())
     private let queue = DispatchQueue(label: "notifications")
     /// Whether calls of `Notify` get an answer.
     private let answers: Bool
@@ -60,10 +81,32 @@ public final class NotificationService: Sendable {
     public var isReady: Bool { state.withLock { $0.isReady } }
 
     /// The alternating keys and labels of the last notification that had buttons.
-    public var offeredButtons: [String] { buttons.withLock { $0.offered } }
+    public var offeredButtons: [String] { state.withLock { $0.offered } }
 
-    /// Presses a button. All notifications share one id, so the press applies to each.
-    public func press(_ key: String) { buttons.withLock { $0.pressed.append(key) } }
+    /// The notifications that are on the screen.
+    public var open: [Shown] { state.withLock { $0.open.map(\.shown) } }
+
+    /// Presses a button of the last open notification that has any.
+    public func press(_ key: String) {
+        state.withLock { state in
+            guard let last = state.open.last(where: { !$0.buttons.isEmpty }) else { return }
+            state.signals.append((last.id, key))
+        }
+    }
+
+    /// Lets the default expiry pass or, with `all`, dismisses everything.
+    public func expire(all: Bool = false) {
+        state.withLock { state in
+            state.signals += state.open.filter { all || $0.expires }.map { ($0.id, nil) }
+            state.open.removeAll { all || $0.expires }
+        }
+    }
+
+    /// Whether all signals have been sent.
+    public var isIdle: Bool { state.withLock { $0.signals.isEmpty } }
+
+    /// Answers notifications with this title with an error.
+    public func refuse(_ summary: String) { state.withLock { $0.refusedSummary = summary } }
 
     /// Leaves the bus.
     public func stop() {
@@ -87,29 +130,40 @@ public final class NotificationService: Sendable {
                 take(message, on: connection)
                 dbus_message_unref(message)
             }
-            for key in buttons.withLock({ exchange(&$0.pressed, with: []) }) {
-                sendPress(key, on: connection)
+            state.withLock { state in
+                for (id, key) in exchange(&state.signals, with: []) {
+                    Self.sendSignal(about: id, key: key, on: connection)
+                }
             }
         }
     }
 
-    private func sendPress(_ key: String, on connection: OpaquePointer) {
+    private static func sendSignal(about id: UInt32, key: String?, on connection: OpaquePointer) {
         let signal = dbus_message_new_signal(
-            "/org/freedesktop/Notifications", "org.freedesktop.Notifications", "ActionInvoked")
-        var (arguments, id) = (DBusMessageIter(), Self.id)
+            "/org/freedesktop/Notifications", "org.freedesktop.Notifications",
+            key == nil ? "NotificationClosed" : "ActionInvoked")
+        var (arguments, id, reason) = (DBusMessageIter(), id, UInt32(1))
         dbus_message_iter_init_append(signal, &arguments)
         dbus_message_iter_append_basic(&arguments, 0x75, &id)
-        key.withCString { characters in
-            _ = withUnsafePointer(to: characters) {
-                dbus_message_iter_append_basic(&arguments, 0x73, $0)
+        if let key {
+            key.withCString { characters in
+                _ = withUnsafePointer(to: characters) {
+                    dbus_message_iter_append_basic(&arguments, 0x73, $0)
+                }
             }
+        } else {
+            dbus_message_iter_append_basic(&arguments, 0x75, &reason)
         }
-        dbus_connection_send(connection, signal, nil)
-        dbus_connection_flush(connection)
-        dbus_message_unref(signal)
+        send(signal, on: connection)
     }
 
-    private func noteButtons(in array: inout DBusMessageIter) {
+    private static func send(_ message: OpaquePointer?, on connection: OpaquePointer) {
+        dbus_connection_send(connection, message, nil)
+        dbus_connection_flush(connection)
+        dbus_message_unref(message)
+    }
+
+    private static func texts(in array: inout DBusMessageIter) -> [String] {
         var (items, texts) = (DBusMessageIter(), [String]())
         dbus_message_iter_recurse(&array, &items)
         while dbus_message_iter_get_arg_type(&items) == 0x73 {
@@ -118,7 +172,7 @@ public final class NotificationService: Sendable {
             texts.append(text.map { String(cString: $0) } ?? "")
             dbus_message_iter_next(&items)
         }
-        if !texts.isEmpty { buttons.withLock { [texts] in $0.offered = texts } }
+        return texts
     }
 
     private func sendCapabilities(for call: OpaquePointer, on connection: OpaquePointer) {
@@ -144,33 +198,62 @@ public final class NotificationService: Sendable {
         if dbus_message_is_method_call(message, name, "GetCapabilities") != 0 {
             return sendCapabilities(for: message, on: connection)
         }
-        guard dbus_message_is_method_call(message, name, "Notify") != 0 else { return }
         var arguments = DBusMessageIter()
-        dbus_message_iter_init(message, &arguments)
-        var (texts, replaced) = ([String](), UInt32(0))
+        var (texts, buttons, id, expiry) = ([String](), [String](), UInt32(0), Int32(-1))
+        guard dbus_message_iter_init(message, &arguments) != 0 else { return }
         repeat {
-            if dbus_message_iter_get_arg_type(&arguments) == 0x75 {
-                dbus_message_iter_get_basic(&arguments, &replaced)
-            }
-            if dbus_message_iter_get_arg_type(&arguments) == 0x61 { noteButtons(in: &arguments) }
-            guard dbus_message_iter_get_arg_type(&arguments) == 0x73 else { continue }
             var text: UnsafePointer<CChar>?
-            dbus_message_iter_get_basic(&arguments, &text)
-            texts.append(text.map { String(cString: $0) } ?? "")
+            switch dbus_message_iter_get_arg_type(&arguments) {
+            case 0x75: dbus_message_iter_get_basic(&arguments, &id)
+            case 0x69: dbus_message_iter_get_basic(&arguments, &expiry)
+            case 0x61: buttons += Self.texts(in: &arguments)
+            case 0x73: dbus_message_iter_get_basic(&arguments, &text)
+            default: break
+            }
+            if let text { texts.append(String(cString: text)) }
         } while dbus_message_iter_next(&arguments) != 0
-        guard texts.count == 4 else { return }
+        if dbus_message_is_method_call(message, name, "CloseNotification") != 0 {
+            return state.withLock { [id] in $0.open.removeAll { $0.id == id } }
+        }
+        guard dbus_message_is_method_call(message, name, "Notify") != 0, texts.count == 4 else {
+            return
+        }
         var shown = Shown(
             application: texts[0], summary: texts[2], body: texts[3],
             signature: String(cString: dbus_message_get_signature(message)))
-        shown.isReplacement = replaced == Self.id
-        state.withLock { [shown] in $0.shown.append(shown) }
-        guard answers, let reply = dbus_message_new_method_return(message) else { return }
+        shown.isReplacement = id != 0
+        let sender = String(cString: dbus_message_get_sender(message))
+        let accepted = accept(
+            Open(id: id, sender: sender, shown: shown, buttons: buttons, expires: expiry != 0))
+        guard answers else { return }
+        guard var accepted else {
+            let error = "org.freedesktop.DBus.Error.InvalidArgs"
+            return Self.send(dbus_message_new_error(message, error, "refused"), on: connection)
+        }
+        let reply = dbus_message_new_method_return(message)
         var results = DBusMessageIter()
         dbus_message_iter_init_append(reply, &results)
-        var id = Self.id
-        dbus_message_iter_append_basic(&results, 0x75, &id)
-        dbus_connection_send(connection, reply, nil)
-        dbus_connection_flush(connection)
-        dbus_message_unref(reply)
+        dbus_message_iter_append_basic(&results, 0x75, &accepted)
+        Self.send(reply, on: connection)
+    }
+
+    /// Returns the notification's id, or nil to refuse it.
+    private func accept(_ new: Open) -> UInt32? {
+        state.withLock { state in
+            let old = state.open.first { $0.id == new.id }
+            guard new.shown.summary != state.refusedSummary, old?.sender ?? new.sender == new.sender
+            else { return nil }
+            guard new.id == 0 || old != nil else { return new.id }
+            if new.id == 0 { state.lastID += 1 }
+            let id = old?.id ?? state.lastID
+            state.open.removeAll { $0.id == id }
+            state.open.append(
+                Open(
+                    id: id, sender: new.sender, shown: new.shown, buttons: new.buttons,
+                    expires: new.expires))
+            state.shown.append(new.shown)
+            if !new.buttons.isEmpty { state.offered = new.buttons }
+            return id
+        }
     }
 }

@@ -11,6 +11,7 @@ NOTIFY_ARGUMENTS = "".join(f'<arg type="{code}"/>' for code in ("s", "u", "s", "
 INTERFACE = f"""<node><interface name="{NAME}">
 <method name="GetCapabilities"><arg type="as" direction="out"/></method>
 <method name="Notify">{NOTIFY_ARGUMENTS}<arg type="u" direction="out"/></method>
+<method name="CloseNotification"><arg type="u"/></method>
 </interface></node>"""
 
 
@@ -34,7 +35,10 @@ class Notifications:
 
     def answer(self, _bus, _sender, _path, _interface, method, arguments, call):
         if method == "GetCapabilities":
-            call.return_value(GLib.Variant("(as)", (["actions", "body"],)))
+            call.return_value(GLib.Variant("(as)", (["actions", "body", "body-markup"],)))
+            return
+        if method == "CloseNotification":
+            call.return_value(None)
             return
         summary, body, actions = arguments.unpack()[3:6]
         number = len(self.shown) + 1

@@ -1,0 +1,42 @@
+internal import BylineClient
+
+/// The condition that a notification reports. The notification is withdrawn when that ends.
+enum Cause: Hashable, Sendable {
+    case request(article: String, asker: String)
+    /// A colleague or an agent holds the article.
+    case lock(article: String, claim: String)
+    case loss(article: String, notice: String?)
+    case staleCopy(article: String)
+
+    /// Nil if no event would show its end.
+    init?(of event: Event) {
+        guard let article = event.article else { return nil }
+        switch event.name {
+        case .asked:
+            guard let asker = event.by else { return nil }
+            self = .request(article: article, asker: asker.member)
+        case .fileHeld, .blocked:
+            guard let lock = event.lock, !lock.holder.isSelf else { return nil }
+            self = .lock(article: article, claim: lock.claim)
+        case .lost: self = .loss(article: article, notice: event.notice)
+        case .fileStale: self = .staleCopy(article: article)
+        default: return nil
+        }
+    }
+
+    func isEnded(by event: Event) -> Bool {
+        let hasMoved = [.claimed, .taken, .given, .released, .offered].contains(event.name)
+        switch self {
+        case .request(let article, let asker):
+            guard event.article == article else { return false }
+            let isAsking = event.line?.contains { $0.who.member == asker && $0.asks }
+            return isAsking == false || hasMoved && event.lock?.holder.isSelf != true
+        case .lock(let article, let claim):
+            return event.article == article && hasMoved && event.lock?.claim != claim
+        case .loss(let article, let notice):
+            return event.article == article && hasMoved && event.lock?.holder.isSelf == true
+                || event.name == .seen && notice.map { event.notices?.contains($0) } == true
+        case .staleCopy(let article): return event.article == article && event.name == .fileArrived
+        }
+    }
+}

@@ -13,6 +13,10 @@ extension LabSuite {
             try await Lab.play(scenario, of: "language_server")
         }
 
+        @Test func `a mirror of the events survives quick restarts of a colleague`() async throws {
+            try await Lab.play("quick_restarts", of: "mirror")
+        }
+
         @Test(arguments: ["lifecycle", "takeover"])
         func `it does so under quorum`(scenario: String) async throws {
             try await Lab.play(scenario, of: "language_server", policy: "quorum")

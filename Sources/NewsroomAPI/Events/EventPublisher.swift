@@ -10,6 +10,7 @@ public struct EventPublisher: Sendable {
     let sinks: EventSinks
     let recent = RecentEvents()
     let rateLimiter = EventRateLimiter()
+    let mentions = Mentions()
     private let eventLoop: any EventLoop
 
     /// Creates a publisher for the node that runs on `eventLoop`.
@@ -26,6 +27,7 @@ public struct EventPublisher: Sendable {
         else { return }
         hub.publish(event)
         guard event.name != .refreshed else { return }
+        mentions.note(event)
         recent.note(event, in: state)
         sinks.enqueue(event, on: eventLoop)
     }

@@ -27,6 +27,14 @@ public struct Refresher: Service {
         /// outdated daemon summary.
         var subscriptionCount: UInt64 = 0
 
+        /// Makes these members and locks count as changed.
+        mutating func forget(_ mentioned: (members: Set<String>, articles: Set<String>)) {
+            for member in mentioned.members { members[member] = nil }
+            for article in mentioned.articles.compactMap({ try? ArticleID($0) }) {
+                locks[article] = nil
+            }
+        }
+
         func changes(since last: VisibleState) -> VisibleChanges {
             let others = members.values.filter { !$0.looks(like: last.members[$0.member]) }
             // A lock shows its holder's names and activity.
@@ -88,6 +96,7 @@ public struct Refresher: Service {
         while true {
             try await pause()
             if rateLimiter.endsGap(at: await node.read { $0.now.monotonic }) { hub.resetStreams() }
+            last.forget(newsroom.events.mentions.take())
             guard hub.count > 0 else {
                 last = VisibleState()
                 continue

@@ -160,6 +160,18 @@ extension Cluster {
         #expect(cluster[0].yields == 1)
     }
 
+    @Test(arguments: ["Articles", "Other"])
+    func `an unanswered ask moves no file that was claimed by hand`(folder: String) throws {
+        let (cluster, file) = (Cluster.office(2), try ArticleID("Articles/lead.md"))
+        cluster[0].ask(.setFolders([try ArticleID(folder).text], nil))
+        cluster[0].claim(file)
+        cluster.run(.seconds(130))
+        cluster[1].ask(for: file, within: .seconds(30))
+        cluster.run(.seconds(50))
+        #expect(cluster[0].holds(file) == (folder == "Articles"))
+        #expect(cluster[1].holds(file) == (folder == "Other"))
+    }
+
     @Test(arguments: policies)
     func `only a take-over gets a closed laptop's unsaved article`(policy: LockPolicy) throws {
         let cluster = Cluster.typing(in: article, under: policy)

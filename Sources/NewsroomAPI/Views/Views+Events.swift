@@ -46,9 +46,16 @@ extension Views {
             let text = "\(claim.article) was released, and goes to \(heir)"
             return event(.offered, text, of: claim) { $0.to = heir }
         case .given(let claim, let giver):
+            let last = giver.flatMap {
+                state.locking.lockTable.contests[claim.article]?.contenders[$0]?.claim
+            }
             let giver = giver.map { holder($0) }
             let text =
-                giver.map { "\($0) handed \(claim.article) over to you" }
+                giver.map {
+                    last?.loss?.reason == .unanswered
+                        ? "\($0) did not answer, so \(claim.article) is yours"
+                        : "\($0) handed \(claim.article) over to you"
+                }
                 ?? "you waited for \(claim.article), and it is your turn"
             return event(.given, text + handoverRemark(claim), of: claim) { $0.by = giver }
         case .asked(let wish): return question(wish)
@@ -201,10 +208,13 @@ extension Views {
         let isFromPerson =
             state.locking.lock(of: wish.article).map { !state.locking.isAgentClaim($0.claim) }
             ?? true
+        let isByHand = state.locking.lock(of: wish.article).map {
+            state.locking.isFileClaimedByHand($0.claim, askedBy: wish.member)
+        }
         let text =
             if isYielded {
                 "\(asker) asks your agent \(request); the lock passes to them\(within)"
-            } else if state.locking.isAgentRequest(wish), isFromPerson {
+            } else if state.locking.isAgentRequest(wish) && isFromPerson || isByHand == true {
                 "\(asker) asks you \(request); you keep it unless you give it"
             } else if state.locking.lock(of: wish.article)?.claim.isUnsaved == true {
                 "\(asker) asks you \(request); you keep it while you may have unsaved changes, "
@@ -235,6 +245,8 @@ extension Views {
                 state.locking.lock(of: answer.article)?.claim.mayHave(or: "has") ?? "may have"
             word = .busy
             text = "\(holder) \(verb) unsaved changes in \(article) and is keeping it\(said)"
+        case .busy where state.locking.isFile(answer.article, watchedBy: heard.by, state.member):
+            (word, text) = (.busy, "\(holder) did not answer, and may be working on \(article)")
         case .busy:
             (word, text) = (.busy, "\(holder) is working on \(article) and is keeping it\(said)")
         case .later(let span):

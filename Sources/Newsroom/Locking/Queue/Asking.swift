@@ -1,4 +1,4 @@
-internal import Replication
+public import Replication
 
 /// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
 /// holder's namespace. A gift is a release that names the next holder.
@@ -155,6 +155,17 @@ extension LockLayer {
     /// Returns the editor's remaining time to answer; the full time for an ask not yet recorded.
     public func timeLeft(for wish: WaitEntry) -> Span? { waitQueue.timeLeft(for: wish, at: moment) }
 
+    /// Returns whether an article is a file in a folder that one of these members watches.
+    public func isFile(_ article: ArticleID, watchedBy members: MemberID...) -> Bool {
+        members.flatMap(folders).contains { "\(article)".utf8.starts(with: "\($0)/".utf8) }
+    }
+
+    /// Returns whether this member's editor may be typing in a program that Byline cannot see.
+    public func isFileClaimedByHand(_ lock: Claim, askedBy asker: MemberID) -> Bool {
+        !isAgentClaim(lock) && sessionTable.claimOwners[lock.article]?.isLasting ?? true
+            && isFile(lock.article, watchedBy: member, asker)
+    }
+
     mutating func announceNewAsks(about article: ArticleID, _ out: inout Outbox) {
         let isMine = lockTable.lock(of: article)?.member == member
         let wishes = isMine ? openAsks(about: article) : []
@@ -183,6 +194,7 @@ extension LockLayer {
                 waitQueue.restart(question.ask, of: wish, at: moment)
                 out.add(.notify(.asked(wish)))
             } else if common.isAgentRequest(self, wish) && !isAgentClaim(lock)
+                || isFileClaimedByHand(lock, askedBy: wish.member)
                 || sessionTable.lastActivity > question.since
                 || moment - sessionTable.lastActivity < NewsroomLimits.activeFor
             {

@@ -51,6 +51,19 @@ import Testing
         try scratch.sh("rm -r in")
     }
 
+    @Test func `nothing in an inner folder gets an id of the outer one`() throws {
+        let scratch = try Scratch()
+        try scratch.write("Work/Articles/.byline", "Articles\n")
+        try scratch.write("Work/Articles/lead.md")
+        let refusal = #expect(throws: FolderError.self) { try FolderCandidate(scratch.root) }
+        #expect(refusal?.description.hasSuffix("/Work/Articles instead") == true)
+        let tree = FolderTree(root: scratch.root, pollsOnly: false) {}
+        try scratch.write("Work/Articles/.lead.md.swp")
+        #expect(tree.update().markers.isEmpty && tree.document(at: "Work/Articles/lead.md") == nil)
+        try scratch.sh("rm Work/Articles/.byline")
+        #expect(tree.update().markers == ["Work/Articles/.lead.md.swp"])
+    }
+
     @Test func `the newest files are listed, however many files there are`() throws {
         let scratch = try Scratch()
         for number in (1...1_500).shuffled() {

@@ -7,7 +7,7 @@ public struct FolderCandidate: Sendable {
     /// The folder that it is already.
     public let existing: Folder?
 
-    /// - Throws: unless it is a readable directory outside other folders.
+    /// - Throws: unless it is a readable directory that is neither inside a folder nor around one.
     public init(_ directory: String) throws(FolderError) {
         root = Path.resolved(directory)
         guard !directory.isEmpty, FileStamp(root)?.isDirectory == true else {
@@ -19,6 +19,28 @@ public struct FolderCandidate: Sendable {
             throw FolderError(
                 "\(root) is part of the folder \(outer.name); add \(outer.root) instead")
         }
+        if existing == nil, let inner = Self.folder(below: root) {
+            throw FolderError(
+                "\(root) contains the folder \(inner.name); add \(inner.root) instead")
+        }
+    }
+
+    /// Searches the nearest directories first, and only so many.
+    private static func folder(below root: String) -> Folder? {
+        var (directories, index) = ([root], 0)
+        while index < min(directories.count, FolderLimits.searchedDirectories) {
+            let directory = directories[index]
+            index += 1
+            let entries = (try? Files.list(directory))?.entries ?? []
+            if entries.contains(where: { $0.name == Folder.nameFile }),
+                let folder = try? Folder.at(directory)
+            {
+                return folder
+            }
+            directories += entries.filter { $0.isDirectory && !$0.name.hasPrefix(".") }
+                .map { Path.join(directory, $0.name) }.sorted()
+        }
+        return nil
     }
 
     /// The directory's own name.

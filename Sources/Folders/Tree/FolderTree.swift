@@ -23,6 +23,8 @@ final class FolderTree {
         var conflictFiles: [String] = []
         var fileCount = 0
         var problem: String?
+        /// It has its own `.byline`. It is watched only for the removal of that file.
+        var isOtherFolder = false
     }
 
     let root: String
@@ -131,7 +133,8 @@ final class FolderTree {
     func document(at path: String) -> String? {
         let (typed, name) = Path.split(path)
         // Strings are equal in all normal forms.
-        guard FileName.isDocument(name), let index = directories.index(forKey: typed)
+        guard FileName.isDocument(name), let index = directories.index(forKey: typed),
+            !directories.values[index].isOtherFolder
         else {
             return nil
         }
@@ -146,7 +149,7 @@ final class FolderTree {
 
     /// Searches all documents. This reads every directory, so it is for rare cases.
     func findDocument(where isWanted: (_ path: String, _ inode: UInt64) -> Bool) -> String? {
-        for directory in directories.keys {
+        for (directory, known) in directories where !known.isOtherFolder {
             for entry in (try? Files.list(Path.join(root, directory)))?.entries ?? []
             where entry.isFile && FileName.isDocument(entry.name) {
                 let path = Path.join(directory, entry.name)
@@ -182,6 +185,9 @@ final class FolderTree {
     private func take(_ event: Inotify.Event) -> String? {
         guard let directory = paths[event.watch] else { return nil }
         let isStructural = event.has(IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO)
+        guard directories[directory]?.isOtherFolder != true else {
+            return isStructural && event.name == Folder.nameFile ? directory : nil
+        }
         let path = Path.join(directory, event.name)
         if !event.has(IN_OPEN) { listings.invalidate(Path.join(root, directory)) }
         if event.has(IN_MOVED_FROM) { lastMove = (event.cookie, path) }
@@ -244,7 +250,7 @@ final class FolderTree {
         var new = Directory(watch: watch(path, replacing: old.watch), stamp: FileStamp(absolute))
         var documents: [String] = []
         listings.invalidate(absolute)
-        for entry in entries(of: path, problem: &new.problem) {
+        for entry in entries(of: path, noting: &new) {
             if entry.isDirectory {
                 if entry.name.utf8.first != UInt8(ascii: ".") {
                     new.subdirectories.insert(entry.name)
@@ -277,24 +283,25 @@ final class FolderTree {
         }
     }
 
-    private func entries(of path: String, problem: inout String?) -> [Files.Entry] {
+    private func entries(of path: String, noting directory: inout Directory) -> [Files.Entry] {
         let absolute = Path.join(root, path)
         do {
             let (entries, undecodable) = try Files.list(absolute)
             if !path.isEmpty, entries.contains(where: { $0.isFile && $0.name == Folder.nameFile }) {
-                problem =
+                directory.isOtherFolder = true
+                directory.problem =
                     "\(absolute) has its own .byline, so its files are not part of \(root); add it "
                     + "as a folder, or delete that file"
                 return []
             }
             if undecodable > 0 {
-                problem =
+                directory.problem =
                     "\(undecodable) names in \(absolute) are not UTF-8, so those files are not "
                     + "protected; rename them"
             }
             return entries
         } catch {
-            if FileStamp(absolute) != nil { problem = error.description }
+            if FileStamp(absolute) != nil { directory.problem = error.description }
             return []
         }
     }

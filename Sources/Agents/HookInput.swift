@@ -24,13 +24,16 @@ public struct HookInput: Sendable {
             let workdir: String?
             /// A patch.
             let input: JSONValue?
-            let replacements: [ToolInput]?
+            /// A list of edits, but other tools use the name for other things.
+            let replacements: JSONValue?
             let oldString: String?
         }
 
         let toolName: String?
         let toolInput: ToolInput
         let cwd: String?
+        /// Cursor gives these instead.
+        let workspaceRoots: [String]?
         let sessionId: String?
         let agentId: String?
     }
@@ -44,13 +47,13 @@ public struct HookInput: Sendable {
                 "standard input is not a hook's JSON; pass an object such as "
                     + #"{"tool_input": {"file_path": "story.md"}}"#)
         }
-        let (input, directory) = (fields.toolInput, fields.cwd ?? "")
+        let roots = fields.workspaceRoots ?? []
+        let cwd = fields.cwd.flatMap { $0.isEmpty ? nil : $0 }
+        let (input, directory) = (fields.toolInput, cwd ?? roots.first ?? "")
         var named: [String] = []
         if !Self.onlyReads(fields.toolName) {
-            named =
-                ([input.filePath, input.notebookPath] + (input.replacements ?? []).map(\.filePath))
-                .compactMap(\.self)
-            named += Self.strings(in: input.path)
+            named = [input.filePath, input.notebookPath].compactMap(\.self)
+            named += Self.editedFiles(in: input.replacements) + Self.strings(in: input.path)
             for patch in [input.command, input.input] {
                 named += try Self.patchedFiles(in: patch, from: input.workdir ?? "")
             }
@@ -60,6 +63,16 @@ public struct HookInput: Sendable {
             unlessHung { FolderFile.exists(Self.join(directory, path)) } != false
         }
         named = named.map { $0.hasPrefix("@") && !exists($0) ? String($0.dropFirst()) : $0 }
+        // It also decodes a path as it would a URI.
+        named = named.map { path in
+            guard path.contains("%"), !path.hasPrefix("file:/"), !exists(path),
+                case let decoded = Self.percentDecoded(path), exists(decoded)
+            else { return path }
+            return decoded
+        }
+        if cwd == nil, roots.count > 1, let path = named.first(where: Self.isRelative) {
+            throw Obstacle("\(path) may be in any of the workspace's roots; give its absolute path")
+        }
         paths = named.map { Self.join(directory, $0) }
         let needsFile = input.oldString.map { !$0.isEmpty } ?? (fields.toolName == "replace")
         searchedDirectory =
@@ -114,6 +127,21 @@ public struct HookInput: Sendable {
             directory = join(directory, name == "~" ? "~/" : String(name))
         }
         return directory
+    }
+
+    private static func percentDecoded(_ path: String) -> String {
+        path.replacing(/(?:%[0-9A-Fa-f]{2})+/) { match in
+            let bytes = match.0.split(separator: "%").compactMap { UInt8($0, radix: 16) }
+            return String(decoding: bytes, as: UTF8.self)
+        }
+    }
+
+    private static func editedFiles(in replacements: JSONValue?) -> [String] {
+        guard case .array(let edits) = replacements else { return [] }
+        return edits.flatMap { edit -> [String] in
+            guard case .object(let fields) = edit else { return [] }
+            return strings(in: fields["filePath"] ?? fields["file_path"])
+        }
     }
 
     private static func strings(in value: JSONValue?) -> [String] {

@@ -38,6 +38,28 @@ import Testing
         #expect(try articles(tool, input) == ["Articles/sports/match.md"])
     }
 
+    @Test func `an encoded path names the file that exists`() throws {
+        try scratch.write("main/city council.md")
+        #expect(
+            try articles("write_file", #""file_path": "city%20council.md""#) == [
+                "Articles/city council.md"
+            ])
+        #expect(try articles("write_file", #""file_path": "5%25.md""#) == ["Articles/5%25.md"])
+    }
+
+    @Test func `a workspace's only root stands in for the working directory`() throws {
+        func paths(_ roots: String) throws -> [String] {
+            let json = #"{"workspace_roots": [\#(roots)], "tool_input": {"file_path": "a.md"}}"#
+            return try HookInput(json: Data(json.utf8)).paths
+        }
+        #expect(try paths(#""/one""#) == ["/one/a.md"])
+        #expect(throws: Obstacle.self) { try paths(#""/one", "/two""#) }
+    }
+
+    @Test func `replacements that are no edits name no file`() throws {
+        #expect(try articles("fill_template", #""replacements": {"name": "Ada"}"#) == [])
+    }
+
     @Test func `a tool that only reads names none`() throws {
         #expect(try articles("read_file", #""filePath": "sports/match.md""#) == [])
     }

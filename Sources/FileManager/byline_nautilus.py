@@ -4,6 +4,8 @@ This code runs on the file manager's main thread, so it only displays what it ha
 block is in a child process, byline/lock_feed.py, which also describes the messages.
 """
 
+import contextlib
+import html
 import json
 import os
 from pathlib import Path
@@ -17,6 +19,24 @@ ACTION_LABELS = {"ask": "Ask for This Article", "wait": "Wait for This Article",
 # Files that are listed within this time share one message.
 BATCH_MILLISECONDS = 100
 RESTART_SECONDS = 5
+NOTIFICATIONS = "org.freedesktop.Notifications"
+
+
+def show_notification(text: str) -> None:
+    """Gio.Notification does not say whether the desktop will take its text for markup."""
+    def call(method: str, arguments: GLib.Variant | None, on_answer: Any) -> None:
+        Gio.Application.get_default().get_dbus_connection().call(
+            NOTIFICATIONS, "/org/freedesktop/Notifications", NOTIFICATIONS, method, arguments, None,
+            Gio.DBusCallFlags.NONE, -1, None, on_answer)
+
+    def send(bus: Gio.DBusConnection, result: Gio.AsyncResult) -> None:
+        with contextlib.suppress(GLib.Error):
+            has_markup = "body-markup" in bus.call_finish(result).unpack()[0]
+            body = html.escape(text, quote=False) if has_markup else text
+            arguments = ("Byline", 0, "", "Byline", body, (), dict[str, GLib.Variant](), -1)
+            call("Notify", GLib.Variant("(susssasa{sv}i)", arguments), None)
+
+    call("GetCapabilities", None, send)
 
 
 class BylineExtension(
@@ -90,9 +110,7 @@ class BylineExtension(
         if "badges" in message:
             self.show(message["badges"])
         else:
-            notification = Gio.Notification.new("Byline")
-            notification.set_body(message["answer"])
-            Gio.Application.get_default().send_notification("byline", notification)
+            show_notification(message["answer"])
 
     def show(self, badges: dict[str, dict[str, Any]]) -> None:
         previous, self.badges = self.badges, badges

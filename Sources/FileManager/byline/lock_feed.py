@@ -33,6 +33,7 @@ PATHS_PER_COMMAND = 200
 # Well within the rules for ids: a name of this form and size is never escaped or shortened.
 PLAIN_NAME = re.compile(r"[\w .,()'&+-]*\w")
 PLAIN_ID_BYTES = 200
+UNDECODED_BYTE = re.compile("[\udc80-\udcff]")
 DAEMON_ERRORS = (OSError, http.client.HTTPException, ValueError)
 
 Lock = dict[str, Any]
@@ -81,6 +82,8 @@ def articles_in(directory: Path, names: set[str]) -> dict[str, str]:
     `byline folder id` decides, but is asked only once for all plain names: on SMB it lists the directory
     for each path.
     """
+    # A name that is not UTF-8 has no id, and would fail the command for all others.
+    names = {name for name in names if not UNDECODED_BYTE.search(name)}
     sample = directory / "byline-sample"
     sample_id = folder_ids([sample])[0] if may_be_article(sample) else ""
     links = names & {entry.name for entry in os.scandir(directory) if entry.is_symlink()}

@@ -76,11 +76,12 @@ def survive_daemon_faults(files, held, grace):
 def locks(ada, grace):
     for number in range(5000):
         (grace.folder / f"wire-{number}.md").touch()
-    names = ("wire-4999.md", "Cafe\u0301 100%.md", "zero\u200bwidth.md", f"{'very ' * 49}long.md")
+    names = ("wire-4999.md", "Cafe\u0301 <b>100%.md", "zero\u200bwidth.md", f"{'very ' * 49}long.md")
     held = [grace.folder / name for name in names]
     for path in held:
         path.touch()
         ada.byline("claim", ada.folder / path.name)
+    (grace.folder / os.fsdecode(b"caf\xe9.md")).touch()
     link = grace.folder / "link.md"
     link.symlink_to(held[0])
     with Screen(grace.scratch, grace.environment) as screen:
@@ -92,6 +93,8 @@ def locks(ada, grace):
         ada.byline("claim", STORY)
         files.shows(grace.story, "Ada", ASK, WAIT)
         use_menu(files, notifications, ada, grace)
+        files.choose(held[1], WAIT)
+        notifications.sees("a name is no markup", lambda one: "&lt;b&gt;100%" in one.text)
         survive_daemon_faults(files, held[0], grace)
         files.process.kill()
         patiently("the feed ends with Files", lambda: "python3" not in screen.processes().values())

@@ -35,7 +35,7 @@ extension LabSuite {
             try await Lab.play(scenario, of: "office_windows")
         }
 
-        @Test(arguments: ["own_save", "microsoft_copy"])
+        @Test(arguments: ["own_save", "detached_csv", "microsoft_copy"])
         func `another format is first kept as OpenDocument`(scenario: String) async throws {
             try await Lab.play(scenario, of: "office_safety")
         }

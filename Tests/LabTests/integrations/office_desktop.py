@@ -1,6 +1,7 @@
 """An editor's screen with LibreOffice and the extension, operated with real key and mouse events.
 
-With BYLINE_PICTURES set to a directory, the scenarios leave screenshots there. That needs ImageMagick.
+With BYLINE_PICTURES set to a directory, the scenarios leave screenshots there; with BYLINE_FAILURES, only of
+a failure. That needs ImageMagick.
 """
 
 import contextlib
@@ -12,13 +13,14 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 
 from harness import ROOT, eventually, start
 
 SOFFICE = "/usr/lib/libreoffice/program/soffice.bin"
 RESTART_STATUS = 81
 # LibreOffice is slow on a busy machine.
-PATIENCE = int(os.environ.get("BYLINE_PATIENCE", "90"))
+PATIENCE = 90
 SETTINGS = {
     "/org.openoffice.Setup/Product/ooSetupLastVersion": "99.0",
     "/org.openoffice.Office.Common/Misc/FirstRun": "false",
@@ -238,11 +240,14 @@ class Desktop:
             self.keys("Return")
         assert opener.wait(PATIENCE) == 0
         self.sees_title(pathlib.Path(name).name)
+        self.fill_screen()
+
+    def fill_screen(self):
         if self.is_wayland:
             # Otherwise a button's place on the screen would be unknown.
             self.ask("maximize")
         else:
-            # With GTK, a second window begins with a size of one pixel.
+            # With GTK, a window that does not replace another may begin with a size of one pixel.
             self._xdotool("getwindowfocus", "windowsize", "100%", "97%")
 
     def close(self):
@@ -359,8 +364,9 @@ class Desktop:
         self.point_at(button)
         self.click()
 
-    def picture(self, name):
-        if directory := os.environ.get("BYLINE_PICTURES"):
+    def picture(self, name, variable="BYLINE_PICTURES"):
+        if directory := os.environ.get(variable):
+            os.makedirs(directory, exist_ok=True)
             self._xdotool("mousemove", 20, 600, "sleep", 1)
             command = ["import", "-window", "root", f"{directory}/{name}.png"]
             subprocess.run(command, env=self.machine.environment, check=True, timeout=PATIENCE)
@@ -380,7 +386,7 @@ def desktops(*machines, **options):
         for desktop in started:
             print(f"---- host {desktop.machine.number}: {desktop.title()}: {desktop.window}")
             print(*desktop.log.read_text().splitlines()[-40:], sep="\n")
-            desktop.picture(f"failure-{desktop.machine.number}")
+            desktop.picture(f"{sys.argv[1]}-{desktop.machine.number}", "BYLINE_FAILURES")
         raise
     finally:
         for desktop in started:

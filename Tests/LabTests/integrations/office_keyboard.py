@@ -148,6 +148,8 @@ def change_while_detached(ada, colleague, name):
     ada.choose("Replace All")
     ada.sees("met on .", modified=True)
     ada.choose("Close")
+    ada.sees_title(name)
+    ada.click_at(800, 500)
     ada.sees(button="Save a copy")
 
 

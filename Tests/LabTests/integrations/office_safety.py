@@ -71,6 +71,24 @@ def own_save(*machines):
         assert "Source" in kept_content(ada, ".odt")
 
 
+def detached_csv(*machines):
+    """A CSV file is handed over from behind another window, and comes back as CSV."""
+    share(*machines)
+    with desktops(machines[0]) as (ada,):
+        ada.machine.folder.joinpath("poll.csv").write_text("Votes\n")
+        ada.open("poll.csv")
+        ada.append(" counted\n")
+        machines[1].sees("Ada", "unsaved", article=(article := ada.article))
+        ada.create("notes.odt", DRAFT)
+        ada.open("notes.odt")
+        machines[1].byline("take", article, "--yes")
+        ada.name = "poll.csv"
+        wait("the marker has gone", lambda: not ada.has_marker())
+        assert "Votes counted" in ada.file.read_text()
+        ada.switch_to("poll.csv")
+        ada.sees("Votes counted", editable=False)
+
+
 def new_password(*machines):
     """A reload whose question she cancels leaves the old text, and says so."""
     share(*machines)
@@ -122,4 +140,5 @@ def microsoft_copy(*machines):
 
 
 if __name__ == "__main__":
-    main({one.__name__: one for one in (second_sheet, own_save, new_password, input_line, microsoft_copy)})
+    scenarios = (second_sheet, own_save, detached_csv, new_password, input_line, microsoft_copy)
+    main({one.__name__: one for one in scenarios})

@@ -239,6 +239,7 @@ def autosave(*machines):
         ada.quit()
         ada.launch(ada.file)
         ada.sees_title(ada.name)
+        ada.fill_screen()
         ada.append(HALF)
         ada.sees(HALF)
         machines[1].sees("Ada", "unsaved", article=ada.article)

@@ -54,7 +54,7 @@ class Screen:
 
     def __exit__(self, failure, *_):
         if failure:
-            self.photograph("failure")
+            self.photograph("screen", "BYLINE_FAILURES")
         # Xvfb, the first child, must remove its socket.
         for pid in self.processes():
             with contextlib.suppress(ProcessLookupError):
@@ -98,7 +98,8 @@ class Screen:
     def sees_window(self, title):
         return patiently(f"a window is titled {title}", lambda: self.windows(title))[0]
 
-    def photograph(self, name):
-        """Saves a screenshot if $BYLINE_SCREENSHOTS names a directory. Needs ImageMagick."""
-        if directory := os.environ.get("BYLINE_SCREENSHOTS"):
+    def photograph(self, name, variable="BYLINE_PICTURES"):
+        """Saves a screenshot if the variable names a directory. Needs ImageMagick."""
+        if directory := os.environ.get(variable):
+            os.makedirs(directory, exist_ok=True)
             self.run("import", "-pause", "2", "-window", "root", f"{directory}/{name}.png")

@@ -11,7 +11,7 @@ from typing import Any
 
 from com.sun.star.uno import Exception as UnoException
 
-from . import recent
+from . import formats, recent
 from .files import path_of
 from .office import format_of, service
 from .saving import silently
@@ -28,7 +28,9 @@ def detach(model: Any) -> pathlib.Path | None:
         backups = path_of(service("util.PathSettings").Backup)
         backups.mkdir(parents=True, exist_ok=True)
         copy = pathlib.Path(tempfile.mkdtemp(prefix="byline-", dir=backups), path_of(url).name)
-        model.storeAsURL(copy.as_uri(), arguments + silently())
+        # The export into such a format can open a dialog.
+        stored = formats.open_document_arguments(model) if formats.may_drop_words(model) else arguments
+        model.storeAsURL(copy.as_uri(), stored + silently())
     except (OSError, UnoException):
         if model.getURL() == url:
             remove(copy)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 from xml.etree import ElementTree
 
-from .office import is_spreadsheet, value_of
+from .office import format_of, is_spreadsheet, properties, value_of
 
 OPEN_DOCUMENT = re.compile(r"(writer|writerglobal|calc|impress|draw)8(_template)?|OpenDocument .* Flat XML")
 # These have a place for every sheet, note and comment.
@@ -30,7 +30,17 @@ def may_drop_words(model: Any) -> bool:
     return not is_open_document(model) and not WORD_PRESERVING.search(_filter_of(model))
 
 
-def open_document_filter(model: Any) -> str:
+def has_several_sheets(model: Any) -> bool:
+    return is_spreadsheet(model) and model.getSheets().getCount() > 1
+
+
+def open_document_arguments(model: Any) -> tuple[Any, ...]:
+    """The arguments that store the document as OpenDocument, with its password."""
+    password = tuple(one for one in format_of(model) if one.Name in ("EncryptionData", "Password"))
+    return properties(FilterName=_open_document_filter(model)) + password
+
+
+def _open_document_filter(model: Any) -> str:
     if is_open_document(model):
         return _filter_of(model)
     filters = OPEN_DOCUMENT_FILTERS.items()

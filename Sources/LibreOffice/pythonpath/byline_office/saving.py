@@ -101,18 +101,19 @@ def save(model: Any) -> bool:
 
 def keep_copy(model: Any, url: str, server: Server) -> Copy:
     """Has the text kept as an unsaved version: as OpenDocument, which holds all of it, with its password."""
-    password = tuple(one for one in format_of(model) if one.Name in ("EncryptionData", "Password"))
-    native = properties(FilterName=formats.open_document_filter(model))
     result = Copy.FAILED
     with (
         contextlib.suppress(OSError, RequestError, UnoException),
         tempfile.TemporaryDirectory(prefix="byline-") as directory,
     ):
         copy, exported = pathlib.Path(directory, "copy"), pathlib.Path(directory, "exported")
-        model.storeToURL(copy.as_uri(), native + password + silently())
+        model.storeToURL(copy.as_uri(), formats.open_document_arguments(model) + silently())
         server.request("byline/keep", {"uri": url, "path": str(copy)})
         if formats.may_drop_words(model):
             result = Copy.KEPT_MORE_THAN_FITS
+            # Version 25.2 warns of those in a dialog, whatever the handler says.
+            if formats.has_several_sheets(model):
+                return result
             model.storeToURL(exported.as_uri(), format_of(model) + silently())
             if not formats.has_all_words(exported, copy, model):
                 return result

@@ -29,7 +29,7 @@ final class SessionBus: @unchecked Sendable {
     private static let service = "org.freedesktop.Notifications"
 
     private let connection: OpaquePointer
-    /// A copy of the connection's socket, for a dispatch source. libdbus closes its own at any time.
+    /// A copy of the socket, for a dispatch source. libdbus may close its own at any time.
     let descriptor: Int32
 
     /// Connects to this user's session bus.

@@ -45,19 +45,7 @@ extension Views {
             let heir = holder(heir)
             let text = "\(claim.article) was released, and goes to \(heir)"
             return event(.offered, text, of: claim) { $0.to = heir }
-        case .given(let claim, let giver):
-            let last = giver.flatMap {
-                state.locking.lockTable.contests[claim.article]?.contenders[$0]?.claim
-            }
-            let giver = giver.map { holder($0) }
-            let text =
-                giver.map {
-                    last?.loss?.reason == .unanswered
-                        ? "\($0) did not answer, so \(claim.article) is yours"
-                        : "\($0) handed \(claim.article) over to you"
-                }
-                ?? "you waited for \(claim.article), and it is your turn"
-            return event(.given, text + handoverRemark(claim), of: claim) { $0.by = giver }
+        case .given(let claim, let giver): return gift(claim, by: giver)
         case .asked(let wish): return question(wish)
         case .answered(let heard): return answer(heard)
         case .line(let article): return line(article)
@@ -194,6 +182,19 @@ extension Views {
 
     private func member(_ id: MemberID, isHere: Bool) -> Event? {
         state.locking.presence(of: id).map { .member(presence($0), isHere: isHere) }
+    }
+
+    private func gift(_ claim: Claim, by giver: MemberID?) -> Event {
+        let contenders = state.locking.lockTable.contests[claim.article]?.contenders
+        let text = giver.map {
+            contenders?[$0]?.claim.loss?.reason == .unanswered
+                ? "\(holder($0)) did not answer, so \(claim.article) is yours"
+                : "\(holder($0)) handed \(claim.article) over to you"
+        }
+        let turn = "you waited for \(claim.article), and it is your turn"
+        return event(.given, (text ?? turn) + handoverRemark(claim), of: claim) {
+            $0.by = giver.map { holder($0) }
+        }
     }
 
     // MARK: Asks

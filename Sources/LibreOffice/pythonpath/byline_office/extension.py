@@ -104,8 +104,13 @@ class Extension(unohelper.Base, XTerminateListener):
         finally:
             self._plans.pop(path, None)
             if document := self._documents.get(path):
-                self._main.post(functools.partial(focus_opened, document.model))
+                self._main.post(functools.partial(self._focus_if_open, document))
                 self._main.post(document.update)
+
+    def _focus_if_open(self, document: Document) -> None:
+        # A script may have closed it already.
+        if document in self._documents.values():
+            focus_opened(document.model)
 
     def _handle_event(self, name: str, model: Any) -> None:
         if name == "OnViewCreated":

@@ -11,7 +11,7 @@ import tempfile
 import unittest
 import zipfile
 
-SOURCE = (pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison/word_diff.py").read_text()
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison/word_diff.py"
 ODT = "application/vnd.oasis.opendocument.text"
 
 
@@ -37,7 +37,7 @@ def word_paragraph(text):
 
 
 def run_program(*arguments):
-    command = [sys.executable, "-I", "-c", SOURCE, *arguments]
+    command = [sys.executable, "-E", "-s", "-B", PROGRAM, *arguments]
     return subprocess.run(command, capture_output=True, encoding="utf-8", timeout=120)
 
 

@@ -1,0 +1,216 @@
+"""Reads the paragraphs of plain text, ODT and DOCX, within limits.
+
+Formats are recognized by content, because a kept version has no extension. Tracked changes count as
+accepted.
+"""
+
+import codecs
+import io
+import itertools
+import re
+import stat
+import unicodedata
+import zipfile
+import zlib
+from pathlib import Path
+from typing import NamedTuple
+from xml.parsers import expat
+
+MIB = 1 << 20
+MAX_FILE_BYTES = 128 * MIB  # Includes pictures, which are never unpacked.
+MAX_XML_BYTES = 32 * MIB
+MAX_CHARACTERS = 4_000_000  # A long novel has 3 million.
+MAX_ELEMENTS = 1_000_000
+MAX_SECONDS = 60
+
+DAMAGED = "it is damaged; try to repair it in LibreOffice, or choose a text from `byline versions`"
+ENCRYPTED = "it is encrypted; save a copy without a password, and compare that"
+UNSUPPORTED = "it is not plain text, ODT or DOCX; for a spreadsheet, use `byline compare`"
+
+BODY = "Text"
+PARTS = (BODY, "Footnotes and endnotes", "Headers", "Footers", "Comments")
+# The XML names below are those of ODF and of WordprocessingML, without their namespaces.
+PART_OF_ELEMENT = {
+    **dict.fromkeys(("note", "footnotes", "endnotes"), PARTS[1]),
+    **dict.fromkeys(("header", "header-left", "header-first", "hdr"), PARTS[2]),
+    **dict.fromkeys(("footer", "footer-left", "footer-first", "ftr"), PARTS[3]),
+    **dict.fromkeys(("annotation", "comments"), PARTS[4]),
+}
+# Deleted text, and the second copy of a text box that DOCX keeps for older programs.
+HIDDEN = {"tracked-changes", "del", "moveFrom", "Fallback", "binary-data"}
+CHARACTERS = {**dict.fromkeys(("s", "tab", "ptab", "line-break", "br", "cr"), " "), "noBreakHyphen": "\u2011"}
+ODT_MEMBERS = re.compile(r"(content|styles)\.xml")
+DOCX_MEMBERS = re.compile(r"word/(document|footnotes|endnotes|header|footer|comments)\d*\.xml")
+# Controls, overrides of the writing direction, and bytes that could not be decoded.
+UNPRINTABLE = re.compile("[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff]")
+
+# The paragraphs of each part of a document.
+Document = dict[str, list[str]]
+
+
+class Failure(Exception):
+    """Why a comparison is impossible, and what to do instead."""
+
+
+def check_size(size: int, limit: int, unit: str) -> None:
+    if size > limit:
+        raise Failure(f"it is too large, with more than {limit:,} {unit}; compare it in LibreOffice")
+
+
+class Scope(NamedTuple):
+    """Where the text inside an XML element goes."""
+
+    part: str = BODY
+    paragraph: list[str] | None = None
+    row: list[str] | None = None
+    is_hidden: bool = False
+    has_text: bool = False
+
+
+class MarkupReader:
+    """Collects the paragraphs of ODT or DOCX markup. A table's row is one paragraph."""
+
+    def __init__(self, is_odt: bool) -> None:
+        self.is_odt = is_odt
+        self.parts: dict[str, list[list[str]]] = {part: [] for part in PARTS}
+        self.scopes = [Scope()]
+        self.elements = 0
+
+    def read(self, markup: bytes) -> None:
+        parser = expat.ParserCreate()
+        parser.buffer_text = True
+        parser.StartDoctypeDeclHandler = self.reject_entities
+        parser.StartElementHandler = self.start
+        parser.EndElementHandler = lambda _: self.scopes.pop()
+        parser.CharacterDataHandler = self.text
+        parser.Parse(markup, True)
+
+    def reject_entities(self, *_: object) -> None:
+        raise Failure(DAMAGED)
+
+    def start(self, qualified_name: str, _: dict[str, str]) -> None:
+        self.elements += 1
+        check_size(self.elements, MAX_ELEMENTS, "XML elements")
+        name = qualified_name.rpartition(":")[2]
+        part, paragraph, row, is_hidden, _has_text = self.scopes[-1]
+        if is_hidden or name in HIDDEN:
+            paragraph, is_hidden = None, True
+        elif name in PART_OF_ELEMENT:
+            part, paragraph, row = PART_OF_ELEMENT[name], None, None
+        elif name in ("table-row", "tr"):
+            row = self.new_paragraph(part)
+        elif name in ("table-cell", "tc") and row is not None:
+            row.append(" | ")
+        elif name in ("p", "h"):
+            paragraph = self.new_paragraph(part) if row is None else row
+            paragraph.append(" ")
+        elif name in CHARACTERS and paragraph is not None:
+            paragraph.append(CHARACTERS[name])
+        self.scopes.append(Scope(part, paragraph, row, is_hidden, self.is_odt or name == "t"))
+
+    def new_paragraph(self, part: str) -> list[str]:
+        self.parts[part].append([])
+        return self.parts[part][-1]
+
+    def text(self, characters: str) -> None:
+        scope = self.scopes[-1]
+        if scope.has_text and scope.paragraph is not None:
+            scope.paragraph.append(characters)
+
+
+def unpack(archive: zipfile.ZipFile, name: str) -> bytes:
+    member = archive.getinfo(name)
+    if member.flag_bits & 1:
+        raise Failure(ENCRYPTED)
+    # Neither format allows other methods, and zipfile cannot limit their output.
+    if member.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+        raise Failure(DAMAGED)
+    check_size(member.file_size, MAX_XML_BYTES, "bytes of XML")
+    with archive.open(member) as stream:
+        return stream.read(member.file_size + 1)
+
+
+def read_archive(archive: zipfile.ZipFile) -> Document:
+    names = sorted(archive.namelist())
+    if "META-INF/manifest.xml" in names and b"encryption-data" in unpack(archive, "META-INF/manifest.xml"):
+        raise Failure(ENCRYPTED)
+    is_odt = "mimetype" in names and b"opendocument.text" in unpack(archive, "mimetype")
+    members = list(filter((ODT_MEMBERS if is_odt else DOCX_MEMBERS).fullmatch, names))
+    if not any(name.startswith(("content", "word/document")) for name in members):
+        raise Failure(DAMAGED if is_odt or members else UNSUPPORTED)
+    check_size(sum(archive.getinfo(name).file_size for name in members), MAX_XML_BYTES, "bytes of XML")
+    reader = MarkupReader(is_odt)
+    for name in members:
+        reader.read(unpack(archive, name))
+    return {part: list(filter(str.strip, map("".join, found))) for part, found in reader.parts.items()}
+
+
+def decode(data: bytes) -> str:
+    """Decodes UTF-16 or UTF-8, and reads any other text as Windows-1252."""
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return data.decode("utf-16")
+    # Without a BOM, UTF-16 in Latin script shows by its zero bytes.
+    for encoding, high_bytes in (("utf-16-le", data[1::2]), ("utf-16-be", data[::2])):
+        if len(data) % 2 == 0 and high_bytes.count(0) > len(high_bytes) / 2:
+            return data.decode(encoding)
+    try:
+        return data.decode("utf-8-sig")
+    except UnicodeDecodeError:
+        return data.decode("cp1252", "surrogateescape")
+
+
+def plain_encoding(data: bytes) -> str | None:
+    """Returns the codec that reproduces these bytes, or None if it is a guess or they are not plain text.
+
+    Only "utf-16-be" leaves the BOM in the decoded text, because Python has no codec that restores it.
+    """
+    marks = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16-be"}
+    encoding = next((name for mark, name in marks.items() if data.startswith(mark)), "utf-8")
+    try:
+        text = data.decode(encoding)
+    except UnicodeDecodeError:
+        return None
+    is_plain = "\0" not in text and not text.startswith(("%PDF-", "{\\rtf"))
+    return encoding if is_plain and text.encode(encoding) == data else None
+
+
+def read_document(path: Path) -> Document:
+    status = path.stat()
+    if not stat.S_ISREG(status.st_mode):
+        raise Failure("it is not a regular file; name a document")
+    check_size(status.st_size, MAX_FILE_BYTES, "bytes")
+    # Read at once: on SMB, an open handle endangers a colleague's save.
+    data = path.read_bytes()
+    if data.startswith(b"PK\x03\x04"):
+        return read_archive(zipfile.ZipFile(io.BytesIO(data)))
+    if data.startswith(b"\xd0\xcf\x11\xe0"):
+        raise Failure(ENCRYPTED if "EncryptedPackage".encode("utf-16-le") in data else UNSUPPORTED)
+    if path.suffix.lower() in (".odt", ".docx"):
+        raise Failure(DAMAGED)
+    text = decode(data)
+    if "\0" in text or text.startswith("%PDF-"):
+        raise Failure(UNSUPPORTED)
+    check_size(len(text), MAX_CHARACTERS, "characters")
+    return {BODY: re.split("\r\n|\r|\n", text)}
+
+
+def load(path: Path, label: str) -> Document:
+    """Returns the file's paragraphs in NFC, with single spaces. A failure names the file by its label."""
+    try:
+        document = read_document(path)
+        check_size(sum(map(len, itertools.chain(*document.values()))), MAX_CHARACTERS, "characters")
+        return {
+            part: [" ".join(unicodedata.normalize("NFC", text).split()) for text in document.get(part, [])]
+            for part in PARTS
+        }
+    except Failure as failure:
+        cause = str(failure)
+    except OSError as error:
+        cause = f"{error.strerror}; check its path and permissions"
+    except (zipfile.BadZipFile, zlib.error, expat.error, EOFError, ValueError, LookupError, RuntimeError):
+        cause = DAMAGED
+    raise Failure(f"cannot compare {label}: {cause}")
+
+
+def printable(text: str) -> str:
+    return UNPRINTABLE.sub(lambda match: f"<U+{ord(match[0]):04X}>", text)

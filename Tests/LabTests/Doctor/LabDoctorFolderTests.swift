@@ -8,10 +8,12 @@ extension LabSuite {
             try await Lab.withFolder("--share") { ada, grace in
                 // The same daemon, but with the old number: building a release takes too long.
                 let (current, old) = (try grace.host.succeed("--version").lastWord, grace.home)
+                // A number of another length would shift the rest of the program.
+                let number = "0.\(String(repeating: "0", count: current.count - 5))5.0"
                 try await grace.host.stop()
                 try grace.sh(
-                    #"LC_ALL=C sed "s/$1/0.5.0/g" "$(command -v bylined)" > ~/bylined"#
-                        + "; chmod +x ~/bylined", current.replacing(".", with: #"\."#))
+                    #"LC_ALL=C sed "s/$1/$2/g" "$(command -v bylined)" > ~/bylined"#
+                        + "; chmod +x ~/bylined", current.replacing(".", with: #"\."#), number)
                 grace.host.environment += ["env", "PATH=\(old)"]
                 try await grace.host.start()
                 try await ada.host.awaitFindings("(mixed-versions)", "(unsafe-watcher)")

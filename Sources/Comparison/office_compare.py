@@ -245,6 +245,8 @@ def explanation(file: Copy, other: Copy) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
+    for name in ("--article", "--position", "--resolver"):
+        parser.add_argument(name)
     for name in ("file_path", "file_label", "other_path", "other_label"):
         parser.add_argument(name)
     options = parser.parse_args()

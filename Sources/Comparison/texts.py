@@ -5,6 +5,7 @@ accepted.
 """
 
 import codecs
+import contextlib
 import io
 import itertools
 import re
@@ -12,6 +13,7 @@ import stat
 import unicodedata
 import zipfile
 import zlib
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 from xml.parsers import expat
@@ -26,7 +28,9 @@ MAX_SECONDS = 60
 DAMAGED = "it is damaged; try to repair it in LibreOffice, or choose a text from `byline versions`"
 ENCRYPTED = "it is encrypted; save a copy without a password, and compare that"
 UNSUPPORTED = "it is not plain text, ODT or DOCX; for a spreadsheet, use `byline compare`"
+WRITER_ONLY = "it is not plain text, ODT or DOCX, but {}; use `byline compare`"
 
+ZIP_SIGNATURE = b"PK\x03\x04"
 BODY = "Text"
 PARTS = (BODY, "Footnotes and endnotes", "Headers", "Footers", "Comments")
 # The XML names below are those of ODF and of WordprocessingML, without their namespaces.
@@ -130,11 +134,15 @@ def unpack(archive: zipfile.ZipFile, name: str) -> bytes:
         return stream.read(member.file_size + 1)
 
 
+def is_odt_archive(archive: zipfile.ZipFile) -> bool:
+    return "mimetype" in archive.namelist() and b"opendocument.text" in unpack(archive, "mimetype")
+
+
 def read_archive(archive: zipfile.ZipFile) -> Document:
     names = sorted(archive.namelist())
     if "META-INF/manifest.xml" in names and b"encryption-data" in unpack(archive, "META-INF/manifest.xml"):
         raise Failure(ENCRYPTED)
-    is_odt = "mimetype" in names and b"opendocument.text" in unpack(archive, "mimetype")
+    is_odt = is_odt_archive(archive)
     members = list(filter((ODT_MEMBERS if is_odt else DOCX_MEMBERS).fullmatch, names))
     if not any(name.startswith(("content", "word/document")) for name in members):
         raise Failure(DAMAGED if is_odt or members else UNSUPPORTED)
@@ -145,18 +153,25 @@ def read_archive(archive: zipfile.ZipFile) -> Document:
     return {part: list(filter(str.strip, map("".join, found))) for part, found in reader.parts.items()}
 
 
-def decode(data: bytes) -> str:
-    """Decodes UTF-16 or UTF-8, and reads any other text as Windows-1252."""
+def detect_encoding(data: bytes) -> str:
+    """Returns UTF-16, UTF-8 if most of what is not ASCII fits it, or else Windows-1252."""
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return data.decode("utf-16")
+        return "UTF-16"
     # Without a BOM, UTF-16 in Latin script shows by its zero bytes.
-    for encoding, high_bytes in (("utf-16-le", data[1::2]), ("utf-16-be", data[::2])):
+    for encoding, high_bytes in (("UTF-16LE", data[1::2]), ("UTF-16BE", data[::2])):
         if len(data) % 2 == 0 and high_bytes.count(0) > len(high_bytes) / 2:
-            return data.decode(encoding)
-    try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        return data.decode("cp1252", "surrogateescape")
+            return encoding
+    valid = data.decode("utf-8", "ignore")
+    stray_bytes = len(data) - len(valid.encode())
+    fitting_bytes = len(valid.encode()) - len(valid.encode("ascii", "ignore"))
+    return "UTF-8" if fitting_bytes >= stray_bytes or data.startswith(codecs.BOM_UTF8) else "Windows-1252"
+
+
+def decode(data: bytes) -> str:
+    """Drops the BOM. A byte that does not fit the encoding becomes a surrogate, so that it still differs."""
+    encoding = detect_encoding(data)
+    errors = "strict" if encoding.startswith("UTF-16") else "surrogateescape"
+    return data.decode("utf-8-sig" if encoding == "UTF-8" else encoding, errors)
 
 
 def plain_encoding(data: bytes) -> str | None:
@@ -174,18 +189,24 @@ def plain_encoding(data: bytes) -> str | None:
     return encoding if is_plain and text.encode(encoding) == data else None
 
 
-def read_document(path: Path) -> Document:
+def read_bytes(path: Path) -> bytes:
     status = path.stat()
     if not stat.S_ISREG(status.st_mode):
         raise Failure("it is not a regular file; name a document")
     check_size(status.st_size, MAX_FILE_BYTES, "bytes")
     # Read at once: on SMB, an open handle endangers a colleague's save.
-    data = path.read_bytes()
-    if data.startswith(b"PK\x03\x04"):
+    return path.read_bytes()
+
+
+def read_document(data: bytes, suffix: str) -> Document:
+    if data.startswith(ZIP_SIGNATURE):
         return read_archive(zipfile.ZipFile(io.BytesIO(data)))
     if data.startswith(b"\xd0\xcf\x11\xe0"):
-        raise Failure(ENCRYPTED if "EncryptedPackage".encode("utf-16-le") in data else UNSUPPORTED)
-    if path.suffix.lower() in (".odt", ".docx"):
+        is_encrypted = "EncryptedPackage".encode("utf-16-le") in data
+        raise Failure(ENCRYPTED if is_encrypted else WRITER_ONLY.format("an older format such as .doc"))
+    if data.startswith(b"{\\rtf"):
+        raise Failure(WRITER_ONLY.format("RTF"))
+    if suffix.lower() in (".odt", ".docx"):
         raise Failure(DAMAGED)
     text = decode(data)
     if "\0" in text or text.startswith("%PDF-"):
@@ -194,15 +215,12 @@ def read_document(path: Path) -> Document:
     return {BODY: re.split("\r\n|\r|\n", text)}
 
 
-def load(path: Path, label: str) -> Document:
-    """Returns the file's paragraphs in NFC, with single spaces. A failure names the file by its label."""
+@contextlib.contextmanager
+def reading(label: str) -> Iterator[None]:
+    """Turns errors into a failure that names the file by its label."""
     try:
-        document = read_document(path)
-        check_size(sum(map(len, itertools.chain(*document.values()))), MAX_CHARACTERS, "characters")
-        return {
-            part: [" ".join(unicodedata.normalize("NFC", text).split()) for text in document.get(part, [])]
-            for part in PARTS
-        }
+        yield
+        return
     except Failure as failure:
         cause = str(failure)
     except OSError as error:
@@ -210,6 +228,33 @@ def load(path: Path, label: str) -> Document:
     except (zipfile.BadZipFile, zlib.error, expat.error, EOFError, ValueError, LookupError, RuntimeError):
         cause = DAMAGED
     raise Failure(f"cannot compare {label}: {cause}")
+
+
+class Text(NamedTuple):
+    """A file as it was at one moment. `guess` is its encoding, if that had to be guessed."""
+
+    label: str
+    data: bytes
+    document: Document
+    guess: str | None
+
+
+def read(path: Path, label: str) -> Text:
+    with reading(label):
+        data = read_bytes(path)
+        found = read_document(data, path.suffix)
+        check_size(sum(map(len, itertools.chain(*found.values()))), MAX_CHARACTERS, "characters")
+    document = {
+        part: [" ".join(unicodedata.normalize("NFC", text).split()) for text in found.get(part, [])]
+        for part in PARTS
+    }
+    is_certain = data.startswith(ZIP_SIGNATURE) or plain_encoding(data)
+    return Text(label, data, document, None if is_certain else detect_encoding(data))
+
+
+def load(path: Path, label: str) -> Document:
+    """Returns the file's paragraphs in NFC, with single spaces. A failure names the file by its label."""
+    return read(path, label).document
 
 
 def printable(text: str) -> str:

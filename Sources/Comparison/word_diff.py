@@ -3,47 +3,30 @@
 It reads plain text, ODT and DOCX, and recognizes them by content, because a kept version has no
 extension. Tracked changes count as accepted. Exits with 1 if a file cannot be compared, else with 0.
 
---json prints {old, new, same, paragraphs: [{part, number, runs: [{change, text}]}]}, with only the
-changed paragraphs. `change` is "same", "removed" or "added".
+--json prints {old, new, same, paragraphs, otherDifferences, guessedEncodings}:
+- `paragraphs` has the changed ones, as {part, number, runs: [{change, text, joined}]}. `change` is "same",
+  "removed" or "added". `joined` is true if no space precedes the run, as in Chinese.
+- `otherDifferences` names what else differs. `same` is true if both lists are empty.
+- `guessedEncodings` is {old, new}, each with the name of the guessed encoding, or null.
 """
 
 import argparse
-import difflib
 import itertools
 import json
 import signal
-import subprocess
 import sys
-import tempfile
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from texts import BODY, MAX_SECONDS, PARTS, Document, Failure, load, printable
+from alignment import differences as differences
+from alignment import word_spans
+from remainder import other_differences
+from texts import BODY, MAX_SECONDS, PARTS, Document, Failure, Text, printable, read
 
-# Up to this product of two lengths, difflib is faster than starting diff.
-MAX_DIFFLIB_PAIRS = 20_000
 # Unchanged words shown on each side of a change.
 CONTEXT_WORDS = 20
-
-
-def differences(old: list[str], new: list[str]) -> list[tuple[slice, slice]]:
-    """Returns each range of `old` that was replaced, with its replacement in `new`. Either may be empty."""
-    if len(old) * len(new) <= MAX_DIFFLIB_PAIRS:
-        edits = difflib.SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
-        return [(slice(*edit[1:3]), slice(*edit[3:])) for edit in edits if edit[0] != "equal"]
-    with tempfile.NamedTemporaryFile(prefix="byline-diff-") as file:
-        lines = [("\n".join(items) + "\n").encode(errors="surrogatepass") for items in (old, new)]
-        file.write(lines[0])
-        file.flush()
-        formats = [f"--{group}-group-format=%de %dl %dE %dL\n" for group in ("old", "new", "changed")]
-        command = ["/usr/bin/diff", "--text", "--speed-large-files", "--unchanged-group-format=", *formats]
-        result = subprocess.run([*command, file.name, "-"], input=lines[1], capture_output=True)
-    if result.returncode not in (0, 1):
-        raise Failure(f"diff failed: {result.stderr.decode(errors='replace').strip()}; use `byline compare`")
-    bounds = [list(map(int, line.split())) for line in result.stdout.splitlines()]
-    return [(slice(*edit[:2]), slice(*edit[2:])) for edit in bounds]
 
 
 class Numbered(NamedTuple):
@@ -51,6 +34,7 @@ class Numbered(NamedTuple):
 
     number: int
     text: str
+    joined: bool = False
 
 
 def texts(items: list[Numbered]) -> list[str]:
@@ -58,7 +42,10 @@ def texts(items: list[Numbered]) -> list[str]:
 
 
 def words(paragraphs: list[Numbered]) -> list[Numbered]:
-    return [Numbered(number, word) for number, text in paragraphs for word in text.split()]
+    return [
+        Numbered(number, text[start:end], start > 0 and text[start - 1] != " ")
+        for number, text, _ in paragraphs for start, end in word_spans(text)
+    ]
 
 
 def by_paragraph(items: list[Numbered]) -> list[list[Numbered]]:
@@ -71,6 +58,7 @@ class AlignedWord(NamedTuple):
     text: str
     old: int
     new: int
+    joined: bool
 
     def change(self) -> str:
         return "same" if self.old and self.new else "removed" if self.old else "added"
@@ -81,11 +69,11 @@ def align(old: list[Numbered], new: list[Numbered]) -> Iterator[AlignedWord]:
     ends = (slice(len(old), len(old)), slice(len(new), len(new)))
     for removed, added in [*differences(texts(old), texts(new)), ends]:
         for before, after in zip(old[old_end:removed.start], new[new_end:added.start], strict=True):
-            yield AlignedWord(after.text, before.number, after.number)
+            yield AlignedWord(after.text, before.number, after.number, after.joined)
         # A change that spans paragraphs is shown in each of them.
         for left, right in itertools.zip_longest(by_paragraph(old[removed]), by_paragraph(new[added])):
-            yield from (AlignedWord(text, number, 0) for number, text in left or ())
-            yield from (AlignedWord(text, 0, number) for number, text in right or ())
+            yield from (AlignedWord(text, number, 0, joined) for number, text, joined in left or ())
+            yield from (AlignedWord(text, 0, number, joined) for number, text, joined in right or ())
         old_end, new_end = removed.stop, added.stop
 
 
@@ -107,6 +95,12 @@ def split_paragraphs(aligned: Iterator[AlignedWord]) -> Iterator[tuple[int, list
 class Run:
     change: str
     text: str
+    joined: bool = False
+
+
+def join(change: str, group: list[AlignedWord]) -> Run:
+    text = "".join(word.text if word.joined else f" {word.text}" for word in group)
+    return Run(change, printable(text.lstrip(" ")), group[0].joined)
 
 
 @dataclass
@@ -126,7 +120,7 @@ def compare(old: Document, new: Document) -> Iterator[ChangedParagraph]:
         for removed, added in differences(texts(before), texts(after)):
             for number, aligned in split_paragraphs(align(words(before[removed]), words(after[added]))):
                 runs = [
-                    Run(change, printable(" ".join(word.text for word in group)))
+                    join(change, list(group))
                     for change, group in itertools.groupby(aligned, AlignedWord.change)
                 ]
                 if any(run.change != "same" for run in runs):
@@ -135,10 +129,10 @@ def compare(old: Document, new: Document) -> Iterator[ChangedParagraph]:
 
 def mark(run: Run, color: bool) -> str:
     if run.change == "same":
-        context = run.text.split()
-        if len(context) > 3 * CONTEXT_WORDS:
-            context[CONTEXT_WORDS:-CONTEXT_WORDS] = ["[...]"]
-        return " ".join(context)
+        spans = word_spans(run.text)
+        if len(spans) <= 3 * CONTEXT_WORDS:
+            return run.text
+        return f"{run.text[:spans[CONTEXT_WORDS - 1][1]]} [...] {run.text[spans[-CONTEXT_WORDS][0]:]}"
     text, code = (f"[-{run.text}-]", 31) if run.change == "removed" else (f"{{+{run.text}+}}", 32)
     return f"\x1b[{code}m{text}\x1b[0m" if color else text
 
@@ -146,18 +140,33 @@ def mark(run: Run, color: bool) -> str:
 def render(paragraphs: list[ChangedParagraph], old: str, new: str, color: bool) -> Iterator[str]:
     if not paragraphs:
         yield f"The words are the same in {old} and {new}.\n"
-        yield "Formatting, line breaks, link targets and pictures were not compared.\n"
         return
     yield f"{mark(Run('removed', f'only in {old}'), color)}\n{mark(Run('added', f'only in {new}'), color)}\n"
     for part, group in itertools.groupby(paragraphs, lambda paragraph: paragraph.part):
         if part != BODY:
             yield f"\n{part}\n"
         for paragraph in group:
-            yield f"\n{paragraph.number}:"
-            for previous, run in itertools.pairwise([Run("same", ""), *paragraph.runs]):
+            yield f"\n{paragraph.number}: {mark(paragraph.runs[0], color)}"
+            for previous, run in itertools.pairwise(paragraph.runs):
                 is_replacement = (previous.change, run.change) == ("removed", "added")
-                yield ("" if is_replacement else " ") + mark(run, color)
+                yield ("" if is_replacement or run.joined else " ") + mark(run, color)
             yield "\n"
+
+
+def render_report(
+    paragraphs: list[ChangedParagraph], others: list[str], old: Text, new: Text, color: bool
+) -> Iterator[str]:
+    if paragraphs or not others:
+        yield from render(paragraphs, old.label, new.label, color)
+    if others:
+        opening = "\nThe texts also differ" if paragraphs else f"{old.label} and {new.label} differ"
+        yield f"{opening} in ways that a comparison by word does not show:\n"
+        yield from (f"- {name}\n" for name in others)
+        yield "Open both texts before you delete either.\n"
+    for text in (old, new):
+        if text.guess:
+            yield f"\nThe encoding of {text.label} is a guess: {text.guess}. "
+            yield "If letters look wrong, save it as UTF-8 and compare again.\n"
 
 
 def time_out(*_: object) -> None:
@@ -171,18 +180,24 @@ def main() -> None:
     for name in ("old_path", "old_label", "new_path", "new_label"):
         parser.add_argument(name)
     options = parser.parse_args()
-    old, new = printable(options.old_label), printable(options.new_label)
     signal.signal(signal.SIGALRM, time_out)
     signal.alarm(MAX_SECONDS)
-    paragraphs = list(compare(load(Path(options.old_path), old), load(Path(options.new_path), new)))
+    old = read(Path(options.old_path), printable(options.old_label))
+    new = read(Path(options.new_path), printable(options.new_label))
+    paragraphs = list(compare(old.document, new.document))
+    others = other_differences(old, new)
     signal.alarm(0)
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     with open(1, "w", encoding="utf-8", closefd=False) as output:
         if options.json:
-            report = {"old": old, "new": new, "same": not paragraphs, "paragraphs": paragraphs}
+            report = {
+                "old": old.label, "new": new.label, "same": not (paragraphs or others),
+                "paragraphs": paragraphs, "otherDifferences": others,
+                "guessedEncodings": {"old": old.guess, "new": new.guess},
+            }
             print(json.dumps(report, default=asdict, ensure_ascii=False), file=output)
         else:
-            output.writelines(render(paragraphs, old, new, options.color))
+            output.writelines(render_report(paragraphs, others, old, new, options.color))
 
 
 if __name__ == "__main__":

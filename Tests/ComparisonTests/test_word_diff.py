@@ -4,6 +4,7 @@ import io
 import json
 import pathlib
 import random
+import runpy
 import struct
 import subprocess
 import sys
@@ -61,6 +62,12 @@ class WordDiffTests(unittest.TestCase):
         self.assertEqual((result.returncode, result.stderr), (0, ""))
         self.assertIn("The words are the same", result.stdout)
 
+    def assert_others(self, old, new, *expected, changes_words=False):
+        report = json.loads(diff(old, new, "--json").stdout)
+        self.assertEqual(
+            (report["same"], report["otherDifferences"], bool(report["paragraphs"])),
+            (False, list(expected), changes_words))
+
     def assert_refused(self, content, cause):
         result = diff(content, content)
         self.assertEqual((result.returncode, result.stdout), (1, ""))
@@ -77,14 +84,66 @@ class WordDiffTests(unittest.TestCase):
     def test_long_context_is_shortened(self):
         self.assert_changes("w " * 99, "w " * 99 + "x", f"1: {'w ' * 20}[...] {'w ' * 20}{{+x+}}")
 
-    def test_encodings_and_line_breaks_are_no_difference(self):
+    def test_encodings_and_line_breaks_are_named_but_change_no_word(self):
         for encoding in ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"):
             with self.subTest(encoding):
-                self.assert_same("Café au\nlait\n", "Café au\r\nlait".encode(encoding))
-        self.assert_same("Café au\nlait", "Cafe\u0301\nau  lait")
+                self.assert_others("Café au\nlait", "Café au\nlait".encode(encoding), "the encoding")
+        self.assert_others("a\nb\n", "a\r\nb\r\n", "line ends")
+        self.assert_others("Café au\nlait", "Café\nau  lait", "spaces or line breaks")
+        self.assert_same("Café", "Cafe\u0301")
 
     def test_undecodable_bytes_still_differ(self):
-        self.assert_changes(b"\x81", b"\x8d", "1: [-<U+DC81>-]{+<U+DC8D>+}")
+        self.assertIn("1: [-<U+DC81>-]{+<U+DC8D>+}", diff(b"\x81", b"\x8d").stdout)
+
+    def test_a_stray_byte_leaves_utf_8_readable(self):
+        output = diff("Grüße aus Köln", "Grüße aus Köln ".encode() + b"\xff").stdout
+        self.assertIn("1: Grüße aus Köln {+<U+DCFF>+}", output)
+
+    def test_a_guess_is_called_a_guess(self):
+        texts = "Café", "Café".encode("cp1252")
+        self.assertIn("The encoding of Grace's text is a guess: Windows-1252.", diff(*texts).stdout)
+        report = json.loads(diff(*texts, "--json").stdout)
+        self.assertEqual(report["guessedEncodings"], {"old": None, "new": "Windows-1252"})
+
+    def test_only_a_certain_encoding_is_offered_for_writing(self):
+        plain_encoding = runpy.run_path(str(PROGRAM.with_name("texts.py")))["plain_encoding"]
+        for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
+            data = "\ufeffCafé\r\n".encode(encoding)
+            self.assertEqual(data.decode(plain_encoding(data)).encode(plain_encoding(data)), data)
+        self.assertEqual(plain_encoding("Café".encode()), "utf-8")
+        for data in (b"Caf\xe9", "Cafe".encode("utf-16-le"), b"{\\rtf1}", b"%PDF-1.7", odt("")):
+            self.assertIsNone(plain_encoding(data))
+
+    def test_scripts_without_spaces_are_marked_by_character(self):
+        self.assert_changes("同意 plan A。", "不同意 plan B。", "1: {+不+}同意 plan [-A-]{+B+}。")
+        self.assert_changes("今日は晴れです", "今日は雨です", "1: 今日は[-晴れ-]{+雨+}です")
+        self.assert_changes("ไม่ดี", "ไม้ดี", "1: ไ[-ม่-]{+ม้+}ดี")
+        self.assert_changes("字" * 99, "字" * 99 + "。", f"1: {'字' * 20} [...] {'字' * 20}{{+。+}}")
+
+    def test_a_warning_replaces_the_verdict_and_follows_changed_words(self):
+        for word in ("a", "b"):
+            output = diff(odt("<text:p>a</text:p>"), odt(f"<text:p>{word}<x:new/></text:p>")).stdout
+            self.assertIn("does not show:\n- the element x:new\n", output)
+            self.assertNotIn("are the same", output)
+
+    def test_unknown_members_count(self):
+        members = {"mimetype": ODT, "content.xml": "<text/>"}
+        self.assert_others(archive(members), archive({**members, "extra\n": "1"}), "the part extra<U+000A>")
+        self.assert_same(archive(members), archive({**members, "Thumbnails/thumbnail.png": "1"}))
+
+    def test_what_merely_moves_counts(self):
+        def paragraph(text):
+            note = "<text:note><text:p>note</text:p></text:note>"
+            return odt(f"<text:p>{text.replace('*', note)}</text:p>")
+
+        bold = '<text:span text:class-names="Bold">{}</text:span>'.format
+        self.assert_others(paragraph("a* b"), paragraph("a b*"), "a footnote's place")
+        self.assert_others(paragraph(f"{bold('a')} a a"), paragraph(f"a {bold('a')} a"), "formatting")
+        self.assert_others(paragraph("1*23"), paragraph("12*3"), "spaces or line breaks")
+
+    def test_typing_plain_text_gives_no_warning(self):
+        for new in ("a b\n\nx\n\nc\n", "x\n\na b\n\nc\n", "a b\n\nc\nx", "ab\n\nc\n", "c\n"):
+            self.assert_others("a b\n\nc\n", new, changes_words=True)
 
     def test_control_characters_are_escaped(self):
         self.assert_changes("", "\x1b[2J\x9b\u202e", "1: {+<U+001B>[2J<U+009B><U+202E>+}")
@@ -125,15 +184,17 @@ class WordDiffTests(unittest.TestCase):
             self.assert_changes(
                 document("a"), document("b"), "2: | | [-a-]{+b+}",
                 "Footnotes and endnotes", "1: [-a-]{+b+}", "Headers", "1: [-a-]{+b+}")
-        self.assert_same(as_odt("a"), as_docx("a"))
+        self.assert_others(as_odt("a"), as_docx("a"), "the file format (ODT and DOCX)")
 
     def test_formatting_and_tracked_deletions_are_not_words(self):
-        self.assert_same("one two", odt(
+        self.assert_others("one two", odt(
             "<text:tracked-changes><text:p>old</text:p></text:tracked-changes>"
-            "<text:p>o<text:span>ne</text:span><text:s/>two</text:p>"))
-        self.assert_same("one two", docx(
+            "<text:p>o<text:span>ne</text:span><text:s/>two</text:p>"),
+            "the file format (plain text and ODT)")
+        self.assert_others("one two", docx(
             "<w:p><w:t>o</w:t><w:del><w:tab/><w:delText>old</w:delText></w:del><w:t>ne</w:t><w:br/>"
-            "<w:instrText>PAGE</w:instrText><w:ins><w:t>two</w:t></w:ins></w:p>"))
+            "<w:instrText>PAGE</w:instrText><w:ins><w:t>two</w:t></w:ins></w:p>"),
+            "the file format (plain text and DOCX)")
 
     def test_damaged_files_are_refused(self):
         entities = archive({"mimetype": ODT, "content.xml": '<!DOCTYPE p [<!ENTITY a "b">]><p>&a;</p>'})
@@ -156,6 +217,11 @@ class WordDiffTests(unittest.TestCase):
     def test_other_formats_are_refused(self):
         for content in (b"\x89PNG\r\n\x1a\n\0\0\0", b"%PDF-1.7", bytes(64), archive({"xl/workbook.xml": ""})):
             self.assert_refused(content, "not plain text")
+
+    def test_rtf_and_doc_are_sent_to_writer(self):
+        for content in (b"{\\rtf1 text}", b"\xd0\xcf\x11\xe0" + bytes(64)):
+            self.assert_refused(content, "not plain text, ODT or DOCX, but ")
+            self.assertIn("; use `byline compare`", diff(content, content).stderr)
 
     def test_a_path_must_name_a_file(self):
         with tempfile.TemporaryDirectory() as scratch:

@@ -7,7 +7,9 @@ otherDifferences}], overlaps, reason, preview, summary}; `paragraphs` is as in w
 
 import argparse
 import contextlib
+import io
 import json
+import re
 import signal
 import sys
 import zipfile
@@ -16,10 +18,11 @@ from pathlib import Path
 from xml.parsers import expat
 
 from merge_diff3 import Overlap
+from merge_odt import merge_odt
 from merge_plain import merge_plain
 from merge_report import Changes, Report, quotations
-from remainder import differing_parts
-from texts import MAX_SECONDS, Failure, load, plain_encoding, printable
+from remainder import other_differences
+from texts import MAX_SECONDS, ZIP_SIGNATURE, Failure, Text, is_odt_archive, printable, read
 from word_diff import compare
 
 ROLES = ("base", "file", "other")
@@ -27,29 +30,28 @@ ROLES = ("base", "file", "other")
 DAMAGE = (zipfile.BadZipFile, zlib.error, expat.error, EOFError, ValueError, LookupError, RuntimeError)
 
 
-def merge_contents(contents: list[bytes], labels: list[str]) -> bytes:
-    if any(data.startswith(b"PK\x03\x04") for data in contents):
-        raise Failure("only plain text can be merged")
-    encodings = []
-    for data, label in zip(contents, labels, strict=True):
-        if not (encoding := plain_encoding(data)):
-            raise Failure(f"the encoding of {label} can only be guessed")
-        encodings.append(encoding)
-    return merge_plain(list(map(bytes.decode, contents, encodings))).encode(encodings[1])
+def format_of(text: Text) -> str:
+    if not text.data.startswith(ZIP_SIGNATURE):
+        return "plain text"
+    return "ODT" if is_odt_archive(zipfile.ZipFile(io.BytesIO(text.data))) else "DOCX"
+
+
+def merge_texts(texts: list[Text]) -> bytes:
+    formats = set(map(format_of, texts))
+    if "DOCX" in formats:
+        raise Failure("only plain text and ODT can be merged, and not DOCX")
+    if len(formats) > 1:
+        raise Failure("the texts are not all in the same format")
+    return merge_odt(texts) if "ODT" in formats else merge_plain(texts)
 
 
 def merge_files(paths: list[Path], labels: list[str], report: Report) -> bytes:
     """Returns the merged file. Each side's changes go into the report, also if they cannot be merged."""
-    try:
-        base, *sides = (load(path, label) for path, label in zip(paths, labels, strict=True))
-    except Failure as failure:
-        # The advice after the last semicolon is about comparing.
-        cause = str(failure).rsplit("; ", 1)[0]
-        raise Failure(cause.replace("cannot compare", "cannot read", 1)) from None
-    for changes, side, path in zip(report.changes, sides, paths[1:], strict=True):
-        changes.paragraphs = list(compare(base, side))
-        changes.other_differences = differing_parts(paths[0], path)
-    return merge_contents([path.read_bytes() for path in paths], labels)
+    base, *sides = (read(path, label) for path, label in zip(paths, labels, strict=True))
+    for changes, side in zip(report.changes, sides, strict=True):
+        changes.paragraphs = list(compare(base.document, side.document))
+        changes.other_differences = other_differences(base, side)
+    return merge_texts([base, *sides])
 
 
 def write_result(output: Path, merged: bytes) -> None:
@@ -59,6 +61,13 @@ def write_result(output: Path, merged: bytes) -> None:
         with contextlib.suppress(OSError):
             output.unlink()
         raise Failure(f"the result cannot be written: {str(error.strerror).lower()}") from None
+
+
+def reason_for(failure: Failure) -> str:
+    """Rewords a reader's failure, which speaks of comparing and ends with advice."""
+    if found := re.fullmatch("cannot compare (.*): ([^;]*).*", str(failure)):
+        return f"cannot read {found[1]}: {found[2][:1].lower()}{found[2][1:]}"
+    return printable(str(failure))
 
 
 def time_out(*_: object) -> None:
@@ -80,9 +89,9 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
     except Overlap as overlap:
         report.overlaps, report.reason = quotations(overlap.passages), str(overlap)
     except Failure as failure:
-        report.reason = printable(str(failure))
+        report.reason = reason_for(failure)
     except OSError as error:
-        report.reason = f"{error.filename or 'a file'} cannot be used: {str(error.strerror).lower()}"
+        report.reason = printable(f"{error.filename or 'a file'} cannot be used: {error.strerror}")
     except MemoryError:
         report.reason = "there is not enough memory"
     except DAMAGE:

@@ -14,6 +14,8 @@ from texts import Failure
 MIN_SIMILARITY = 0.5
 # A larger changed range is not searched for revised units.
 MAX_PAIRS = 40_000
+# With a horizon, diff places an ambiguous edit alike whatever else has changed.
+DIFF = ["/usr/bin/diff", "--minimal", "--horizon-lines=1000", "--unchanged-group-format="]
 
 Unit = TypeVar("Unit", bound=Hashable)
 
@@ -45,7 +47,7 @@ def shortest_edits(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Edi
     if old == new:
         return []
     formats = [f"--{group}-group-format=%de %dl %dE %dL\n" for group in ("old", "new", "changed")]
-    lines, _ = run_diffutils(["/usr/bin/diff", "--minimal", "--unchanged-group-format=", *formats], old, new)
+    lines, _ = run_diffutils([*DIFF, *formats], old, new)
     bounds = (map(int, line.split()) for line in lines)
     return [Edit(start, stop, tuple(new[first:last])) for start, stop, first, last in bounds]
 

@@ -8,6 +8,7 @@ from merge_diff3 import combine
 from merge_edits import find_edits, shortest_edits
 from merge_sentences import merge_sentences, words
 from merge_verify import TOKEN, verify
+from texts import Failure, Text, plain_encoding
 
 BOM = "\ufeff"
 LINE_END = re.compile("\r\n|\r|\n")
@@ -52,11 +53,17 @@ def tokens(text: str) -> list[str]:
     return TOKEN.findall("".join(f"{line}\n" for line in split_lines(text)))
 
 
-def merge_plain(texts: Sequence[str]) -> str:
+def merge_plain(texts: Sequence[Text]) -> bytes:
     """Merges and verifies the base, the file and the other text."""
-    base, *sides = (join_wrapped(split_lines(text)) for text in texts)
+    encodings = []
+    for text in texts:
+        if not (encoding := plain_encoding(text.data)):
+            raise Failure(f"the encoding of {text.label} can only be guessed")
+        encodings.append(encoding)
+    versions = [text.data.decode(encoding) for text, encoding in zip(texts, encodings, strict=True)]
+    base, *sides = (join_wrapped(split_lines(version)) for version in versions)
     file, other = (list(find_edits(base, side, words)) for side in sides)
     lines = [line for group in combine(base, file, other, str, merge_line) for line in group.split("\n")]
-    merged = in_form_of(texts[1], lines)
-    verify(*map(tokens, (*texts, merged)))
-    return merged
+    merged = in_form_of(versions[1], lines)
+    verify(*map(tokens, (*versions, merged)))
+    return merged.encode(encodings[1])

@@ -20,7 +20,7 @@ def quotations(passages: Iterable[str]) -> list[str]:
 
 
 def marked(runs: list[Run], color: bool) -> str:
-    return " ".join(mark(run, color) for run in runs)
+    return "".join(" " * (not run.joined) + mark(run, color) for run in runs).lstrip(" ")
 
 
 @dataclass
@@ -42,8 +42,8 @@ class Changes:
             yield f"  Other changes: {', '.join(self.other_differences)}."
 
     def summary(self) -> str:
-        runs = [run for paragraph in self.paragraphs for run in paragraph.runs if run.change != "same"]
-        changes = filter(None, (marked(runs, color=False), *self.other_differences))
+        runs = (run for paragraph in self.paragraphs for run in paragraph.runs if run.change != "same")
+        changes = filter(None, (" ".join(mark(run, False) for run in runs), *self.other_differences))
         return shorten(f"{self.label}: {', '.join(changes) or 'no words changed'}", SUMMARY_LENGTH // 2 - 1)
 
 

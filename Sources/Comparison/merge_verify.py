@@ -16,6 +16,8 @@ UNVERIFIED = "the changes are too entangled to be combined safely"
 TOKEN = re.compile(f"{WORD.pattern}|.", re.DOTALL)
 # This many words in a row identify a passage that was moved.
 MOVED_WORDS = 3
+# Two authors rarely add the same phrase of this many words and letters by chance.
+DOUBLED_WORDS, DOUBLED_LETTERS = 5, 15
 
 Tokens = Sequence[Hashable]
 
@@ -24,15 +26,21 @@ def distance(old: Tokens, new: Tokens) -> int:
     return sum(edit.stop - edit.start + len(edit.units) for edit in shortest_edits(old, new))
 
 
-def phrases(tokens: Tokens, length: int) -> set[tuple[str, ...]]:
+def phrases(tokens: Tokens, length: int) -> Counter[tuple[str, ...]]:
     found = [token for token in tokens if isinstance(token, str) and WORD.match(token)]
-    return {tuple(found[start:start + length]) for start in range(len(found) - length + 1)}
+    return Counter(zip(*(found[start:] for start in range(length)), strict=False))
 
 
 def may_have_moved(removed: Tokens, additions: set[Edit]) -> bool:
     length = next((count for count in range(MOVED_WORDS, 0, -1) if phrases(removed, count)), 0)
     wanted = phrases(removed, length)
     return length > 0 and any(wanted & phrases(edit.units, length) for edit in additions)
+
+
+def doubles_a_phrase(file: Tokens, other: Tokens, merged: Tokens) -> bool:
+    ours, theirs, result = (phrases(tokens, DOUBLED_WORDS) for tokens in (file, other, merged))
+    doubled = ("".join(phrase) for phrase in result - (ours | theirs) if phrase in ours and phrase in theirs)
+    return any(letters.isalpha() and len(letters) >= DOUBLED_LETTERS for letters in doubled)
 
 
 def with_shared_edits(base: Tokens, file: Tokens, other: Tokens) -> Tokens:
@@ -47,12 +55,18 @@ def with_shared_edits(base: Tokens, file: Tokens, other: Tokens) -> Tokens:
     return result
 
 
-def verify(base: Tokens, file: Tokens, other: Tokens, merged: Tokens) -> None:
-    """No token may be lost or invented, and each side must be just the other's edits away from the result."""
+def verify_counts(base: Tokens, file: Tokens, other: Tokens, merged: Tokens) -> Tokens:
+    """Checks that no token was lost or invented. Returns the base with the edits that both sides made."""
     base = with_shared_edits(base, file, other)
-    if not (
-        Counter(merged) + Counter(base) == Counter(file) + Counter(other)
-        and distance(file, merged) == distance(base, other)
-        and distance(other, merged) == distance(base, file)
-    ):
+    if Counter(merged) + Counter(base) != Counter(file) + Counter(other):
         raise Failure(UNVERIFIED)
+    return base
+
+
+def verify(base: Tokens, file: Tokens, other: Tokens, merged: Tokens) -> None:
+    """Also checks the order: each side must be exactly the other's edits away from the result."""
+    base = verify_counts(base, file, other, merged)
+    if distance(file, merged) != distance(base, other) or distance(other, merged) != distance(base, file):
+        raise Failure(UNVERIFIED)
+    if doubles_a_phrase(file, other, merged):
+        raise Failure("both texts add the same words at different places")

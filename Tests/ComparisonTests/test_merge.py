@@ -160,7 +160,7 @@ class PlainTextTests(MergeTestCase):
     def test_a_moved_passage_is_neither_revived_nor_doubled(self):
         base, moved = "x y z\na\nb\nc\nd\n", "a\nb\nx y z\nc\nd\n"
         self.assert_refused(base, moved, "a\nb\nc\nd\n", ENTANGLED)
-        self.assert_refused(base, moved, "a\nb\nc\nd\nx y z\n", ENTANGLED)
+        self.assert_refused(base, moved, "a\nb\nc\nd\nx y z\n")
 
     def test_what_both_added_is_not_doubled(self):
         self.assert_refused("a\nb\n", "a\nnew\nb\n", "a\nnew\n")

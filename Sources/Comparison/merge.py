@@ -13,9 +13,7 @@ import re
 import signal
 import sys
 import zipfile
-import zlib
 from pathlib import Path
-from xml.parsers import expat
 
 from merge_diff3 import Overlap
 from merge_odt import merge_odt
@@ -26,8 +24,6 @@ from texts import MAX_SECONDS, ZIP_SIGNATURE, Failure, Text, is_odt_archive, pri
 from word_diff import compare
 
 ROLES = ("base", "file", "other")
-# What reading a damaged archive, or markup that is nested too deeply, can raise.
-DAMAGE = (zipfile.BadZipFile, zlib.error, expat.error, EOFError, ValueError, LookupError, RuntimeError)
 
 
 def format_of(text: Text) -> str:
@@ -94,8 +90,9 @@ def merge(paths: list[Path], labels: list[str], output: Path) -> Report:
         report.reason = printable(f"{error.filename or 'a file'} cannot be used: {error.strerror}")
     except MemoryError:
         report.reason = "there is not enough memory"
-    except DAMAGE:
-        report.reason = "one of the texts is damaged"
+    except Exception as error:
+        # Valid XML can still lack what ODF requires. The caller needs a report in every case.
+        report.reason = f"one of the texts has markup that cannot be merged ({type(error).__name__})"
     return report
 
 

@@ -360,7 +360,8 @@ class ProgramTests(MergeTestCase):
             (archive({"word/document.xml": "<w:document/>"}), "not DOCX$"), (b"%PDF-1.7", "not plain text"),
             (odt("a")[:-30], "^cannot read the base: it is damaged$"),
             (odt("a", members=manifest), "encrypted$"),
-            (odt("<text:span>" * 2000 + "</text:span>" * 2000), "damaged$"), ("a" * 4_000_001, "too large"),
+            (odt("<text:span>" * 2000 + "</text:span>" * 2000), "damaged|markup"),
+            ("a" * 4_000_001, "too large"),
             (odt("a", members={"META-INF/documentsignatures.xml": ""}), "signed$"),
         ):
             self.assertRegex(self.merge(content, content, content).reason, reason)

@@ -1,5 +1,6 @@
 """Seeded articles, and random edits that Writer makes to them."""
 
+import functools
 import random
 import struct
 import zlib
@@ -53,10 +54,16 @@ class Editor:
     def __init__(self, writer, document, edit):
         self.writer, self.document, self.generator = writer, document, random.Random(edit.seed)
         self.spot = edit.spot
-        search = document.createSearchDescriptor()
-        search.SearchString = edit.spot.sentence
-        self.found = document.findFirst(search)
-        self.text = self.found.Text
+
+    @functools.cached_property
+    def found(self):
+        search = self.document.createSearchDescriptor()
+        search.SearchString = self.spot.sentence
+        return self.document.findFirst(search)
+
+    @functools.cached_property
+    def text(self):
+        return self.found.Text
 
     def cursor(self, place):
         return self.text.createTextCursorByRange(place)

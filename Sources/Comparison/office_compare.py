@@ -65,6 +65,7 @@ def compare(options: argparse.Namespace, let_go: Callable[[], None]) -> None:
                 "name two files of the same kind")
         office = cleanup.enter_context(running_office())
         window = office.on_main_thread(lambda: Window(Comparison(office, file, other), title))
+        window.finish_opening()
         reason = reason_to_only_look(window.comparison, resolver)
         advice = f"{reason} {SAVE_AS}" if reason else DECIDE
 

@@ -10,6 +10,7 @@ import secrets
 import shutil
 import subprocess
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
@@ -20,6 +21,7 @@ from texts import Failure
 try:
     import uno
     import unohelper
+    from com.sun.star.document import XDocumentEventListener
     from com.sun.star.lang import XServiceInfo, XSingleComponentFactory
     from com.sun.star.task import XInteractionHandler
     from com.sun.star.util import XCloseListener
@@ -82,6 +84,20 @@ class CloseListener(unohelper.Base, XCloseListener):  # type: ignore[misc]
 
     def disposing(self, event: UnoObject) -> None:
         self.action()
+
+
+class NewDocumentListener(unohelper.Base, XDocumentEventListener):  # type: ignore[misc]
+    """Notices the last step of opening a template, which comes after the load has returned."""
+
+    def __init__(self) -> None:
+        self.is_ready = threading.Event()
+
+    def documentEventOccured(self, event: UnoObject) -> None:
+        if event.EventName == "OnNew":
+            self.is_ready.set()
+
+    def disposing(self, event: UnoObject) -> None:
+        self.is_ready.set()
 
 
 class Job(unohelper.Base, XInteractionHandler):  # type: ignore[misc]

@@ -19,11 +19,10 @@ WINDOW_AREA = (40, 40, 1100, 700)
 
 
 def load(office: Office, copy: Copy, **options: object) -> UnoObject:
-    """The document updates no links, and runs no macros: the copies are in no trusted location."""
-    # With NEVER_EXECUTE, 25.2 says "Macros disabled" even if there are none.
+    """The document runs no macros and updates no links."""
     arguments = properties(
         PickListEntry=False, FilterName=copy.format.filter, FilterOptions=copy.format.options,
-        MacroExecutionMode=constant("document.MacroExecMode.FROM_LIST_NO_WARN"),
+        MacroExecutionMode=constant("document.MacroExecMode.NEVER_EXECUTE"),
         UpdateDocMode=constant("document.UpdateDocMode.NO_UPDATE"), **options)
     with contextlib.suppress(UnoError):
         if document := office.desktop.loadComponentFromURL(copy.path.as_uri(), "_blank", 0, arguments):
@@ -77,4 +76,8 @@ def store(document: UnoObject, path: Path, kind: Format) -> Path:
 
 
 def content_of(document: UnoObject, copy: Copy) -> Content:
+    # The flat format omits a cell's comment until its shape has been made.
+    for sheet in getattr(document, "Sheets", ()):
+        for comment in sheet.Annotations:
+            comment.getAnnotationShape()
     return Content(store(document, copy.path.with_name("flat"), FLAT[copy.format.program]))

@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable
 from pathlib import Path
 
-from office_connection import Button, CloseListener, UnoError, constant, struct
+from office_connection import Button, CloseListener, NewDocumentListener, UnoError, constant, struct
 from office_content import Content
 from office_documents import content_of, hidden, store
 from office_formats import like_original
@@ -21,6 +21,7 @@ SAVE_AS = "To keep this text, use Save As."
 MAIN_BAR, ANSWER_BAR = "byline-compare", "byline-answer"
 # How often to check that LibreOffice has not crashed.
 CHECK_SECONDS = 1
+OPENING_SECONDS = 10
 MAX_NAMED_WORDS = 5
 
 
@@ -41,6 +42,17 @@ class Window:
         file, other = comparison.file, comparison.other
         self.document.Title = f"{title}: {file.label} against {other.label}"
         self.explanation = [f"Accept keeps {file.label}.", f"Reject keeps {other.label}."]
+        self.opening = NewDocumentListener()
+        self.document.addDocumentEventListener(self.opening)
+
+    def finish_opening(self) -> None:
+        """Removes "Macros disabled", which 25.2 shows even for a document without macros."""
+        def finish() -> None:
+            self.document.removeDocumentEventListener(self.opening)
+            self.remove_bar("macro")
+
+        self.opening.is_ready.wait(OPENING_SECONDS)
+        self.office.on_main_thread(finish)
 
     def show_bar(self, name: str, title: str, text: str, kind: str, has_button: bool = False) -> None:
         self.remove_bar(name)

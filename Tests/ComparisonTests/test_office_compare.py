@@ -70,6 +70,19 @@ TRACKED = """<text:tracked-changes><text:changed-region text:id="c"><text:insert
 <dc:creator>Edith</dc:creator><dc:date>2020-01-01T10:00:00</dc:date></office:change-info></text:insertion>
 </text:changed-region></text:tracked-changes><text:p>It was
 <text:change-start text:change-id="c"/>very <text:change-end text:change-id="c"/>late.</text:p>"""
+NAMESPACES = " ".join(f'xmlns:{name}="{ODF}:{name}:1.0"' for name in ("office", "text", "table", "script"))
+SHEET = f"""<?xml version="1.0"?>
+<office:document {NAMESPACES} office:mimetype="application/vnd.oasis.opendocument.spreadsheet">
+<office:body><office:spreadsheet><table:table table:name="sheet"><table:table-row><table:table-cell>
+<office:annotation><text:p>Monthly</text:p></office:annotation><text:p>Rent</text:p></table:table-cell>
+<table:table-cell office:value-type="float" office:value="200"/>
+</table:table-row></table:table></office:spreadsheet></office:body></office:document>"""
+# Running this missing macro would open a dialog, and block the comparison.
+MACRO = """<office:scripts><office:event-listeners xmlns:ooo="http://openoffice.org/2004/office">
+<script:event-listener script:language="ooo:script" script:event-name="dom:load"
+xmlns:dom="http://www.w3.org/2001/xml-events"
+xlink:href="vnd.sun.star.script:Standard.Module.Missing?language=Basic&amp;location=document"/>
+</office:event-listeners></office:scripts>"""
 DATE = '<text:date text:date-value="2001-02-03" text:fixed="true"/>'
 
 
@@ -85,15 +98,14 @@ def member(data, name):
     return zipfile.ZipFile(io.BytesIO(data)).read(name).decode()
 
 
-def odt(body):
-    names = " ".join(f'xmlns:{name}="{ODF}:{name}:1.0"' for name in ("office", "text"))
+def odt(body, scripts=""):
     return archive({
         "mimetype": MEDIA_TYPE,
         "META-INF/manifest.xml": f"""<m:manifest xmlns:m="{ODF}:manifest:1.0">
             <m:file-entry m:full-path="/" m:media-type="{MEDIA_TYPE}"/>
             <m:file-entry m:full-path="content.xml" m:media-type="text/xml"/></m:manifest>""",
-        "content.xml": f"""<office:document-content {names} xmlns:dc="http://purl.org/dc/elements/1.1/"
-            xmlns:xlink="http://www.w3.org/1999/xlink">
+        "content.xml": f"""<office:document-content {NAMESPACES}
+            xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:xlink="http://www.w3.org/1999/xlink">{scripts}
             <office:body><office:text>{body}</office:text></office:body></office:document-content>""",
     })
 
@@ -253,16 +265,16 @@ class OfficeCompareTests(unittest.TestCase):
 
     def test_a_spreadsheet_includes_the_cell_that_is_being_typed(self):
         self.use_gtk()
-        file, = self.convert("xlsx", sheet_csv=b"Rent,100\nInk,5\n")
-        other, = self.convert("ods", sheet_csv=b"Rent,200\nInk,5\n")
-        self.opens(file, other, MAY_USE, USED)
+        file, = self.convert("xlsx", sheet_csv=b"Rent,100\n")
+        other, = self.convert("ods", sheet_fods=SHEET.encode())
+        self.assertIn("not fully marked: comments", self.opens(file, other, MAY_USE, USED)[0])
         window.use_this_text(self.screen)
         patiently("the marks block it", lambda: window.has_warning(self.screen))
         window.reject_all(self.screen)
         window.activate(self.screen, window.TITLE)
         self.screen.run("xdotool", "key", "7", "7", "7")
         stored = self.use()
-        self.assertRegex(member(stored, "xl/worksheets/sheet1.xml"), "(?s)(?=.*<v>777<)(?=.*<v>5<)")
+        self.assertRegex(member(stored, "xl/worksheets/sheet1.xml"), "(?s)(?=.*<v>777<)(?=.*<v>200<)")
         self.assertNotRegex(str(zipfile.ZipFile(io.BytesIO(stored)).namelist()), "revision")
 
     def test_it_only_looks_without_the_lock(self):
@@ -270,10 +282,10 @@ class OfficeCompareTests(unittest.TestCase):
         self.assertIn(reason, self.opens(b"a", b"b", {"mayUse": False, "reason": reason})[0])
         self.sees_nothing_left()
         self.sees_bar(reason)
-        self.assertNotIn("Use this text", self.visit())
+        self.assertNotRegex(self.visit(), "Use this text|Macros disabled")
         self.assert_fails(self.compare(odt("<text:p>"), b"text"), "cannot open Ada's text")
         self.assertIn("only a guess", self.opens("Café".encode("cp1252"), b"b", MAY_USE)[0])
-        self.assertIn("Neither file changes", self.opens(b"a", b"b")[0])
+        self.assertIn("Neither file changes", self.opens(odt(paragraphs("a"), MACRO), b"b")[-1])
         self.sees_nothing_left()
 
     def test_the_lock_ends_with_the_window_and_with_libreoffice(self):

@@ -7,11 +7,11 @@ import itertools
 
 from screen import patiently
 
-TITLE = " against .* - LibreOffice"
+TITLE = " against .*LibreOffice"
 INFO, WARNING = bytes((189, 229, 248)), bytes((254, 239, 179))
 # Wider than any icon of a bar's colour, and taller than any letter.
 BAR_PIXELS, BUTTON_PIXELS = 100, 18
-LIST_BUTTONS_ABOVE_BOTTOM = 78
+LIST_BUTTONS_WIDTH, LIST_BUTTONS_ABOVE_BOTTOM = 385, 78
 
 
 def rows_of(screen, window):
@@ -68,6 +68,8 @@ def decide_all(screen, fraction):
 
     window = activate(screen, "Manage Changes")
     width, height = patiently("Manage Changes is drawn", size)
+    # Only GTK spreads the buttons over a wider dialog.
+    width = width if screen.environment["SAL_USE_VCLPLUGIN"] == "gtk3" else min(width, LIST_BUTTONS_WIDTH)
     click(screen, window, int(fraction * width), height - LIST_BUTTONS_ABOVE_BOTTOM)
     close_list(screen)
 

@@ -98,10 +98,13 @@ class Window:
                 # Calc keeps decided marks until it stops recording.
                 document.RecordChanges = False
                 result = result._replace(path=store(document, file.path.with_name("cleaned"), file.format))
-            missing = list(content.words - content_of(document, file).words)
-        if missing:
+            kept = content_of(document, file).words
+        if missing := list(content.words - kept):
+            # A word can seem to be missing only because a footnote's number is attached to it.
+            stored = " ".join(kept)
+            named = [word for word in missing if word not in stored] or missing
             raise Failure(
-                f"The article's format would drop words: {', '.join(missing[:MAX_NAMED_WORDS])}. "
+                f"The article's format would drop words: {', '.join(named[:MAX_NAMED_WORDS])}. "
                 "Move them into the main text or delete them, and press the button again.")
         if file.is_plain:
             result.path.write_bytes(like_original(result.path.read_bytes(), file.original))

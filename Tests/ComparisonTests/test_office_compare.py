@@ -228,7 +228,7 @@ class OfficeCompareTests(unittest.TestCase):
         window.reject_all(self.screen)
         self.visit(ADD_FOOTNOTE)
         window.use_this_text(self.screen)
-        self.sees_bar("would drop words: Unconfirmed")
+        self.sees_bar("would drop words: Unconfirmed.")
         self.assertFalse((self.home / "used").exists())
         self.visit("document.Footnotes[0].dispose()")
         window.use_this_text(self.screen)

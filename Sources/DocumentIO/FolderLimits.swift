@@ -14,6 +14,9 @@ package enum FolderLimits {
     package static let listedFiles = 200
     /// Conflict files of one folder that are followed.
     package static let conflictFiles = 32
+    /// For how long an editor's resolution of a conflict is repeated.
+    static let resolutions = Duration.seconds(30 * 86_400)
+    package static let resolutionPause = Duration.seconds(3_600)
     /// Warnings of one folder that are shown.
     package static let warnings = 8
     /// Events of the kernel that wait for the watcher. Beyond that, it reads the folder again.

@@ -26,6 +26,14 @@ public struct FolderSettings: Codable, Hashable, Sendable {
             self.mode = mode
         }
 
+        /// The entry of a folder inside this one. Another tool may sync it.
+        package func inherited(by root: String) -> Entry {
+            var inner = Entry(path: root, mode: Mount(of: root).isOnNetwork ? .share : mode)
+            (inner.poll, inner.quietSeconds) = (poll, quietSeconds)
+            inner.name = inner.folder?.name
+            return inner
+        }
+
         /// The folder under its stored name.
         package var storedFolder: Folder? { name.map { Folder(root: path, name: $0) } }
 

@@ -10,6 +10,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     case noGhostLock = "D5"
     case oneWriter = "D6"
     case unsavedIsKept = "D7"
+    case conflictStays = "D8"
 
     /// A seed that has found this invariant's planted bug. The search begins there.
     package var plantedSeed: UInt64 {
@@ -21,6 +22,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noGhostLock: 4
         case .oneWriter: 241
         case .unsavedIsKept: 18
+        case .conflictStays: 1
         }
     }
 
@@ -34,6 +36,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noGhostLock: "a session is not ended with its document"
         case .oneWriter: "an agent's copy is not compared with the file"
         case .unsavedIsKept: "the language server asks again whether a text is unsaved"
+        case .conflictStays: "resolving one text ends the whole conflict"
         }
     }
 }
@@ -48,6 +51,8 @@ package struct DocumentRun: Sendable {
         package var holder: Int?
         package var isUnsaved = false
         package var forks = 0
+        /// The texts that each editor must resolve, in order.
+        package var rivals: [[Rival]] = []
         /// The answers to the agents.
         package var permissions: [Permission] = []
         /// Whether each machine's program would refuse to save.
@@ -56,6 +61,13 @@ package struct DocumentRun: Sendable {
         package var windows: [(text: Int, isReadOnly: Bool)?] = []
         /// The operations in the first machine's directory, as inotify would report them.
         package var fileEvents: [String] = []
+    }
+
+    /// A text of a conflict, and the text from which it can be merged with the file.
+    package struct Rival: Hashable, Sendable {
+        package let text: Int?
+        package let base: Int?
+        package let label: String
     }
 
     package let result: Result

@@ -37,6 +37,8 @@ package struct Scenario: Hashable, Sendable {
         /// Each of these changes its state, and the next one changes it back.
         case lid, home, power
         case restartDaemon, restartWatcher, restartServer
+        /// The daemon says goodbye, and is back at once.
+        case upgradeDaemon
     }
 
     package struct Step: Hashable, Sendable {
@@ -71,13 +73,14 @@ package struct Scenario: Hashable, Sendable {
         let work: [Act] = [
             .open, .open, .open, .type, .type, .type, .save, .save, .save, .close, .close,
         ]
-        let acts = work + work + Act.allCases.filter { _ in pick([true, false]) }
+        let acts = work + work + Act.allCases.filter { $0 != .upgradeDaemon && pick([true, false]) }
         let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in
             if pick([true, false, false]) { machine = pick(Array(programs.indices)) }
-            return Step(
-                machine, pick(acts), after: pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000]))
+            let (act, pause) = (pick(acts), pick([100, 400, 1_000, 1_000, 3_000, 3_000, 12_000]))
+            let isUpgrade = act == .restartDaemon && pause == 3_000
+            return Step(machine, isUpgrade ? .upgradeDaemon : act, after: pause)
         }
         self.init(pick(Storage.allCases), programs, steps)
         (isQuorum, timing) = (pick([true, false, false, false]), seed)

@@ -3,7 +3,9 @@ package enum DocumentLimits {
     /// Hexadecimal digits of a file's SHA-256 that name its revision.
     package static let revisionDigits = 16
     /// The merged texts of an article that are remembered, so that late notices open no conflict.
-    static let resolvedTexts = 128
+    static let resolvedTexts = 256
+    /// The earlier revisions that a text of a conflict remembers.
+    static let lineage = 64
 
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)

@@ -224,7 +224,7 @@ paths:
     post:
       summary: Shows this machine's editor a message about a file, as an event and a desktop notification.
       description: With `session`, the `fileHeld` notification has Ask and Wait buttons that act in that session. With `conflict`, a notification has a Compare button.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [event, article, text], properties: { event: { type: string, enum: [fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved] }, conflict: { type: [boolean, 'null'] }, article: { $ref: '#/components/schemas/ArticleID' }, text: { type: string, minLength: 1, maxLength: 2048, pattern: '^[^\x00-\x1F\x7F-\x9F]+$' }, session: { $ref: '#/components/schemas/LockRequest/properties/session' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
@@ -720,6 +720,7 @@ components:
       properties:
         folders: { type: array, items: { $ref: '#/components/schemas/FolderReport' } }
         alerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'The last 20 events about files, oldest first' }
+        openAlerts: { type: array, items: { $ref: '#/components/schemas/Event' }, description: 'Those whose cause has not ended' }
     FolderReport:
       type: object
       required: [name, path, mode, fileCount, files, openOutside, warnings]
@@ -734,7 +735,7 @@ components:
     Revision:
       type: object
       required: [revision, by, at]
-      properties: { revision: { type: string }, by: { $ref: '#/components/schemas/Holder' }, at: { $ref: '#/components/schemas/Time' } }
+      properties: { revision: { type: string }, base: { type: string, description: 'The revision that its text was made from, if that is known' }, by: { $ref: '#/components/schemas/Holder' }, at: { $ref: '#/components/schemas/Time' } }
     Holder:
       type: object
       required: [member, editor, device, self, kind, agent]
@@ -1068,7 +1069,7 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }

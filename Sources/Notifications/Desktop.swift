@@ -73,6 +73,18 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
+    /// Adds a button to the alarm that has only the other one.
+    func add(_ button: NotificationButton, before other: NotificationButton) {
+        receive()
+        guard
+            var shown = open.first(where: {
+                $0.notification.isAlarm && $0.notification.buttons == [other]
+            })
+        else { return }
+        shown.notification.buttons = [button, other]
+        _ = show(shown.notification, number: shown.number)
+    }
+
     /// Withdraws the notifications whose cause this event ends.
     func withdraw(endedBy event: Event, upTo last: UInt64) {
         for shown in open

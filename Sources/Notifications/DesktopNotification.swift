@@ -32,15 +32,17 @@ struct DesktopNotification: Hashable, Sendable {
         self.init(event.text, about: event.article)
         buttons = NotificationButton.all(for: event)
         (isAlarm, cause) = (Self.alarms.contains(event.name), Cause(of: event))
-        let kind: String? =
+        let article = event.article ?? ""
+        topic =
             switch event.name {
-            case .fileChanged, .revisionForked: "change"
-            case .asked: "request by \(event.by?.member ?? "")"
-            case .fileHeld, .fileStale, .blocked: event.name.rawValue
+            case .fileChanged, .revisionForked: Self.changeTopic(of: article)
+            case .asked: "request by \(event.by?.member ?? "") \(article)"
+            case .fileHeld, .fileStale, .blocked: "\(event.name.rawValue) \(article)"
             default: nil
             }
-        topic = kind.map { "\($0) \(event.article ?? "")" }
     }
+
+    static func changeTopic(of article: String) -> String { "change \(article)" }
 
     /// Truncates a text to `NotificationLimits.textBytes`, adding an ellipsis.
     static func truncated(_ text: String) -> String {

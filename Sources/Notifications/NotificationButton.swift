@@ -8,8 +8,12 @@ public struct NotificationButton: Hashable, Sendable {
         case request(LockRequest.Verb, LockRequest)
         /// Runs `byline compare`.
         case compare
-        /// Ends the article's conflict.
-        case resolve
+        /// Shows what a merge would change.
+        case merge
+        /// Merges a text of the conflict into the file, if that still has this revision.
+        case accept(text: String, revision: String)
+        /// Ends a text of the article's conflict.
+        case resolve(text: String)
     }
 
     /// The button's action key on the bus.
@@ -20,9 +24,29 @@ public struct NotificationButton: Hashable, Sendable {
     /// What a press does.
     public let action: Action
 
-    /// The button that ends a conflict.
-    public static func resolving(_ article: String) -> Self {
-        Self(key: "resolve", label: "Mark as resolved", article: article, action: .resolve)
+    /// The button that opens the texts of a conflict in LibreOffice.
+    public static func comparing(_ article: String) -> Self {
+        Self(key: "compare", label: "Compare", article: article, action: .compare)
+    }
+
+    /// The button that shows a possible merge.
+    public static func merging(_ article: String) -> Self {
+        Self(key: "merge", label: "Merge", article: article, action: .merge)
+    }
+
+    /// The button that accepts a merge.
+    public static func accepting(_ text: String, into revision: String, of article: String) -> Self
+    {
+        Self(
+            key: "accept", label: "Use this text", article: article,
+            action: .accept(text: text, revision: revision))
+    }
+
+    /// The button that ends a text of a conflict.
+    public static func resolving(_ text: String, of article: String) -> Self {
+        Self(
+            key: "resolve", label: "Mark as resolved", article: article,
+            action: .resolve(text: text))
     }
 
     /// Returns the buttons for an event's notification.
@@ -55,8 +79,7 @@ public struct NotificationButton: Hashable, Sendable {
                 event.lock?.state == .orphaned ? take : ask,
                 button("Wait", .wait) { $0.session = event.session },
             ]
-        case _ where event.conflict == true:
-            return [Self(key: "compare", label: "Compare", article: article, action: .compare)]
+        case _ where event.conflict == true: return [comparing(article)]
         default: return []
         }
     }

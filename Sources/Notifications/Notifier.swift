@@ -19,6 +19,10 @@ public final class Notifier: Sendable {
     /// The buttons that the editor presses. The stream supports only one consumer.
     public let presses: AsyncStream<NotificationButton>
 
+    /// The articles whose alarms have just offered a comparison. It supports only one consumer.
+    public let conflicts: AsyncStream<String>
+    private let shownConflicts: AsyncStream<String>.Continuation
+
     private struct State {
         var waiting: [Waiting] = []
         /// Whether the queue is being processed, or a retry is scheduled.
@@ -54,6 +58,8 @@ public final class Notifier: Sendable {
         self.logger = logger
         let (presses, pressed) = AsyncStream<NotificationButton>.makeStream()
         self.presses = presses
+        (conflicts, shownConflicts) = AsyncStream.makeStream(
+            bufferingPolicy: .bufferingNewest(NotificationLimits.waiting))
         desktop = Desktop(
             environment: environment ?? ProcessInfo.processInfo.environment, limits: limits,
             queue: queue
@@ -76,12 +82,21 @@ public final class Notifier: Sendable {
         DesktopNotification(event).map(enqueue)
     }
 
-    /// Shows a message about an article. Never blocks.
+    /// Shows a message about an article. One with buttons is about its conflict. Never blocks.
     public func show(_ text: String, about article: String, with buttons: [NotificationButton] = [])
     {
         var notification = DesktopNotification(text, about: article)
         notification.buttons = buttons
+        if !buttons.isEmpty {
+            notification.topic = DesktopNotification.changeTopic(of: article)
+            notification.cause = .conflict(article: article)
+        }
         enqueue(notification)
+    }
+
+    /// Adds *Merge* to the alarm about an article's conflict, if that is still shown.
+    public func offerMerge(of article: String) {
+        queue.async { self.desktop.add(.merging(article), before: .comparing(article)) }
     }
 
     private func enqueue(_ notification: DesktopNotification) {
@@ -112,7 +127,12 @@ public final class Notifier: Sendable {
         var pause = Duration.zero
         if let next = state.withLock({ $0.waiting.first }) {
             switch desktop.show(next.notification, number: next.number) {
-            case .shown: finish(next.notification) { $0.shown += 1 }
+            case .shown:
+                finish(next.notification) { $0.shown += 1 }
+                if next.notification.isAlarm, case .conflict(let article) = next.notification.cause
+                {
+                    shownConflicts.yield(article)
+                }
             case .dropped: finish(next.notification) { $0.dropped += 1 }
             case .absent(let problem):
                 recordFailedAttempt(because: problem)

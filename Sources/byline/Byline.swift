@@ -46,7 +46,7 @@ struct Byline: AsyncParsableCommand {
                 subcommands: [
                     WhoCommand.self, LocksCommand.self, ClaimCommand.self, ReleaseCommand.self,
                     WhyCommand.self, FolderCommand.self, VersionsCommand.self, RestoreCommand.self,
-                    ConflictsCommand.self, DiffCommand.self, CompareCommand.self,
+                    ConflictsCommand.self, MergeCommand.self, DiffCommand.self, CompareCommand.self,
                     BoardCommand.self, WatchCommand.self, NoticesCommand.self, HistoryCommand.self,
                 ]),
             CommandGroup(

@@ -33,7 +33,7 @@ struct Overview {
             return try await [newsroom(status, members)] + articles(locks, notices, status)
                 + warning
         }
-        let names = ((try? await ConflictListing.all(in: location)) ?? []).map(\.article)
+        let names = ((try? await Dispute.all(in: location)) ?? []).map(\.article)
         let conflicts =
             names.isEmpty
             ? [] : ["Two texts compete in \(Phrases.list(names)): see `byline conflicts`."]

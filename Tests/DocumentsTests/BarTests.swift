@@ -17,10 +17,10 @@ import Testing
         see(nil)
     }
 
-    private func lock(of holder: Holder, state: LockState = .held) -> Lock {
+    private func lock(of holder: Holder, state: LockState = .held, line: [Waiter] = []) -> Lock {
         Lock(
             article: "a.odt", state: state, holder: holder, term: 1, token: 1, claim: "1-aa",
-            since: Timestamp(milliseconds: 1), established: true)
+            since: Timestamp(milliseconds: 1), established: true, line: line)
     }
 
     private mutating func observe(_ observation: Observation) {
@@ -38,6 +38,15 @@ import Testing
         var view = ArticleView()
         (view.lock, view.absence, view.isConnected) = (lock, absence, true)
         observe(.look(Look(view, signs)))
+    }
+
+    @Test mutating func `her agent's place in line is not hers`() {
+        let agent = Holder(
+            member: "bb", editor: "Grace", device: "host-2", isSelf: true, agent: "Scribe")
+        for (waiter, place) in [(agent, nil), (.me, 1)] {
+            see(lock(of: .ada, line: [Waiter(who: waiter)]))
+            #expect(LockView(of: document).placeInLine == place)
+        }
     }
 
     @Test mutating func `a refused save names only a cause that still holds`() {

@@ -1,16 +1,38 @@
 import BylineClient
+import DocumentSimulator
 import Testing
 
 @testable import Documents
 
 @Suite struct OpenConflictTests {
-    private func text(_ revision: String, at time: Int64, in file: String? = nil)
-        -> OpenConflict.Text
-    {
-        var text = OpenConflict.Text(
+    private let now = Timestamp(milliseconds: 100)
+
+    /// A text of the author with its revision's first letter.
+    private func text(
+        _ revision: String, at time: Int64, from lineage: String..., in file: String? = nil
+    ) -> ConflictText {
+        var text = ConflictText(
             revision, author: String(revision.prefix(1)), at: Timestamp(milliseconds: time))
-        text.file = file
+        (text.file, text.lineage) = (file, lineage.isEmpty ? nil : lineage)
         return text
+    }
+
+    private func conflict(_ notes: [ConflictText]...) -> OpenConflict {
+        var conflict = OpenConflict(of: "a.md")
+        for texts in notes { conflict.add(texts) }
+        return conflict
+    }
+
+    private func beside(_ text: ConflictText) -> ConflictText {
+        var text = text
+        text.isBesideFile = true
+        return text
+    }
+
+    private var threeTexts: OpenConflict {
+        conflict(
+            [beside(text("a1", at: 3, from: "b")), text("g1", at: 1, from: "b", in: "one")],
+            [beside(text("a1", at: 3, from: "b")), text("h1", at: 2, from: "b", in: "two")])
     }
 
     @Test(arguments: [false, true])
@@ -18,22 +40,104 @@ import Testing
         isForkFirst: Bool
     ) {
         let fork = [text("a1", at: 1), text("g1", at: 2)]
-        let files = [text("a2", at: 4), text("g2", at: 3, in: "copy")]
-        var conflict = OpenConflict(of: "a.md")
-        for texts in isForkFirst ? [fork, files] : [files, fork] { conflict.add(texts) }
-        #expect(conflict.texts == files)
+        let files = [beside(text("a2", at: 4)), text("g2", at: 3, in: "copy")]
+        var conflict = isForkFirst ? conflict(fork, files) : conflict(files, fork)
+        #expect(conflict.texts.map(\.key) == ["a2", "g2"])
         conflict.keepFiles { _ in false }
         conflict.add(fork)
         #expect(!conflict.isOpen)
     }
 
     @Test func `a resolved conflict returns only with a new text`() {
-        var conflict = OpenConflict(of: "a.md")
-        conflict.add([text("a1", at: 1), text("g1", at: 2, in: "copy")])
-        conflict.resolve()
+        var conflict = conflict([text("a1", at: 1), text("g1", at: 2, in: "copy")])
+        let rivalry = Rivalry(conflict, revision: "a1", saves: [])
+        conflict.apply(rivalry.resolution(of: rivalry.rivals[0], at: now), by: "a")
         conflict.add([text("a2", at: 3), text("g1", at: 2, in: "copy")])
         #expect(!conflict.isOpen)
-        conflict.add([text("a2", at: 3), text("g2", at: 4)])
-        #expect(conflict.texts.map(\.revision) == ["a2", "g2"])
+        conflict.add([text("h1", at: 4), text("a1", at: 1, in: "another copy")])
+        #expect(conflict.texts.map(\.key) == ["h1", "a1"])
+    }
+
+    @Test func `each of three texts is resolved by itself, on every machine`() {
+        var conflict = threeTexts
+        let first = Rivalry(conflict, revision: "a1", saves: [])
+        #expect(first.rivals.map(\.key) == ["g1", "h1"] && first.base(of: first.rivals[0]) == "b")
+        conflict.apply(first.resolution(of: first.rivals[0], into: "m1", at: now), by: "a")
+        // The daemon repeats its notice of the fork.
+        conflict.add([text("a1", at: 3, from: "b"), text("g1", at: 1, from: "b")])
+        let second = Rivalry(conflict, revision: "m1", saves: [])
+        #expect(second.rivals.map(\.key) == ["h1"] && second.base(of: second.rivals[0]) == "b")
+        conflict.apply(second.resolution(of: second.rivals[0], into: "m2", at: now), by: "a")
+        #expect(!conflict.isOpen)
+    }
+
+    @Test func `deleting one conflict file ends only its text`() {
+        var conflict = conflict(
+            [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
+            [beside(text("g1", at: 2, from: "b")), text("h1", at: 1, from: "b", in: "copy")])
+        conflict.keepFiles { _ in false }
+        #expect(conflict.texts.map(\.key) == ["a1", "g1"])
+    }
+
+    @Test func `a resolution that arrives before its conflict ends it all the same`() {
+        let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
+        let rivalry = Rivalry(conflict(fork), revision: "g1", saves: [])
+        var late = conflict()
+        late.apply(rivalry.resolution(of: fork[0], into: "m", at: now), by: "g")
+        late.add(fork)
+        #expect(!late.isOpen)
+    }
+
+    @Test func `a text that she has saved since is not ended by a colleague's merge`() {
+        let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
+        let rivalry = Rivalry(conflict(fork), revision: "g1", saves: [])
+        var own = conflict(fork, [text("a2", at: 3, from: "a1"), fork[1]])
+        own.apply(rivalry.resolution(of: fork[0], into: "m", at: now), by: "g")
+        #expect(own.texts.map(\.key) == ["a2", "m"])
+    }
+
+    @Test func `two lost texts of one author both stay`() {
+        let conflict = conflict(
+            [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
+            [text("a2", at: 3, from: "g1", "b"), text("g2", at: 4, from: "g1", "b")])
+        #expect(Rivalry(conflict, revision: "g2", saves: []).rivals.map(\.key) == ["a1", "a2"])
+        #expect(Set(conflict.neededRevisions).isSuperset(of: ["a1", "a2", "g1", "b"]))
+    }
+
+    @Test func `a conflict follows its article there and back`() {
+        var (old, new) = (threeTexts, OpenConflict(of: "Published/a.md"))
+        old.move(to: &new, from: "/in")
+        #expect(!old.isOpen && new.texts.map(\.directory) == [nil, "/in", "/in"])
+        new.move(to: &old, from: "/in/Published")
+        #expect(!new.isOpen && old.texts.map(\.directory) == [nil, "/in", "/in"])
+    }
+
+    // MARK: In the simulated office
+
+    @Test func `after the holder's next save, her comparison still has her lost text`() {
+        let result = play(
+            .nfs, [.vim, .vim], grace(.open, .type, .save), ada(.open, .type, .saveAnyway, .close),
+            grace(.type, .saveAnyway))
+        #expect(result.rivals.map { $0.map(\.text) } == [[2], [2]])
+        #expect(result.rivals[0].first?.label.hasPrefix("your text") == true)
+        #expect(result.rivals[0].first?.base == 1)
+    }
+
+    @Test func `an overwrite before the holder's first save names both texts`() {
+        let result = play(.nfs, [.vim, .vim], grace(.open, .type), ada(.sed))
+        #expect(result.rivals[1].first?.label.hasPrefix("the text that you had") == true)
+    }
+
+    @Test func `three editors who save while apart have two texts to resolve`() {
+        let apart = (0..<3).flatMap { steps($0, [.home], 100) }
+        let edits = (0..<3).flatMap { steps($0, [.open, .type, .save, .close], 25_000) }
+        let result = play(.syncthing, [.vim, .vim, .vim], apart, edits, apart, ada(.pull))
+        #expect(result.rivals.map { $0.map(\.text) } == [[1, 2], [2, 1], [1, 2]])
+        #expect(result.rivals.joined().allSatisfy { $0.base == 0 })
+    }
+
+    @Test func `an overwrite after the holder's quick restart alarms her`() {
+        let result = play(.syncthing, [.vim, .vim], ada(.open, .type, .upgradeDaemon), grace(.sed))
+        #expect(result.texts(of: 0).contains { $0.contains("overwritten") })
     }
 }

@@ -4,7 +4,7 @@ import Documents
 import Foundation
 import Testing
 
-/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D7.
+/// Ordinary work in the simulated office. Every scenario also passes the checks of D1 to D8.
 @Suite struct ScenarioTests {
     @Test(arguments: Scenario.Storage.allCases, Scenario.Program.allCases)
     func `editors who take turns are never alarmed`(

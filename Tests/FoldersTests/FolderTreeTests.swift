@@ -47,7 +47,8 @@ import Testing
         try scratch.sh(#"ln -s ../out in/link; touch "in/$(printf '\351')""#)
         let tree = FolderTree(root: scratch.root + "/in", pollsOnly: false) {}
         #expect(tree.fileCount == 1 && !tree.has(directory: "link") && !tree.has(directory: ".."))
-        #expect(tree.problems.count == 2 && tree.problems[0].contains("not UTF-8"))
+        #expect(tree.problems.count == 1 && tree.problems[0].contains("not UTF-8"))
+        #expect(tree.innerFolders == [scratch.root + "/in/sub"])
         try scratch.sh("rm -r in")
     }
 

@@ -57,6 +57,11 @@ extension LabSuite {
             try await Lab.play(scenario, of: "office_windows")
         }
 
+        @Test(arguments: ["gnome", "plasma"])
+        func `notifications stay, are replaced and are withdrawn`(shell: String) async throws {
+            try await Lab.play(shell, of: "shells")
+        }
+
         @Test func `under KDE, the search field keeps its keys`() async throws {
             try await Lab.play("search_field_under_kde", of: "office_keyboard")
         }
@@ -68,7 +73,7 @@ extension LabSuite {
             try await Lab.play("locks", of: "file_manager")
         }
 
-        @Test func `a conflict leads from its notification to a comparison`() async throws {
+        @Test func `a conflict leads from its notification to one text`() async throws {
             try await Lab.play("syncthing", of: "conflicts")
         }
     }

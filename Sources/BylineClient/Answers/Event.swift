@@ -110,6 +110,6 @@ public struct Event: Codable, Hashable, Sendable {
     /// Whether the event concerns this machine's editor personally.
     public var isPersonal: Bool {
         notice != nil || [.asked, .given, .moved, .yield, .blocked].contains(name)
-            || FileAlert.names.contains(name)
+            || FileAlert.names.contains(name) && name != .fileResolved
     }
 }

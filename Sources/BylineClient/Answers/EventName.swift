@@ -30,6 +30,8 @@ extension EventName {
     public static var fileChanged: Self { named() }
     /// This editor has opened a file whose last holder left a note.
     public static var fileNote: Self { named() }
+    /// An article's conflict has ended on this machine.
+    public static var fileResolved: Self { named() }
     /// The line for an article changed.
     public static var line: Self { named() }
     /// An article was taken over.

@@ -6,6 +6,8 @@ public struct Revision: Codable, Hashable, Sendable {
     public let by: Holder
     /// When the save was recorded, by that member's clock.
     public let at: Timestamp
+    /// The revision that its text was made from; nil if that is unknown.
+    public var base: String?
 
     /// Creates a revision.
     public init(revision: String, by: Holder, at: Timestamp) {

@@ -90,6 +90,8 @@ public struct FolderList: Codable, Hashable, Sendable {
     public let folders: [FolderReport]
     /// The latest events about files, the oldest first.
     public let alerts: [Event]
+    /// Those whose cause has not ended; nil from daemons before 0.10.0.
+    public var openAlerts: [Event]?
 
     /// Creates a list.
     public init(folders: [FolderReport], alerts: [Event]) {
@@ -102,7 +104,7 @@ public struct FolderList: Codable, Hashable, Sendable {
 public struct FileAlert: Codable, Hashable, Sendable {
     /// The event names that an alert may have.
     public static let names: [EventName] = [
-        .fileHeld, .fileStale, .fileArrived, .fileChanged, .fileNote,
+        .fileHeld, .fileStale, .fileArrived, .fileChanged, .fileNote, .fileResolved,
     ]
 
     /// The event, one of ``names``.

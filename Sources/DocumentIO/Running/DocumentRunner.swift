@@ -166,7 +166,7 @@ package final class DocumentRunner {
         return revertAnswer?.isRevert == true ? stamp : nil
     }
 
-    private func store(_ texts: [OpenConflict.Text]) {
+    private func store(_ texts: [ConflictText]) {
         do {
             try services.conflicts.update(document.article, at: file.path) { $0.add(texts) }
         } catch {

@@ -5,10 +5,24 @@ internal import Glibc
 
 /// The conflicts that this editor's processes have learned of, in one file for each article.
 package struct ConflictStore: Sendable {
-    private struct Entry: Codable, Equatable {
-        var conflict: OpenConflict
+    package struct Entry: Codable, Equatable, Sendable {
+        package var conflict: OpenConflict
         /// The article's file, if a process has named it.
-        var path: String?
+        package var path: String?
+        /// The article that has taken over its texts.
+        var movedTo: String?
+        /// This editor's resolutions, for the colleagues who are away.
+        var announced: [Resolution]?
+        /// The time of the last resolution of each member that has been applied.
+        var heard: [String: Timestamp]?
+
+        /// The conflict file of a text: beside the article, or else where the article was.
+        package func conflictFile(of text: ConflictText) -> String? {
+            guard let name = text.file, let path else { return nil }
+            let beside = Path.join(Path.split(path).directory, name)
+            guard let former = text.directory, Files.isMissing(beside) else { return beside }
+            return Path.join(former, name)
+        }
     }
 
     private let directory: String
@@ -16,57 +30,141 @@ package struct ConflictStore: Sendable {
     package init(in home: String) { directory = Path.join(home, "versions/conflicts") }
 
     /// The open conflicts, the newest first.
-    package var all: [(conflict: OpenConflict, path: String?)] {
+    package var all: [Entry] {
         let time = { (entry: Entry) in
             entry.conflict.texts.compactMap(\.at?.milliseconds).max() ?? 0
         }
-        return Files.names(in: directory).filter(FileName.isDocument).sorted().compactMap(entry)
-            .filter(\.conflict.isOpen)
-            .sorted { time($0) > time($1) }.map { ($0.conflict, $0.path) }
+        return entries.filter(\.conflict.isOpen).sorted { time($0) > time($1) }
     }
 
     /// Changes whenever a conflict does.
     package var stamp: FileStamp? { FileStamp(directory) }
 
-    package func isOpen(_ article: String) -> Bool {
-        entry(article.shortHash)?.conflict.isOpen == true
-    }
-
-    /// The texts of an article's conflict that has been resolved.
-    package func mergedRevisions(of article: String) -> [String] {
-        entry(article.shortHash).flatMap { $0.conflict.isOpen ? nil : $0.conflict.resolved } ?? []
+    package func conflict(of article: String) -> OpenConflict? {
+        entry(article.shortHash)?.conflict
     }
 
     /// Changes an article's conflict, and returns the result.
     @discardableResult
     package func update(
         _ article: String, at path: String? = nil, _ change: (inout OpenConflict) -> Void
-    ) throws(FolderError) -> OpenConflict {
+    ) throws(FolderError) -> Entry {
+        try edit([article]) {
+            $0[0].path = path ?? $0[0].path
+            change(&$0[0].conflict)
+        }[0]
+    }
+
+    /// Ends the texts whose conflict files have been deleted, and returns the result.
+    @discardableResult
+    package func endDeletedTexts(of entry: Entry) throws(FolderError) -> Entry {
+        try update(entry.conflict.article, at: entry.path) {
+            $0.keepFiles { entry.conflictFile(of: $0).map(Files.isMissing) != true }
+        }
+    }
+
+    /// Lets an open conflict follow its article.
+    package func move(_ old: FolderFile, to new: FolderFile) throws(FolderError) {
+        guard old.article != new.article, conflict(of: old.article)?.isOpen == true else { return }
+        try edit([new.article, old.article]) {
+            var conflict = $0[0].conflict
+            $0[1].conflict.move(to: &conflict, from: Path.split(old.path).directory)
+            ($0[0].conflict, $0[0].path, $0[0].movedTo) = (conflict, new.path, nil)
+            $0[1].movedTo = new.article
+        }
+    }
+
+    // MARK: Other machines
+
+    /// Records the daemon's notice of two saves from one base, or a colleague's resolution.
+    package func note(_ event: Event) {
+        if let action = event.action { return note(action) }
+        guard event.conflict == true, let article = event.article, let saves = event.saves else {
+            return
+        }
+        _ = try? update(article) { $0.add(saves.map(ConflictText.init)) }
+    }
+
+    /// Applies this editor's resolution, and returns what remains.
+    ///
+    /// - Parameter isShared: colleagues learn of it at the next ``synchronize(through:)``.
+    package func resolve(_ resolution: Resolution, isShared: Bool) throws(FolderError) -> Entry {
+        try edit([resolution.article]) {
+            $0[0].conflict.apply(resolution, by: ConflictText.you)
+            guard isShared else { return }
+            $0[0].announced = ($0[0].announced ?? []).filter(\.isRecent) + [resolution]
+        }[0]
+    }
+
+    /// Applies the colleagues' resolutions, and announces this editor's. An action lasts only a
+    /// day, so she repeats it for the machines that have been off.
+    package func synchronize(through client: DaemonClient) async {
+        guard let actions = try? await client.actions(Resolution.actionType) else { return }
+        actions.forEach(note)
+        let sent = Set(actions.filter(\.emission.by.isSelf).compactMap(Resolution.init))
+        for resolution in entries.flatMap({ $0.announced ?? [] })
+        where resolution.isRecent && !sent.contains(resolution) {
+            _ = try? await client.emit(Resolution.actionType, resolution)
+        }
+    }
+
+    private func note(_ action: EmittedAction) {
+        let sender = action.emission.by
+        guard !sender.isSelf, let resolution = Resolution(action) else { return }
+        let moved = entry(resolution.article.shortHash)?.movedTo
+        for article in [resolution.article, moved].compactMap(\.self) {
+            _ = try? edit([article]) {
+                guard $0[0].heard?[sender.member].map({ $0 < resolution.at }) ?? true else {
+                    return
+                }
+                $0[0].heard = ($0[0].heard ?? [:]).merging([sender.member: resolution.at]) { $1 }
+                $0[0].conflict.apply(resolution, by: "\(sender)")
+            }
+        }
+    }
+
+    // MARK: The files
+
+    @discardableResult
+    private func edit(_ articles: [String], _ change: (inout [Entry]) -> Void) throws(FolderError)
+        -> [Entry]
+    {
         try Files.makeDirectory(directory)
         // The watcher, language servers and commands all write here.
         let lock = open(directory, O_RDONLY | O_CLOEXEC)
         defer { close(lock) }
         flock(lock, LOCK_EX)
-        let old = entry(article.shortHash) ?? Entry(conflict: OpenConflict(of: article))
-        var new = Entry(conflict: old.conflict, path: path ?? old.path)
-        change(&new.conflict)
-        if new != old, let json = try? APICoding.encode(new) {
-            try Files.replace(
-                Path.join(directory, article.shortHash), with: Array(json), mode: 0o600)
+        let old = articles.map { entry($0.shortHash) ?? Entry(conflict: OpenConflict(of: $0)) }
+        var new = old
+        change(&new)
+        for (before, after) in zip(old, new) where before != after {
+            guard let json = try? APICoding.encode(after) else { continue }
+            let path = Path.join(directory, after.conflict.article.shortHash)
+            try Files.replace(path, with: Array(json), mode: 0o600)
         }
-        return new.conflict
+        return new
     }
 
-    /// Records the daemon's notice of two saves from one base.
-    package func note(_ event: Event) {
-        guard event.conflict == true, let article = event.article, let saves = event.saves else {
-            return
-        }
-        _ = try? update(article) { $0.add(saves.map(OpenConflict.Text.init)) }
+    private var entries: [Entry] {
+        Files.names(in: directory).filter(FileName.isDocument).sorted().compactMap(entry)
     }
 
     private func entry(_ name: String) -> Entry? {
         Files.text(of: Path.join(directory, name), limit: FolderLimits.settingsBytes)
             .flatMap { try? APICoding.decode(Entry.self, from: Data($0.utf8)) }
     }
+}
+
+extension Resolution {
+    /// Nil if the action is of another type, or has a text that no Byline sends.
+    fileprivate init?(_ action: EmittedAction) {
+        guard action.type == Self.actionType, let payload = action.content.payload,
+            let resolution = try? APICoding.decode(Self.self, from: APICoding.encode(payload)),
+            (resolution.ended + resolution.continued + [resolution.article, resolution.result])
+                .allSatisfy({ $0?.utf8.count ?? 0 <= Limits.articleBytes })
+        else { return nil }
+        self = resolution
+    }
+
+    fileprivate var isRecent: Bool { .wallClock - at.since1970 < FolderLimits.resolutions }
 }

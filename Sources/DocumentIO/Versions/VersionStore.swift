@@ -39,12 +39,14 @@ public struct VersionStore: Sendable {
 
     private let objects: String
     private let articles: String
+    private let conflicts: ConflictStore
     package var limits: Limits
 
     /// The store of a home.
     public init(in home: String, limits: Limits? = nil) {
         objects = Path.join(home, "versions/objects")
         articles = Path.join(home, "versions/articles")
+        conflicts = ConflictStore(in: home)
         self.limits = limits ?? Limits()
     }
 
@@ -198,16 +200,17 @@ public struct VersionStore: Sendable {
         }
     }
 
-    /// Deletes what is too old or too much.
+    /// Deletes what is too old or too much, except what an open conflict needs.
     ///
     /// - Parameter inUse: the digests of captured content that may still be kept.
     package func prune(sparing inUse: Set<String>, at now: Timestamp = .now) {
         let directories = Files.names(in: articles).map { Path.join(articles, $0) }
         var (room, kept) = (Double(limits.totalMiB) * 1_048_576, Set<String>())
+        let needed = Set(conflicts.all.flatMap(\.conflict.neededRevisions))
         for version in directories.flatMap(versions(in:)).sorted(by: { $0.at > $1.at }) {
             if !kept.contains(version.digest) { room -= Double(version.bytes) }
             let days = Double(now.milliseconds - version.at.milliseconds) / 86_400_000
-            if room >= 0 && days <= Double(limits.days) {
+            if room >= 0 && days <= Double(limits.days) || needed.contains(version.revision) {
                 kept.insert(version.digest)
             } else {
                 unlink(version.path)

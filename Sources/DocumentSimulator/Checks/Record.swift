@@ -24,6 +24,8 @@ struct Record {
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false
+    /// The texts of conflicts that an editor has seen and discarded.
+    var resolved: [Int] = []
     /// When a machine last slept, travelled or restarted something.
     var lastDisturbance: Duration?
     /// The saves that git has discarded, and those of them that nobody could have opened meanwhile.

@@ -20,7 +20,7 @@ final class SimulatedAgent {
         self.machine = machine
         client = SimulatedClient(
             Document(Directory.article, .init(.writer, access: machine.access)), on: machine)
-        let name = SimulatedClient.text("agent")
+        let name = SimulatedClient.text("Scribe")
         machine.send(.openSession(client.session, agent: name, isExclusive: true))
         guard !waits else {
             (text, isWorking) = (machine.directory.text(of: client.name), false)

@@ -86,7 +86,8 @@ final class SimulatedClient {
         case .keep(.buffer, .unsaved)
         where office.bug == .unsavedIsKept && document.buffer?.isDirty != true: break
         case .storeBase(let base, let program): machine.bases[program ?? writer] = base
-        case .storeConflict: break
+        case .storeConflict(let texts):
+            if name == Directory.article { office.store(texts, on: machine) }
         case .keep(let kept, _):
             let text =
                 if case .content(let content) = kept { Texts.text(of: content.revision) } else {

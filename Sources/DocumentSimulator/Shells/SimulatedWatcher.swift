@@ -128,7 +128,11 @@ final class SimulatedWatcher {
 
     private func conflictFiles(of name: String) -> [ConflictFile] {
         directory.documents.filter { FileName.original(ofConflict: $0) == name }
-            .map { ConflictFile(name: $0, revision: directory.text(of: $0).map(Texts.revision)) }
+            .map {
+                var file = ConflictFile(name: $0, revision: directory.text(of: $0).map(Texts.revision))
+                file.modified = directory.files[$0].map { Timestamp(since1970: $0.stamp.modified) }
+                return file
+            }
     }
 
     private func look(at file: SimulatedClient) -> Look {

@@ -14,7 +14,7 @@ extension Machine {
         office.note(index, "ACT \(act)")
         acts.insert(act)
         switch act {
-        case .lid, .home, .power, .restartDaemon, .restartWatcher: disturb(act)
+        case .lid, .home, .power, .restartDaemon, .upgradeDaemon, .restartWatcher: disturb(act)
         case .take, .undo, .release: command(act)
         case .ask, .wait: joinLine(isAsking: act == .ask)
         case .give: give()
@@ -100,6 +100,12 @@ extension Machine {
         case .restartDaemon:
             endDaemon(isOrderly: false)
             later(.seconds(1)) { [unowned self] in if isOn { office.newsroom.start(index) } }
+        case .upgradeDaemon:
+            guard state != nil else { return }
+            endDaemon(isOrderly: true)
+            later(.milliseconds(100)) { [unowned self] in
+                if isOn, state == nil { office.newsroom.start(index) }
+            }
         default:
             watcher.take()?.end()
             later(.seconds(1)) { [unowned self] in

@@ -25,6 +25,7 @@ final class Machine {
     var versions: Set<Int> = []
     /// By program.
     var bases: [Int: Base] = [:]
+    var conflict = OpenConflict(of: Directory.article)
     var arrivals: [String: String] = [:]
     var storedSaves: [String: (save: Documents.Save, owner: SimulatedClient?)] = [:]
     /// What Syncthing has last scanned, by name.
@@ -143,6 +144,9 @@ final class Machine {
             guard let own = texts[0], let other = texts[1] else { break }
             forks.append((own, other))
             office.checkFork(own, other)
+            if "\(fork.own.article)" == Directory.article, let saves = view.event(announcement)?.saves {
+                office.store(saves.map(ConflictText.init), on: self)
+            }
         case .action(let action) where "\(action.id.member)" != member:
             let notice = office.record.notices[
                 Int(String(decoding: action.payload, as: UTF8.self)) ?? 0]

@@ -84,10 +84,19 @@ final class Office {
             alerts: machines.map { $0.alerts.map(\.alert) },
             holder: lock.flatMap { machine(of: $0.holder)?.index },
             isUnsaved: lock?.changes?.state.isUnsaved == true, forks: record.forks,
-            permissions: record.permissions,
+            rivals: machines.map(rivals), permissions: record.permissions,
             isBlocked: machines.map { $0.program?.isBlocked == true },
             windows: machines.map { $0.program.map { ($0.text, $0.isReadOnly) } },
             fileEvents: machines[0].fileEvents)
+    }
+
+    private func rivals(on machine: Machine) -> [DocumentRun.Rival] {
+        guard let rivalry = rivalry(on: machine) else { return [] }
+        return rivalry.rivals.map {
+            DocumentRun.Rival(
+                text: Texts.text(of: $0.revision), base: Texts.text(of: rivalry.base(of: $0)),
+                label: $0.label(now: Timestamp(since1970: clock.wall)))
+        }
     }
 
     /// Brings everybody back, and then ends all work.
@@ -111,5 +120,6 @@ final class Office {
         run(.seconds(45))
         checkLocksAtRest()
         checkTextsAtRest()
+        resolveConflictsAtRest()
     }
 }

@@ -87,10 +87,11 @@ extension Document {
                 !save.isAnnounced || self.age(of: $0) > DocumentLimits.catchUp
             }
         let isTold = isLockCurrent == true && isHeard
+        let base = save.isByProgram ? save.base : nil
         if isTold {
             noteConflict(
-                text(save.revision, by: OpenConflict.Text.you),
-                text(lock.lastRevision?.revision ?? save.base))
+                text(save.revision, by: ConflictText.you, from: base),
+                heldText(lock.lastRevision?.revision ?? save.base))
         }
         if isTold || !save.isAnnounced {
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: isTold, isKept: save.isKept))
@@ -104,7 +105,7 @@ extension Document {
             return true
         }
         var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
-        (notice.bytes, notice.byEditor) = (save.bytes, true)
+        (notice.bytes, notice.byEditor, notice.base) = (save.bytes, true, base)
         watch.told.note(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.isRequested = false

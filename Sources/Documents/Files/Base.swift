@@ -46,15 +46,17 @@ extension Document {
 
     /// Tells both editors that this one has saved over a text that her own was not made from.
     ///
-    /// - Parameter save: nil where the file cannot be read.
-    mutating func reportStaleSave(over save: Revision?) {
+    /// - Parameters:
+    ///   - save: nil where the file cannot be read.
+    ///   - base: what her text was made from.
+    mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save without the lock has a message of its own.
         guard newsroom.obstacle == nil else { return }
-        noteConflict(text(revision, by: OpenConflict.Text.you), text(save?.revision))
+        noteConflict(text(revision, by: ConflictText.you, from: base), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }
         var notice = ChangeNotice(article: article, kind: .written, revision: revision)
-        (notice.byEditor, notice.replaced) = (true, save.revision)
+        (notice.byEditor, notice.replaced, notice.base) = (true, save.revision, base)
         emit(.broadcast(notice))
     }
 }

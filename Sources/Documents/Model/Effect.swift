@@ -17,7 +17,7 @@ package enum Effect: Hashable, Sendable {
     /// Stores the base of a program with a marker, or of this process's writer; nil removes it.
     case storeBase(Base?, program: Int? = nil)
     /// Adds texts to the article's open conflict.
-    case storeConflict([OpenConflict.Text])
+    case storeConflict([ConflictText])
     case transfer(Transfer)
     /// Writes a colleague's name into a program's marker, which stops its save.
     case blockSave(program: Int, revision: String, holder: Holder, since: Timestamp)

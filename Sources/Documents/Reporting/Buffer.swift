@@ -276,7 +276,7 @@ extension Document {
         if let replaced = othersSave(of: before.endangered),
             replaced.revision != base || before.isBaseGuessed
         {
-            reportStaleSave(over: replaced)
+            reportStaleSave(over: replaced, from: before.isBaseGuessed ? nil : base)
         }
         let isKept = keep(content, because: .saved)
         noteSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)

@@ -80,7 +80,7 @@ extension LockView {
             lock.state == .orphaned ? "is offline" : nil,
             lock.away.map { "is away: \"\($0.note)\"" },
         ]
-        let hasAsked = lock.line.contains { $0.who.isSelf && $0.asks }
+        let hasAsked = lock.line.contains { $0.who.isSelf && $0.who.agent == nil && $0.asks }
         let sentences = [
             details.compactMap(\.self).joined(separator: ", and ") + ".",
             hasSaved ? "Your changes were saved." : nil,

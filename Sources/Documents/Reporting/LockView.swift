@@ -66,7 +66,9 @@ package struct LockView {
         lock?.isEditorsOwn == true ? lock?.line.filter(\.asks).map(\.who) ?? [] : []
     }
 
-    var placeInLine: Int? { lock?.line.firstIndex { $0.who.isSelf }.map { $0 + 1 } }
+    var placeInLine: Int? { 
+        lock?.line.firstIndex { $0.who.isSelf && $0.who.agent == nil }.map { $0 + 1 }
+    }
 
     package var diagnostics: [Message] {
         guard !document.isDaemonAway else {

@@ -184,7 +184,7 @@ extension Document {
         if let replaced = othersSave(of: buffer?.endangered.take()), base != nil,
             replaced.revision != base
         {
-            reportStaleSave(over: replaced)
+            reportStaleSave(over: replaced, from: base)
         }
         let new = currentBase
         buffer?.base = new

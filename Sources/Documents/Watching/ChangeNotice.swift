@@ -19,6 +19,8 @@ package struct ChangeNotice: Codable, Hashable, Sendable {
     var byEditor: Bool?
     /// The revision that the sender's editor has saved over, from an older text.
     package var replaced: String?
+    /// The revision that the new content was made from, if the sender knows that.
+    package var base: String?
 
     /// What tells one change from the next.
     var outcome: String { revision ?? bytes.map(String.init) ?? Self.nothing }

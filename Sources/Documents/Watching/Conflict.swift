@@ -21,7 +21,7 @@ package struct Conflict: Hashable, Sendable {
 
         fileprivate var name: String? {
             switch self {
-            case .thisEditor: OpenConflict.Text.you
+            case .thisEditor: ConflictText.you
             case .other(let author): "\(author)"
             case .unknown: nil
             }
@@ -32,20 +32,14 @@ package struct Conflict: Hashable, Sendable {
     /// The authors of the text in the conflict file, and of the one under the article's name.
     package let displaced: Author
     package let current: Author
-    /// The text under the article's name.
-    let revision: String?
-    let modified: Timestamp?
-
-    var texts: [OpenConflict.Text] {
-        var second = OpenConflict.Text(file.revision, author: displaced.name, at: file.modified)
-        second.file = file.name
-        return [.init(revision, author: current.name, at: modified), second]
-    }
+    /// The text under the article's name, and the one in the conflict file.
+    let texts: [ConflictText]
 
     func text(about article: String, now: Timestamp) -> String {
         let first = current == .unknown ? "one text" : texts[0].label(now: now)
+        let second = displaced == .unknown ? "another" : texts[1].label(now: now)
         return "\(article) has a sync conflict: it has \(first), and \(file.name) beside it has "
-            + "\(texts[1].label(now: now)); merge them, and delete that file"
+            + "\(second); merge or compare them"
     }
 }
 
@@ -60,16 +54,10 @@ extension Document {
         }
         guard watch.writes.change == nil, newsroom.isLive else { return true }
         guard lookUp() else { return false }
-        let (earlier, written) = (
-            watch.writes.conflicts, file.stamp.map { Timestamp(since1970: $0.modified) }
-        )
+        let earlier = watch.writes.conflicts
         watch.writes.conflicts = files.filter {
             file.stamp != nil && ($0.revision ?? "") != revision
-        }.map {
-            Conflict(
-                file: $0, displaced: author(of: $0.revision), current: author(of: revision),
-                revision: revision, modified: written)
-        }
+        }.map(conflict)
         for conflict in watch.writes.conflicts where !earlier.contains(conflict) {
             emit(.storeConflict(conflict.texts))
         }
@@ -84,6 +72,17 @@ extension Document {
             }
         }
         return true
+    }
+
+    private func conflict(with other: ConflictFile) -> Conflict {
+        let (displaced, current) = (author(of: other.revision), author(of: revision))
+        var texts = [revision, other.revision].map {
+            ConflictText($0, among: revisions?.saves ?? [])
+        }
+        (texts[0].author, texts[0].isBesideFile) = (current.name, true)
+        texts[0].at = file.stamp.map { Timestamp(since1970: $0.modified) }
+        (texts[1].author, texts[1].at, texts[1].file) = (displaced.name, other.modified, other.name)
+        return Conflict(file: other, displaced: displaced, current: current, texts: texts)
     }
 
     private func author(of revision: String?) -> Conflict.Author {

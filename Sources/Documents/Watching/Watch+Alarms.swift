@@ -39,7 +39,10 @@ extension Document {
         let isKept = keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
         noteConflict(
-            text(revision), text(notice.revision, by: notice.byEditor == true ? "\(sender)" : nil))
+            heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
+            text(
+                notice.revision, by: notice.byEditor == true ? "\(sender)" : nil,
+                from: notice.base, called: "the text on \(sender.device)"))
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
@@ -50,7 +53,8 @@ extension Document {
         for (notice, sender) in exchange(&watch.told.staleSaves, with: []) {
             let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
             guard let own else { continue }
-            noteConflict(.init(own), text(notice.revision, by: "\(sender)"))
+            noteConflict(
+                text(own.revision), text(notice.revision, by: "\(sender)", from: notice.base))
             alert(.replaced(revision: own.revision, by: sender))
         }
         return true

@@ -40,7 +40,9 @@ extension Document {
         }
         watch.lock.restartReservation()
         guard hold(demand) else { return false }
-        if let failure = claim.failure, isOpen {
+        // She may have got the lock by other means since the refusal.
+        let isProtected = lock?.isEditorsOwn == true && lock?.state == .held
+        if let failure = claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,
                 watch.told.note(.failingClaim)
             {

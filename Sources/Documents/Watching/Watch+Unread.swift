@@ -50,7 +50,7 @@ extension Document {
         case .expected: break
         case .ownSave:
             watch.writes.lastTouched = now.monotonic
-            if wasOutdated { reportStaleSave(over: nil) }
+            if wasOutdated { reportStaleSave(over: nil, from: nil) }
             noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
             raise(

@@ -125,7 +125,7 @@ extension Document {
             if base != old?.revision, !watch.own.wasReportedOn,
                 let save = othersSave(of: old?.revision)
             {
-                reportStaleSave(over: save)
+                reportStaleSave(over: save, from: base)
             }
             noteOwnSave(
                 from: base, change, isByProgram: isByProgram, isKept: keep(new, because: .saved))
@@ -137,7 +137,10 @@ extension Document {
                 ? facts.origin == .remote || facts.isReported
                 : facts.origin == .local || setup.isCopy
             {
-                noteConflict(text(old?.revision), text(new.revision))
+                let place = facts.origin == .local ? "this machine" : "another machine"
+                let name = facts.origin == .unknown ? "over it" : "on \(place)"
+                noteConflict(
+                    heldText(old?.revision), text(new.revision, called: "the text written \(name)"))
             }
             let notice = ChangeNotice(article: article, kind: .written, revision: new.revision)
             raise(

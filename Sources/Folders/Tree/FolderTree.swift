@@ -46,6 +46,7 @@ final class FolderTree {
     private var paths: [Int32: String] = [:]
     private var unwatched: Set<String> = []
     private var troubled: Set<String> = []
+    private var inner: Set<String> = []
     /// Directories whose count of files is out of date.
     private var uncounted: Set<String> = []
     private var changedMarkers: Set<String> = []
@@ -82,6 +83,9 @@ final class FolderTree {
         return [limit].compactMap(\.self)
             + troubled.sorted().compactMap { directories[$0]?.problem }
     }
+
+    /// The roots of the folders inside this one.
+    var innerFolders: [String] { inner.sorted().map { Path.join(root, $0) } }
 
     /// Whether a directory belongs to the folder. No symbolic link and no `..` does.
     func has(directory: String) -> Bool { directories[directory] != nil }
@@ -274,6 +278,7 @@ final class FolderTree {
         fileCount += new.fileCount - old.fileCount
         generation += 1
         directories[path] = new
+        if new.isOtherFolder { inner.insert(path) } else { inner.remove(path) }
         if new.problem == nil { troubled.remove(path) } else { troubled.insert(path) }
         for name in old.subdirectories.subtracting(new.subdirectories) {
             drop(Path.join(path, name))
@@ -289,9 +294,6 @@ final class FolderTree {
             let (entries, undecodable) = try Files.list(absolute)
             if !path.isEmpty, entries.contains(where: { $0.isFile && $0.name == Folder.nameFile }) {
                 directory.isOtherFolder = true
-                directory.problem =
-                    "\(absolute) has its own .byline, so its files are not part of \(root); add it "
-                    + "as a folder, or delete that file"
                 return []
             }
             if undecodable > 0 {
@@ -334,6 +336,7 @@ final class FolderTree {
         if let watch = directory.watch { unwatch(watch, of: path) }
         unwatched.remove(path)
         troubled.remove(path)
+        inner.remove(path)
         conflictFiles.subtract(directory.conflictFiles)
         fileCount -= directory.fileCount
         recent.replace(directory: path, of: root, with: [])

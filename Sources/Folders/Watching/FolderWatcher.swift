@@ -14,6 +14,8 @@ public final class FolderWatcher {
     private let wakes: AsyncStream<Void>
     private let endWakes: @Sendable () -> Void
     private var settings: FolderSettings
+    /// The folders inside those that she has added. A file belongs to the nearest `.byline`.
+    private var innerEntries: [FolderSettings.Entry] = []
     private var settingsStamp: FileStamp?
     /// By path. A folder that has not been available yet has none.
     private var folders: [String: WatchedFolder] = [:]
@@ -23,6 +25,7 @@ public final class FolderWatcher {
     /// By path: since when a folder lacks its name; nil once the editor knows.
     private var lostNames: [String: ContinuousClock.Instant?] = [:]
     private let stalls = StallMonitor()
+    private var conflictNews = ConflictNews()
     private var warnings: Set<String> = []
     private var sent: (request: FoldersRequest, connection: Int)?
     private var nextReport = ContinuousClock.now
@@ -50,7 +53,11 @@ public final class FolderWatcher {
     public func run(until stop: AsyncStream<Void>) async {
         let (mirror, client, wake) = (NewsroomMirror(), context.client, context.services.wake)
         async let _: Void = mirror.follow(
-            client, keeping: { $0.action?.type == ChangeNotice.actionType || $0.saves != nil },
+            client,
+            keeping: {
+                [ChangeNotice.actionType, Resolution.actionType].contains($0.action?.type)
+                    || $0.saves != nil
+            },
             wake: wake)
         let (stalls, endWakes) = (stalls, endWakes)
         async let _: Void = stalls.run(reportingTo: client)
@@ -83,6 +90,7 @@ public final class FolderWatcher {
         for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
     }
 
+    private var entries: [FolderSettings.Entry] { settings.folders + innerEntries }
     private var files: [WatchedFile] { folders.values.flatMap(\.files.values) }
 
     /// Removes the markers that a watcher has left in the folders.
@@ -103,14 +111,17 @@ public final class FolderWatcher {
         for event in events { context.services.conflicts.note(event) }
         context.beginPass(newsroom)
         await reloadSettings()
-        for entry in settings.folders {
+        await findInnerFolders()
+        for entry in entries {
             let isNew = folders[entry.path]?.isAvailable != true
             await locate(entry)
             await reportLostName(of: entry)
             guard let folder = folders[entry.path], let probe = probes[entry.path] else { continue }
             stalls.begin(entry.path, probe, request: sent?.request)
             await folder.update(outage: outages[entry.path], reports: reports)
-            if isNew, folder.isAvailable { repairSyncRules(of: entry) }
+            if isNew, folder.isAvailable, !innerEntries.contains(entry) {
+                repairSyncRules(of: entry)
+            }
             if stalls.end() { sent = nil }
             if isNew, let tree = folder.tree {
                 context.log(
@@ -119,6 +130,7 @@ public final class FolderWatcher {
             }
         }
         recallSaves()
+        await conflictNews.update(context, connection: session.connection)
         await report(in: session)
         prune()
     }
@@ -143,11 +155,34 @@ public final class FolderWatcher {
         context.versions = VersionStore(in: home.state, limits: settings.versions)
         (outages, nextReport) = ([:], .now)
         for (path, folder) in folders {
-            let entry = settings.folders.first { $0.path == path }
+            let entry = entries.first { $0.path == path }
             // With other options, the folder is read again and continues its sessions.
             if entry == nil { await stopWatching(folder) }
             if entry != folder.entry { folders[path] = nil }
             folder.planter.forgetIgnoreRules()
+        }
+    }
+
+    private func findInnerFolders() async {
+        var found: [FolderSettings.Entry] = []
+        for outer in entries {
+            // While a folder is unavailable, so are those inside it.
+            let roots =
+                folders[outer.path]?.tree?.innerFolders
+                ?? innerEntries.map(\.path).filter { $0.hasPrefix(outer.path + "/") }
+            for root in roots where !(settings.folders + found).contains(where: { $0.path == root })
+            {
+                let entry = innerEntries.first { $0.path == root } ?? outer.inherited(by: root)
+                // One name stands for one folder, so a backup of another folder is left alone.
+                if entry.name != nil, !(settings.folders + found).map(\.name).contains(entry.name) {
+                    found.append(entry)
+                }
+            }
+        }
+        let kept = Array(found.prefix(max(FolderLimits.folders - settings.folders.count, 0)))
+        for old in exchange(&innerEntries, with: kept)
+        where !entries.contains(where: { $0.path == old.path }) {
+            if let folder = folders.removeValue(forKey: old.path) { await stopWatching(folder) }
         }
     }
 
@@ -226,7 +261,7 @@ public final class FolderWatcher {
             return context.lookAgain(within: DocumentLimits.flicker)
         }
         nextReport = .now + DocumentLimits.pollPause
-        var request = FoldersRequest(session: session.id, folders: settings.folders.map(report))
+        var request = FoldersRequest(session: session.id, folders: entries.map(report))
         let current = Set(request.folders.flatMap(\.warnings))
         for warning in current.subtracting(warnings).sorted() { context.log("warning: \(warning)") }
         warnings = current
@@ -245,6 +280,12 @@ public final class FolderWatcher {
         var report = folder?.report ?? FolderReport(name: "", path: entry.path, mode: entry.mode)
         report.openOutside = folder?.openOutside ?? []
         report.warnings = outages[entry.path].map { [$0.description] } ?? folder?.warnings ?? []
+        for root in folder?.tree?.innerFolders.prefix(FolderLimits.warnings) ?? []
+        where !entries.contains(where: { $0.path == root }) {
+            report.warnings.append(
+                "\(root) has its own .byline, but cannot be watched as a folder; to see why, add "
+                    + "it with `byline folder add`, or delete that file")
+        }
         return report
     }
 
@@ -273,7 +314,7 @@ extension EmittedAction {
     fileprivate var changeNotice: (notice: ChangeNotice, by: Holder)? {
         guard !emission.by.isSelf, let payload = content.payload,
             let notice = try? APICoding.decode(ChangeNotice.self, from: APICoding.encode(payload)),
-            [notice.article, notice.revision, notice.to].allSatisfy({
+            [notice.article, notice.revision, notice.to, notice.base].allSatisfy({
                 $0?.utf8.count ?? 0 <= Limits.articleBytes
             })
         else { return nil }

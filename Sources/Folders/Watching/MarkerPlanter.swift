@@ -79,6 +79,9 @@ final class MarkerPlanter {
             remove(path, from: &table)
             plantings[path] = nil
         }
+        for path in wanted.keys where table.isLeftOver(path, by: .current) {
+            remove(path, from: &table)
+        }
         for (path, marker) in wanted where table.markers[path] == nil && vacated[path] == nil {
             create(marker, at: path)
             table.refresh(own: path)

@@ -12,9 +12,7 @@ final class WatchContext {
     var hasCopied = true
     /// How soon the next pass is needed.
     private(set) var pause = DocumentLimits.idlePause
-    private var readConflicts = (
-        stamp: FileStamp?.none, all: [(conflict: OpenConflict, path: String?)]()
-    )
+    private var readConflicts = (stamp: FileStamp?.none, all: [ConflictStore.Entry]())
 
     init(
         home: HomeLocation, versions: VersionStore, wake: @escaping @Sendable () -> Void,
@@ -29,7 +27,7 @@ final class WatchContext {
     var client: DaemonClient { services.client }
 
     /// The open conflicts, the newest first. They are read again only after a change.
-    var conflicts: [(conflict: OpenConflict, path: String?)] {
+    var conflicts: [ConflictStore.Entry] {
         let stamp = services.conflicts.stamp
         // Two changes in a row may leave the same stamp.
         let isRecent = stamp.map { .wallClock - $0.changed < DocumentLimits.idlePause * 2 } == true

@@ -17,6 +17,10 @@ final class WatchedFolder {
     /// The newest files as last reported. Deriving their ids is most of the work of an idle pass.
     var listed: (version: Int, files: [FolderReport.File])?
 
+    /// The articles of conflicts that have no file here, and the tree's generation at the last
+    /// search.
+    var strayConflicts: [String: Int] = [:]
+
     /// Those of the last tree, which outlast it.
     private(set) var listings = Listings(on: Mount())
     private var isHung = false
@@ -119,11 +123,8 @@ final class WatchedFolder {
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
-        endConflicts(in: tree)
-        for (old, new) in tree.takeMoves() {
-            context.versions.copyVersions(
-                from: folder.article(of: old), to: folder.article(of: new))
-        }
+        for (old, new) in tree.takeMoves() { noteMove(from: old, to: new) }
+        updateConflicts(in: tree)
         // Git may have discarded her last save.
         for (path, activity) in reported
         where isCarriedByGit && activity.changes.wasDownloaded == false {
@@ -141,23 +142,6 @@ final class WatchedFolder {
             for (_, new) in activity[folder.key(file.path)] ?? [] {
                 file.activity.add(new.changes)
                 file.wasOpened = file.wasOpened || new.wasOpened
-            }
-        }
-    }
-
-    /// Ends the conflicts whose conflict files have gone.
-    private func endConflicts(in tree: FolderTree) {
-        for (conflict, path) in context.conflicts {
-            guard let path, let relative = Path.relative(path, to: folder.root) else { continue }
-            // A directory that cannot be read lists nothing.
-            let exists = { (name: String) in
-                let path = Path.join(Path.split(relative).directory, name)
-                return tree.conflictFiles.contains(path)
-                    || !Files.isMissing(self.folder.absolute(path))
-            }
-            guard !conflict.texts.compactMap(\.file).allSatisfy(exists) else { continue }
-            _ = try? context.services.conflicts.update(conflict.article) {
-                $0.keepFiles(where: exists)
             }
         }
     }
@@ -228,7 +212,7 @@ final class WatchedFolder {
     }
 
     /// The existing document of an article. Its id comes from a colleague, and is not trusted.
-    private func path(of article: String, in tree: FolderTree) -> String? {
+    func path(of article: String, in tree: FolderTree) -> String? {
         guard let path = folder.remainder(of: article) else { return nil }
         if let found = tree.document(at: path), folder.article(of: found) == article {
             return found

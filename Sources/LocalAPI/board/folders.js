@@ -7,7 +7,7 @@ import * as words from "./words.js";
 /** @typedef {{article: string, program: string, user?: string}} OpenOutside */
 /** @typedef {{name: string, path: string, mode: string, fileCount: number, files: File[],
  *   openOutside: OpenOutside[]}} Folder */
-/** @typedef {{folders: Folder[], alerts: {at: string, text: string}[]}} FolderList */
+/** @typedef {{folders: Folder[], openAlerts: {at: string, text: string}[]}} FolderList */
 /** @typedef {{article: string, state: string, holder: object}} Lock */
 /** @typedef {{article: string, state: string, isFree: boolean}} Row */
 /** @typedef {(article: string, button: HTMLElement) => void} OnClaim */
@@ -19,7 +19,7 @@ const alertsShown = 5;
 
 export class Folders {
   /** @type {FolderList} */
-  #list = { folders: [], alerts: [] };
+  #list = { folders: [], openAlerts: [] };
   /** @type {Lock[]} */
   #locks = [];
   /** Which state of the daemon's list was last asked for. */
@@ -51,13 +51,13 @@ export class Folders {
       const list = version ? await this.#ask("/v1/folders").catch(() => null) : null;
       if (version !== this.#version) return;
       if (!list) this.#version = "";
-      this.#list = list ?? { folders: [], alerts: [] };
+      this.#list = list ?? { folders: [], openAlerts: [] };
     }
     this.#show();
   }
 
   #show() {
-    const { folders, alerts } = this.#list;
+    const { folders, openAlerts: alerts } = this.#list;
     byID("folders")?.toggleAttribute("hidden", folders.length === 0);
     byID("file-alerts")?.replaceChildren(...alerts.slice(-alertsShown).reverse().map((alert) =>
       make("li", { text: `${words.at(alert.at)} ${words.capital(words.clean(alert.text))}.` })));

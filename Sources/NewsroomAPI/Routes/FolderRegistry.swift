@@ -8,8 +8,16 @@ final class FolderRegistry: Sendable {
     private struct Contents {
         var session: SessionID?
         var folders: [FolderReport] = []
-        var alerts: [Event] = []
+        var alerts: [(event: Event, isEnded: Bool)] = []
         var version = 0
+
+        mutating func endAlerts(where hasEnded: (Cause) -> Bool) {
+            for (index, alert) in alerts.enumerated()
+            where !alert.isEnded && Cause(of: alert.event).map(hasEnded) == true {
+                alerts[index].isEnded = true
+                version += 1
+            }
+        }
     }
 
     private let home: HomeLocation
@@ -25,13 +33,18 @@ final class FolderRegistry: Sendable {
 
     func add(_ alert: Event) {
         contents.withLock {
-            $0.alerts = ($0.alerts + [alert]).suffix(NewsroomAPILimits.fileAlerts)
+            $0.endAlerts { $0.isEnded(by: alert) }
+            guard alert.name != .fileResolved else { return }
+            $0.alerts = ($0.alerts + [(alert, false)]).suffix(NewsroomAPILimits.fileAlerts)
             $0.version += 1
         }
     }
 
     func list(in state: NewsroomState) -> FolderList {
-        FolderList(folders: folders(in: state) ?? [], alerts: contents.withLock { $0.alerts })
+        let alerts = current(in: state).alerts
+        var list = FolderList(folders: folders(in: state) ?? [], alerts: alerts.map(\.event))
+        list.openAlerts = alerts.filter { !$0.isEnded }.map(\.event)
+        return list
     }
 
     func openOutside(in state: NewsroomState) -> [FolderReport.OpenOutside] {
@@ -39,7 +52,18 @@ final class FolderRegistry: Sendable {
     }
 
     func version(in state: NewsroomState) -> Int? {
-        folders(in: state).map { _ in contents.withLock { $0.version } }
+        folders(in: state).map { _ in current(in: state).version }
+    }
+
+    /// Ends the alerts about locks that have ended.
+    private func current(in state: NewsroomState) -> Contents {
+        contents.withLock { contents in
+            contents.endAlerts { cause in
+                guard case .lock(let article, let claim) = cause else { return false }
+                return (try? ArticleID(article)).flatMap(Views(state: state).lock)?.claim != claim
+            }
+            return contents
+        }
     }
 
     func warnings(in state: NewsroomState) -> [DaemonWarning] {

@@ -5,9 +5,11 @@ internal import Replication
 /// Revisions as the local API shows them.
 extension Views {
     func revision(_ revision: Newsroom.Revision, of article: ArticleID) -> BylineClient.Revision {
-        BylineClient.Revision(
+        var shown = BylineClient.Revision(
             revision: revision.name.description, by: author(of: revision, article),
             at: timestamp(state.peers.localTime(revision.at, of: revision.member)))
+        shown.base = revision.base?.name.description
+        return shown
     }
 
     /// Names an agent for as long as the claim under which it saved is its member's latest.

@@ -35,7 +35,7 @@ struct FolderListCommand: AsyncParsableCommand {
                 ?? FolderReport(
                     name: entry.folder?.name ?? "", path: entry.path,
                     mode: entry.mode)
-        }
+        } + reports.filter { report in !settings.folders.contains { $0.path == report.path } }
         let alerts = list?.alerts ?? []
         if daemon.json {
             return try Output.json(Listing(watching: isWatching, folders: folders, alerts: alerts))
@@ -55,7 +55,9 @@ struct FolderListCommand: AsyncParsableCommand {
         let now = Clock.now()
         try Output.lines(
             folders.flatMap(\.openOutside).map(\.sentence)
-                + alerts.map { "\($0.at?.minute(now: now) ?? "")  \($0.text)" })
+                + (list?.openAlerts ?? alerts).map {
+                    "\($0.at?.minute(now: now) ?? "")  \($0.text)"
+                })
         for warning in folders.flatMap(\.warnings) + outages(isWatching, list != nil, location) {
             Output.error("byline: warning: \(warning)")
         }

@@ -1,3 +1,4 @@
+internal import Dispatch
 internal import Glibc
 
 /// Prompts the user at the terminal.
@@ -7,5 +8,12 @@ enum Prompt {
         guard isatty(STDIN_FILENO) == 1 else { return nil }
         Output.prompt(question + " ")
         return readLine().map { $0.split(separator: " ").joined(separator: " ") }
+    }
+
+    /// Reads a line without blocking other tasks.
+    static func line() async -> String? {
+        await withCheckedContinuation { continuation in
+            DispatchQueue.global().async { continuation.resume(returning: readLine()) }
+        }
     }
 }

@@ -1,9 +1,6 @@
 internal import BylineClient
-internal import Foundation
 internal import Notifications
 internal import ServiceLifecycle
-internal import Subprocess
-internal import SystemPackage
 
 /// Performs the requests of the desktop notification buttons that the editor presses, and shows the
 /// results.
@@ -14,6 +11,12 @@ struct ButtonService: Service {
 
     func run() async throws {
         await withDiscardingTaskGroup { group in
+            group.addTask {
+                for await article in notifier.conflicts
+                where (try? await proposal(for: article))?.mergeable == true {
+                    notifier.offerMerge(of: article)
+                }
+            }
             // LibreOffice takes a while to start.
             for await press in notifier.presses.cancelOnGracefulShutdown() {
                 group.addTask { await perform(press) }
@@ -22,22 +25,57 @@ struct ButtonService: Service {
         }
     }
 
+    /// The part of the report of `byline merge` that the buttons need.
+    private struct Proposal: Decodable {
+        let text: String
+        let mergeable: Bool
+        let revision, reason, summary: String?
+    }
+
+    private var command: EditorsCommand { EditorsCommand(home: home) }
+
     private func perform(_ press: NotificationButton) async {
         let article = press.article
-        switch press.action {
-        case .request(let verb, let request):
-            notifier.show(await send(verb, article, request), about: article)
-        case .compare:
-            let failure = await runCommand("compare", "--", article)
-            notifier.show(
-                failure ?? "merge the two texts in LibreOffice, and save the result as the article",
-                about: article, with: [failure == nil ? .resolving(article) : press])
-        case .resolve:
-            guard let failure = await runCommand("conflicts", "--resolved=" + article) else {
-                return
+        do throws(EditorsCommand.Failure) {
+            switch press.action {
+            case .request(let verb, let request):
+                notifier.show(await send(verb, article, request), about: article)
+            case .compare:
+                let text = try await proposal(for: article).text
+                try await command.run("compare", "--", article, text)
+                notifier.show(
+                    "decide each difference in LibreOffice, and then press \"Use this text\" there",
+                    about: article, with: [.resolving(text, of: article)])
+            case .merge: show(try await proposal(for: article), about: article)
+            case .accept(let text, let revision):
+                try await command.run(
+                    "merge", "--yes", "--text=" + text, "--revision=" + revision, "--", article)
+                notifier.show(
+                    "the texts are merged, and Byline has kept both as they were", about: article)
+            case .resolve(let text):
+                try await command.run("conflicts", "--resolved=" + article, "--text=" + text)
             }
-            notifier.show(failure, about: article)
+        } catch {
+            let isOver = error.description.contains("has no open conflict")
+            notifier.show(
+                isOver ? "this conflict has ended" : error.description, about: article,
+                with: isOver ? [] : [press.action == .compare ? press : .merging(article)])
         }
+    }
+
+    private func proposal(for article: String) async throws(EditorsCommand.Failure) -> Proposal {
+        try await command.answer("merge", "--json", "--", article)
+    }
+
+    private func show(_ proposal: Proposal, about article: String) {
+        guard proposal.mergeable, let revision = proposal.revision else {
+            return notifier.show(
+                "the texts cannot be merged, because \(proposal.reason ?? "of an error")",
+                about: article, with: [.comparing(article)])
+        }
+        notifier.show(
+            proposal.summary ?? "the edits do not overlap", about: article,
+            with: [.accepting(proposal.text, into: revision, of: article), .comparing(article)])
     }
 
     private func send(_ verb: LockRequest.Verb, _ article: String, _ request: LockRequest) async
@@ -50,34 +88,6 @@ struct ButtonService: Service {
             return "this notification is out of date; open the file again"
         } catch {
             return error.description
-        }
-    }
-
-    /// Runs `byline`, and returns its error. The daemon itself never opens an editor's files.
-    private func runCommand(_ name: String, _ arguments: String...) async -> String? {
-        let daemon =
-            (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
-        var command = [FilePath(daemon).removingLastComponent().appending("byline").string, name]
-        command += (home.named == nil ? [] : ["--home", home.state]) + arguments
-        if ProcessInfo.processInfo.environment["SYSTEMD_EXEC_PID"] == "\(getpid())" {
-            // LibreOffice must not share this service's sandbox, nor end with it.
-            command =
-                [
-                    "/usr/bin/systemd-run", "--user", "--quiet", "--collect", "--pipe",
-                    "--property=KillMode=process",
-                ]
-                + command.map { $0.replacing("$", with: "$$") }
-        }
-        do {
-            let result = try await Subprocess.run(
-                .path(FilePath(command[0])), arguments: Arguments(Array(command.dropFirst())),
-                output: .discarded, error: .bytes(limit: 1 << 16))
-            guard !result.terminationStatus.isSuccess else { return nil }
-            let line = String(decoding: result.standardError, as: UTF8.self).split(separator: "\n")
-                .last
-            return String(line?.trimmingPrefix("byline: ") ?? "it has failed; try it in a terminal")
-        } catch {
-            return "\(command[0]) cannot be started; install Byline again"
         }
     }
 }

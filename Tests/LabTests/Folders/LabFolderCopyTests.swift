@@ -42,6 +42,47 @@ extension LabSuite {
             }
         }
 
+        @Test func `the markers of a crash give way to a colleague's lock, unless they hold text`()
+            async throws
+        {
+            try await Lab.withFolder("--copy") { ada, grace in
+                let names = ["story.md", "changed.md", "report.odt"]
+                let office = try Office(grace)
+                try await office("new")
+                try await office("save-as", grace.path("report.odt"))
+                try ada.sh(#"cp "$1" ."#, grace.path("report.odt"))
+                for station in [ada, grace] { try station.sh("cp story.md changed.md") }
+                let editors = try names.prefix(2).map { try Terminal.vim(grace, $0) }
+                try editors[1].type("iUnsaved.", "Escape", ":preserve", "Enter")
+                try await ada.sees("Grace", holding: "changed.md", as: "unsaved")
+                for name in names { try await ada.sees("Grace", holding: name) }
+                office.kill()
+                for editor in editors { try editor.kill() }
+                for name in names { try ada.sh(#"byline take "$1" --yes || byline claim "$1""#, name) }
+                try await eventually("her programs would name Ada", within: .seconds(25)) {
+                    try grace.sh("grep -la Ada .*.swp .~lock.*odt# || true")
+                        == ".story.md.swp\n.~lock.report.odt#\n"
+                }
+                #expect(try grace.sh("grep -ca Unsaved .changed.md.swp") == "1\n")
+            }
+        }
+
+        @Test func `a file belongs to the nearest folder, also if that was not added`() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                try ada.sh("mkdir Photos Backup; echo Photos > Photos/.byline; touch Photos/a.md")
+                try ada.sh("cp .byline Backup")
+                try await ada.isWarned("Backup has its own .byline")
+                let vim = try Terminal.vim(ada, "Photos/a.md")
+                try await eventually("Grace sees it", within: .seconds(25)) {
+                    try grace.host.lock("Photos/a.md") != nil
+                }
+                #expect(try ada.listing().folders.count == 2)
+                try ada.sh("rm Photos/.byline")
+                try await grace.sees("Ada", holding: "Photos/a.md")
+                try vim.type(":q", "Enter")
+            }
+        }
+
         @Test("a stale copy is reported until the text arrives, and an outside change is not stale")
         func stale() async throws {
             try await Lab.withFolder("--copy") { ada, grace in

@@ -1,4 +1,4 @@
-"""A real Syncthing conflict of an ODT, from Ada's notification to LibreOffice's comparison."""
+"""Real Syncthing conflicts of two ODT files, from Ada's notifications to one text each."""
 
 import hashlib
 import io
@@ -8,20 +8,23 @@ import re
 import subprocess
 import zipfile
 
+import compare_window
 from harness import ROOT, main, start
 from notifications import Notifications
 from screen import Screen, patiently
 
 NAME = "budget.odt"
 ARTICLE = f"Articles/{NAME}"
+# Each editor changes another paragraph of this one.
+PLAN = "plan.odt"
 ODF = "urn:oasis:names:tc:opendocument:xmlns"
 MEDIA_TYPE = "application/vnd.oasis.opendocument.text"
 MANIFEST = f"""<manifest:manifest xmlns:manifest="{ODF}:manifest:1.0">
 <manifest:file-entry manifest:full-path="/" manifest:media-type="{MEDIA_TYPE}"/>
 <manifest:file-entry manifest:full-path="content.xml" manifest:media-type="text/xml"/></manifest:manifest>"""
 CONTENT = f"""<office:document-content xmlns:office="{ODF}:office:1.0" xmlns:text="{ODF}:text:1.0">
-<office:body><office:text><text:p>The council %s the budget.</text:p></office:text></office:body>
-</office:document-content>"""
+<office:body><office:text><text:p>The council %s the budget.</text:p><text:p>It meets on %s.</text:p>
+</office:text></office:body></office:document-content>"""
 # Syncthing contacts only the other lab host.
 SYNCTHING = """<configuration version="36">
 <folder id="articles" path="{folder}" type="sendreceive" rescanIntervalS="2">
@@ -34,8 +37,9 @@ SYNCTHING = """<configuration version="36">
 </options></configuration>"""
 
 
-def document(verb):
-    members = {"mimetype": MEDIA_TYPE, "META-INF/manifest.xml": MANIFEST, "content.xml": CONTENT % verb}
+def document(verb, day="Monday"):
+    content = CONTENT % (verb, day)
+    members = {"mimetype": MEDIA_TYPE, "META-INF/manifest.xml": MANIFEST, "content.xml": content}
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
         for name, content in members.items():
@@ -43,8 +47,13 @@ def document(verb):
     return data.getvalue()
 
 
-def revision(verb):
-    return hashlib.sha256(document(verb)).hexdigest()[:16]
+def revision(*words):
+    return hashlib.sha256(document(*words)).hexdigest()[:16]
+
+
+def words_of(path):
+    with zipfile.ZipFile(path) as archive:
+        return " ".join(re.sub("<.*?>", "", archive.read("content.xml").decode(), flags=re.DOTALL).split())
 
 
 def start_syncthing(screen, machines):
@@ -67,8 +76,9 @@ def start_syncthing(screen, machines):
 def watch(machine):
     machine.story.unlink()
     (machine.folder / ".stfolder").mkdir()
-    (machine.folder / NAME).write_bytes(document("debates"))
-    for name in (NAME, ".byline"):
+    for name in (NAME, PLAN):
+        (machine.folder / name).write_bytes(document("debates"))
+    for name in (NAME, PLAN, ".byline"):
         os.utime(machine.folder / name, (1e9, 1e9))
     output(machine, "folder", "add", ".", "--copy", "--write-ignores")
     machine.start("folder", "watch", stdout=subprocess.DEVNULL)
@@ -81,27 +91,28 @@ def output(machine, *arguments):
     return result.stdout
 
 
-def edit(machine, verb, colleague):
-    def is_kept(text):
-        return revision(text) in machine.run("versions", NAME, "--json").stdout
+def edit(machine, name, colleague, *words):
+    def is_kept(*text):
+        return revision(*text) in machine.run("versions", name, "--json").stdout
 
-    machine.byline("claim", NAME, "--wait")
+    machine.byline("claim", name, "--wait")
     patiently("the first text is kept", lambda: is_kept("debates"))
-    (machine.folder / NAME).write_bytes(document(verb))
-    patiently("the save is kept", lambda: is_kept(verb))
-    patiently("the save is known", lambda: revision(verb) in str(colleague.lock(ARTICLE)))
-    machine.byline("release", NAME)
+    (machine.folder / name).write_bytes(document(*words))
+    patiently("the save is kept", lambda: is_kept(*words))
+    patiently("the save is known", lambda: revision(*words) in str(colleague.lock(f"Articles/{name}")))
+    machine.byline("release", name)
 
 
 def sees_conflict(machine, file_author, other_author):
     """Returns the conflict file, once the conflict names both authors."""
     def probe():
-        texts = {text["place"]: text for one in machine.byline("conflicts") for text in one["texts"]}
+        texts = {
+            text["place"]: text for one in machine.byline("conflicts") for text in one["texts"]
+            if one["article"] == ARTICLE}
         authors = {place: text.get("author", "").split(" on ")[0] for place, text in texts.items()}
         return authors == {"file": file_author, "conflictFile": other_author} and texts
 
     texts = patiently(f"host {machine.number} lists the conflict", probe)
-    assert [one["article"] for one in machine.byline("conflicts")] == [ARTICLE]
     for place, verb in (("file", "rejects"), ("conflictFile", "approves")):
         assert texts[place]["revision"] == revision(verb) and texts[place]["at"], texts
         assert pathlib.Path(texts[place]["path"]).read_bytes() == document(verb), texts
@@ -112,24 +123,53 @@ def is_warned(machine, conflict_file):
     return any(conflict_file.name in warning for warning in machine.byline("status")["warnings"])
 
 
-def compare_from_notification(screen, notifications):
-    notification = notifications.sees("the conflict is reported", lambda one: "sync-conflict" in one.text)
-    assert "Grace" in notification.text and re.search(r"\d\d:\d\d", notification.text), notification
-    assert not re.search(r"`|byline \w|[0-9a-f]{16}|token", notification.text), notification
-    notifications.press(notification, "Compare")
-    screen.sees_window("Untitled.*Writer")
-    screen.sees_window("Manage Changes")
-    notifications.sees("the comparison is complete", lambda one: "Mark as resolved" in one.keys_by_label)
-    screen.photograph("conflict")
+def merge_from_notification(ada, notifications):
+    """Takes two actions."""
+    offer = notifications.sees("a merge is offered", lambda one: "Merge" in one.keys_by_label)
+    assert PLAN in offer.text and "Compare" in offer.keys_by_label, offer
+    notifications.press(offer, "Merge")
+    changes = notifications.sees("the changes are shown", lambda one: "Use this text" in one.keys_by_label)
+    assert re.search("(?s)Grace.*Friday.*your text.*approves", changes.text), changes
+    assert "approves" not in words_of(ada.folder / PLAN)
+    notifications.press(changes, "Use this text")
+    notifications.sees("the merge is reported", lambda one: "are merged" in one.text)
+    assert re.fullmatch("The council approves .* on Friday.", words_of(ada.folder / PLAN))
 
 
-def compare_by_command(screen, ada, conflict_file):
+def diff_by_command(ada, conflict_file):
     for other in ((), (conflict_file,), (revision("approves")[:8],)):
         assert "The council [-approves-]{+rejects+} the budget." in output(ada, "diff", NAME, *other)
     assert "[-debates-]{+rejects+}" in output(ada, "diff", NAME, revision("debates"))
+
+
+def only_looks(screen, ada, grace):
+    grace.byline("claim", NAME, "--wait")
+    patiently("Ada knows", lambda: ada.lock(ARTICLE))
     result = screen.run("byline", "compare", ada.folder / NAME)
-    assert re.search("Accept keeps .*Grace.*\nReject keeps .*you", result.stdout), result
-    patiently("a second comparison opens", lambda: len(screen.windows("Untitled.*Writer")) == 2)
+    assert re.search("(?s)Accept keeps .*Grace.*Reject keeps .*you.*only look.*Grace", result.stdout), result
+    compare_window.close_list(screen)
+    screen.photograph("conflict-held")
+    assert not compare_window.find_button(screen, compare_window.activate(screen, compare_window.TITLE))
+    screen.run("xdotool", "key", "ctrl+w")
+    compare_window.activate(screen, "Save Document")
+    screen.run("xdotool", "key", "alt+n")
+    patiently("the window closes", lambda: not screen.windows(compare_window.TITLE))
+    grace.byline("release", NAME)
+    patiently("it is free", lambda: not ada.lock(ARTICLE))
+
+
+def compare_from_notification(screen, grace, notifications):
+    notification = notifications.sees("it is reported", lambda one: "budget.sync-conflict" in one.text)
+    assert "Grace" in notification.text and re.search(r"\d\d:\d\d", notification.text), notification
+    assert not re.search(r"`|byline \w|[0-9a-f]{16}|token", notification.text), notification
+    assert list(notification.keys_by_label) == ["Compare"], notification
+    notifications.press(notification, "Compare")
+    notifications.sees("the comparison is open", lambda one: "Mark as resolved" in one.keys_by_label)
+    assert grace.run("claim", NAME).returncode == 3
+    screen.photograph("conflict")
+    compare_window.reject_all(screen)
+    compare_window.use_this_text(screen)
+    patiently("the window closes", lambda: not screen.windows(compare_window.TITLE))
 
 
 def syncthing(ada, grace):
@@ -142,23 +182,25 @@ def syncthing(ada, grace):
             patiently("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
             watch(machine)
         # Syncthing is not running yet, so Grace edits a copy that lacks Ada's save.
-        edit(ada, "approves", grace)
-        edit(grace, "rejects", ada)
+        for name, words in ((NAME, ["rejects"]), (PLAN, ["debates", "Friday"])):
+            edit(ada, name, grace, "approves")
+            edit(grace, name, ada, *words)
         start_syncthing(screen, (ada, grace))
         conflict_file = sees_conflict(ada, "Grace", "you")
         sees_conflict(grace, "you", "Ada")
         patiently("the board's warnings name it", lambda: is_warned(ada, conflict_file))
 
-        compare_from_notification(screen, notifications)
-        compare_by_command(screen, ada, conflict_file)
-        assert sees_conflict(ada, "Grace", "you") == conflict_file and not ada.lock(ARTICLE)
-
-        output(ada, "conflicts", "--resolved", NAME)
-        assert ada.byline("conflicts") == [] and conflict_file.exists()
-        patiently("the warning ends", lambda: not is_warned(ada, conflict_file))
-        assert "[-approves-]{+rejects+}" in output(ada, "diff", NAME)
-        conflict_file.unlink()
-        patiently("deleting the file ends Grace's conflict", lambda: grace.byline("conflicts") == [])
+        merge_from_notification(ada, notifications)
+        diff_by_command(ada, conflict_file)
+        only_looks(screen, ada, grace)
+        compare_from_notification(screen, grace, notifications)
+        assert "approves" in words_of(ada.folder / NAME) and not conflict_file.exists()
+        assert all(revision(verb) in output(ada, "versions", NAME) for verb in ("approves", "rejects"))
+        for machine in (ada, grace):
+            patiently("the conflicts end", lambda one=machine: one.byline("conflicts") == [])
+            patiently("the files arrive", lambda one=machine: "approves" in words_of(one.folder / NAME))
+            patiently("the warning ends", lambda one=machine: not is_warned(one, conflict_file))
+        assert not ada.lock(ARTICLE) and not grace.byline("folder", "list")["folders"][0]["warnings"]
 
 
 if __name__ == "__main__":

@@ -1,15 +1,14 @@
-internal import BylineClient
-
-/// The condition that a notification reports. The notification is withdrawn when that ends.
-enum Cause: Hashable, Sendable {
+/// The condition that an event reports to the editor. Her message is withdrawn when that ends.
+package enum Cause: Hashable, Sendable {
     case request(article: String, asker: String)
     /// A colleague or an agent holds the article.
     case lock(article: String, claim: String)
     case loss(article: String, notice: String?)
     case staleCopy(article: String)
+    case conflict(article: String)
 
     /// Nil if no event would show its end.
-    init?(of event: Event) {
+    package init?(of event: Event) {
         guard let article = event.article else { return nil }
         switch event.name {
         case .asked:
@@ -20,11 +19,12 @@ enum Cause: Hashable, Sendable {
             self = .lock(article: article, claim: lock.claim)
         case .lost: self = .loss(article: article, notice: event.notice)
         case .fileStale: self = .staleCopy(article: article)
+        case _ where event.conflict == true: self = .conflict(article: article)
         default: return nil
         }
     }
 
-    func isEnded(by event: Event) -> Bool {
+    package func isEnded(by event: Event) -> Bool {
         let hasMoved = [.claimed, .taken, .given, .released, .offered].contains(event.name)
         switch self {
         case .request(let article, let asker):
@@ -37,6 +37,7 @@ enum Cause: Hashable, Sendable {
             return event.article == article && hasMoved && event.lock?.holder.isSelf == true
                 || event.name == .seen && notice.map { event.notices?.contains($0) } == true
         case .staleCopy(let article): return event.article == article && event.name == .fileArrived
+        case .conflict(let article): return event.article == article && event.name == .fileResolved
         }
     }
 }

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Comparison
 
 struct DiffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -19,8 +18,8 @@ struct DiffCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let (file, other) = try await texts.sides(in: daemon.home.location())
+        let sides = try await texts.sides(in: daemon.home.location())
         let options = daemon.json ? ["--json"] : Terminal.hasColours ? ["--color"] : []
-        try await TextPair.run(PythonProgram.wordDiff, options: options, other, file)
+        throw ExitCode(try await PythonRun().run("word_diff", options, [sides.other, sides.file]))
     }
 }

@@ -1,0 +1,29 @@
+internal import Documents
+internal import Glibc
+
+extension MarkerTable {
+    /// Whether a program of this user has left a marker behind in a crash, and it holds no text.
+    /// That program would reuse or delete it without a question.
+    package func isLeftOver(_ path: String, by user: LocalUser) -> Bool {
+        guard let seen = markers[path], let marker = seen.marker, let document = seen.document,
+            marker.author == .editor, marker.host.map(user.isOn) == true,
+            seen.stamp.owner == geteuid(), .wallClock - seen.stamp.changed > FolderLimits.newMarker
+        else { return false }
+        // After a restart of the machine, another program may have the marker's pid.
+        let isOlder = { (process: LocalProcess) in
+            process.started < seen.stamp.changed + FolderLimits.newMarker
+        }
+        switch marker.program {
+        case .vim where !marker.isDirty:
+            return !LocalProcess.all.contains { $0.hasOpen(path, in: folder) }
+                && marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
+        case .libreOffice:
+            return !LocalProcess.all.contains {
+                $0.executable.hasPrefix("soffice")
+                    && (isOlder($0) || $0.hasOpen(document, in: folder))
+            }
+        case .emacs: return marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
+        default: return false
+        }
+    }
+}

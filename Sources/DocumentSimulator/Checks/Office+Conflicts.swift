@@ -1,0 +1,75 @@
+internal import BylineClient
+internal import Documents
+internal import Newsroom
+internal import NewsroomAPI
+
+/// D8: a text leaves a conflict only if a person has seen it, or a text that was made from it.
+extension Office {
+    func store(_ new: [ConflictText], on machine: Machine) {
+        let listed = machine.conflict.texts
+        machine.conflict.add(new)
+        check(listed, on: machine, wereSeenIn: [])
+    }
+
+    /// The editors look at each text of their conflicts in turn, and discard it.
+    func resolveConflictsAtRest() {
+        guard scenario.storage != .smb, !record.hasMoved, texts.edition == 0 else { return }
+        for machine in machines {
+            while violation == nil, let rivalry = rivalry(on: machine),
+                let rival = rivalry.rivals.first
+            {
+                checkBase(of: rival, in: rivalry)
+                let resolution = rivalry.resolution(of: rival, at: Timestamp(since1970: clock.wall))
+                for other in machines {
+                    let listed = other.conflict.texts
+                    other.conflict.apply(resolution, by: rivalry.current.author ?? "")
+                    if bug == .conflictStays { other.conflict.close() }
+                    check(listed, on: other, wereSeenIn: [rival, rivalry.current])
+                }
+                record.resolved.append(Texts.text(of: rival.revision) ?? 0)
+                guard machine.conflict.texts.contains(rival) else { continue }
+                fail(.conflictStays, "\(machine.index) cannot resolve the text \(rival.key)")
+            }
+        }
+    }
+
+    func rivalry(on machine: Machine) -> Rivalry? {
+        guard let state = machine.state, let article = try? ArticleID(Directory.article) else {
+            return nil
+        }
+        return Rivalry(
+            machine.conflict,
+            revision: machine.directory.text(of: Directory.article).map(Texts.revision),
+            saves: ProgramView(state).revisions(of: article).saves ?? [])
+    }
+
+    /// A merge from a text that one side lacks would undo changes.
+    private func checkBase(of rival: ConflictText, in rivalry: Rivalry) {
+        guard let base = Texts.text(of: rivalry.base(of: rival)) else { return }
+        for side in [rival, rivalry.current].compactMap({ Texts.text(of: $0.revision) })
+        where !texts.leads(base, to: side) && !hasUnseenOrigin(side) {
+            fail(.conflictStays, "the text \(side) would be merged as if it were made from \(base)")
+        }
+    }
+
+    private func check(_ listed: [ConflictText], on machine: Machine, wereSeenIn: [ConflictText]) {
+        let remaining = (machine.conflict.texts + wereSeenIn).compactMap {
+            Texts.text(of: $0.revision)
+        }
+        for gone in listed where !gone.isOnlyTheFile {
+            guard let text = Texts.text(of: gone.revision), texts.edition(of: text) == texts.edition,
+                !(remaining + record.resolved).contains(where: {
+                    texts.leads(text, to: $0) || hasUnseenOrigin($0)
+                })
+            else { continue }
+            fail(.conflictStays, "the text \(text) has left the conflict of \(machine.index)")
+        }
+    }
+
+    /// Whether a text was made from one that no program with a marker or a report has written.
+    private func hasUnseenOrigin(_ text: Int) -> Bool {
+        record.writes.contains {
+            texts.leads($0.text, to: text) && ($0.author == .git || !$0.isObserved)
+        }
+    }
+}

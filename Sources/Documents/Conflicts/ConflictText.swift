@@ -1,0 +1,109 @@
+package import BylineClient
+
+/// One of the texts of a conflict, with what is known of it.
+package struct ConflictText: Codable, Hashable, Sendable {
+    package static let you = "you"
+
+    package let revision: String?
+    /// "you", or a colleague's names.
+    package var author: String?
+    package var at: Timestamp?
+    /// The name of the sync tool's conflict file that has it.
+    package var file: String?
+    /// Where that file was when the article moved to another directory.
+    package var directory: String?
+    /// The revisions that it is known to be made from, its base first.
+    var lineage: [String]?
+    /// What it is called while its author is unknown.
+    var name: String?
+    /// Whether it is listed only because the article had it beside a conflict file.
+    var isBesideFile: Bool?
+
+    package init(_ revision: String?, author: String? = nil, at: Timestamp? = nil) {
+        (self.revision, self.author, self.at) = (revision, author, at)
+    }
+
+    package init(_ save: Revision) {
+        self.init(save.revision, author: "\(save.by)", at: save.at)
+        lineage = save.base.map { [$0] }
+    }
+
+    /// The text with a revision, as the recorded saves show it.
+    ///
+    /// - Parameter base: what it was made from, if its own save is not recorded.
+    package init(_ revision: String?, madeFrom base: String? = nil, among saves: [Revision]) {
+        let index = saves.lastIndex { $0.revision == revision }
+        self = index.map { Self(saves[$0]) } ?? Self(revision)
+        var (found, next) = ([String](), lineage?.first ?? base)
+        while let step = next, step != revision, !found.contains(step) {
+            found.append(step)
+            next = saves.last { $0.revision == step }?.base
+        }
+        lineage = found.isEmpty ? nil : found
+    }
+
+    /// What tells it from the other texts.
+    package var key: String { revision ?? file ?? "" }
+    package var isOwn: Bool { author == Self.you }
+    package var isOnlyTheFile: Bool { isBesideFile == true }
+    var ancestors: [String] { lineage ?? [] }
+
+    /// Such as "your text (09:12)".
+    package func label(now: Timestamp) -> String {
+        let unnamed = file == nil ? "the article's text" : "the displaced text"
+        let words = isOwn ? "your text" : author.map { "the text of \($0)" } ?? name ?? unnamed
+        return words + (at.map { " (\($0.minute(now: now)))" } ?? "")
+    }
+
+    /// Adds what another note of the same text knows.
+    mutating func learn(from other: Self) {
+        (author, at, name) = (author ?? other.author, at ?? other.at, name ?? other.name)
+        if other.file != nil { (file, directory) = (other.file, other.directory) }
+        if other.ancestors.count > ancestors.count { lineage = other.lineage }
+        if !other.isOnlyTheFile { isBesideFile = nil }
+    }
+
+    /// Continues its lineage with that of a text that it was made from.
+    mutating func inherit(from earlier: Self) {
+        guard let index = ancestors.firstIndex(of: earlier.key),
+            index + earlier.ancestors.count >= ancestors.count
+        else { return }
+        let all = ancestors[...index] + earlier.ancestors
+        // The oldest revisions are those that another text may share.
+        lineage = Array(all.suffix(DocumentLimits.lineage))
+    }
+}
+
+extension Document {
+    /// A text of the file, with its recorded save if there is one.
+    ///
+    /// - Parameters:
+    ///   - base: what it was made from, if a program's marker or report has shown that.
+    ///   - name: what it is called if its author is unknown.
+    func text(
+        _ revision: String?, by author: String? = nil, from base: String? = nil,
+        called name: String? = nil
+    ) -> ConflictText {
+        let saves = (revisions?.saves ?? []) + [lock?.lastRevision].compactMap(\.self)
+        var text = ConflictText(revision, madeFrom: base, among: saves)
+        (text.author, text.name) = (text.author ?? author, name)
+        text.at = text.at ?? Timestamp(since1970: now.wall)
+        return text
+    }
+
+    /// The text that the holder has started from, or has saved last.
+    func heldText(_ revision: String?) -> ConflictText {
+        let name = lock.map { "the text that \($0.holder) had" }
+        var text = text(revision, called: name)
+        if text.author == nil { text.at = lock?.since ?? text.at }
+        return text
+    }
+
+    /// Records two texts that compete, right before their alert.
+    mutating func noteConflict(_ one: ConflictText, _ other: ConflictText) {
+        guard one.revision != nil, other.revision != nil, one.revision != other.revision else {
+            return
+        }
+        emit(.storeConflict([one, other]))
+    }
+}

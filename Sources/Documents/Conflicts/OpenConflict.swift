@@ -1,0 +1,164 @@
+package import BylineClient
+
+/// The competing texts of one article, until a person has resolved each of them.
+package struct OpenConflict: Codable, Hashable, Sendable {
+    package let article: String
+    package private(set) var texts: [ConflictText] = []
+    /// The texts that have left the list. Their notices may come again.
+    private var resolved: [String] = []
+    /// Those of them that were merged or discarded. Before 0.10.0, they were not told apart.
+    private var ended: [String]? = []
+
+    package init(of article: String) { self.article = article }
+
+    package var isOpen: Bool { !texts.isEmpty }
+    package var endedTexts: [String] { ended ?? resolved }
+
+    /// The revisions that a comparison or a merge may need.
+    package var neededRevisions: [String] {
+        let shared = texts.flatMap(\.ancestors).filter { revision in
+            texts.count { $0.ancestors.contains(revision) } > 1
+        }
+        return texts.compactMap(\.revision) + shared + texts.compactMap(\.lineage?.last)
+    }
+
+    package func text(now: Timestamp) -> String {
+        let labels = texts.map { $0.label(now: now) + ($0.file.map { " in \($0)" } ?? "") }
+        return "\(article) has a conflict between \(labels.joined(separator: " and ")); "
+            + "resolve it with `byline merge` or `byline compare`"
+    }
+
+    // MARK: New texts
+
+    /// Adds texts that compete. A text replaces the one that its author has continued with it.
+    package mutating func add(_ new: [ConflictText]) {
+        let displaced = new.filter { $0.file != nil }
+        let isPast = { [self] (text: ConflictText) in
+            resolved.contains(text.key) && !texts.contains { $0.key == text.key }
+        }
+        if displaced.isEmpty {
+            let others = new.filter { !isPast($0) }
+            let isRepeated = others.allSatisfy { text in texts.contains { $0.key == text.key } }
+            guard !isRepeated || others.count == new.count else { return }
+        } else {
+            guard !displaced.allSatisfy({ endedTexts.contains($0.key) }) else { return }
+        }
+        let earlier = texts
+        let replaceable = earlier.map(\.key).filter { key in
+            displaced.isEmpty || !new.contains { $0.key == key }
+        }
+        for text in new { add(text, replacing: replaceable) }
+        guard !displaced.isEmpty else { return }
+        // A sync tool that displaces the article's text puts it into a conflict file.
+        let former = earlier.filter { old in
+            old.isOnlyTheFile && !new.contains { $0.key == old.key }
+        }
+        texts.removeAll(where: former.contains)
+    }
+
+    private mutating func add(_ text: ConflictText, replacing replaceable: [String]) {
+        if let index = texts.firstIndex(where: { $0.key == text.key }) {
+            return texts[index].learn(from: text)
+        }
+        var text = text
+        for old in texts { text.inherit(from: old) }
+        let sibling = texts.firstIndex { replaceable.contains($0.key) && areOneLine($0, text) }
+        guard let sibling else { return texts.append(text) }
+        let old = texts[sibling]
+        if isEarlier(text, than: old) {
+            guard text.file == nil else { return texts.append(text) }
+            texts[sibling].inherit(from: text)
+            forget([text.key])
+        } else if old.file == nil {
+            if !old.isOnlyTheFile { text.isBesideFile = nil }
+            texts[sibling] = text
+            forget([old.key])
+        } else {
+            texts.append(text)
+        }
+    }
+
+    /// Whether one text continues the other. An author continues her own text, unless it is known
+    /// that she has started from another one.
+    private func areOneLine(_ one: ConflictText, _ other: ConflictText) -> Bool {
+        guard one.author ?? one.name == other.author ?? other.name else { return false }
+        let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)
+        return last.ancestors.contains(first.key)
+            || !last.ancestors.contains { revision in
+                first.ancestors.contains(revision) || texts.contains { $0.key == revision }
+            }
+    }
+
+    private func isEarlier(_ text: ConflictText, than other: ConflictText) -> Bool {
+        guard !text.ancestors.contains(other.key) else { return false }
+        return other.ancestors.contains(text.key)
+            || text.at.flatMap { time in other.at.map { time < $0 } } == true
+    }
+
+    // MARK: Texts that end
+
+    /// Ends the texts whose conflict file has been deleted.
+    package mutating func keepFiles(where exists: (ConflictText) -> Bool) {
+        let gone = texts.filter { $0.file != nil && !exists($0) }
+        guard !gone.isEmpty else { return }
+        end(gone.map(\.key))
+        closeUnlessDisputed()
+    }
+
+    /// Takes note that a person has resolved a text, here or on another machine.
+    package mutating func apply(_ resolution: Resolution, by author: String) {
+        end(resolution.ended)
+        let isContinued = { (text: ConflictText) in
+            resolution.continued.contains(text.key) && text.key != resolution.result
+        }
+        if let index = texts.firstIndex(where: isContinued), let revision = resolution.result {
+            var result = ConflictText(revision, author: author, at: resolution.at)
+            (result.lineage, result.isBesideFile) = (resolution.continued, texts[index].isBesideFile)
+            texts.removeAll(where: isContinued)
+            if !texts.contains(where: { $0.key == revision }) { texts.append(result) }
+        }
+        forget(resolution.continued)
+        closeUnlessDisputed()
+    }
+
+    /// Hands its texts to the conflict of the name that the article has now.
+    ///
+    /// - Parameter directory: where the article was.
+    package mutating func move(to other: inout OpenConflict, from directory: String) {
+        other.end(endedTexts)
+        other.forget(resolved)
+        for var text in texts where !other.endedTexts.contains(text.key) {
+            if text.file != nil { text.directory = text.directory ?? directory }
+            other.add(text, replacing: [])
+        }
+        if other.texts.count < 2 { other.close() }
+        close()
+    }
+
+    private mutating func closeUnlessDisputed() {
+        let lines = texts.filter { text in
+            !text.isOnlyTheFile && !texts.contains { hasLed(text, to: $0) }
+        }
+        if lines.count < 2, !texts.contains(where: { $0.file != nil }) || texts.count < 2 {
+            close()
+        }
+    }
+
+    package mutating func close() { forget(exchange(&texts, with: []).map(\.key)) }
+
+    private mutating func end(_ keys: [String]) {
+        texts.removeAll { keys.contains($0.key) }
+        ended = Self.limited(endedTexts + keys)
+        forget(keys)
+    }
+
+    private mutating func forget(_ keys: [String]) {
+        ended = endedTexts
+        resolved = Self.limited(resolved + keys)
+    }
+
+    private static func limited(_ keys: [String]) -> [String] {
+        var seen: Set<String> = []
+        return keys.filter { seen.insert($0).inserted }.suffix(DocumentLimits.resolvedTexts)
+    }
+}

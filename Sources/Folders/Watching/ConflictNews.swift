@@ -1,0 +1,28 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+
+/// Exchanges resolutions with the colleagues, and tells the daemon when a conflict has ended.
+struct ConflictNews {
+    private var open: Set<String> = []
+    private var lastExchange: (connection: Int, at: ContinuousClock.Instant)?
+
+    /// - Parameter connection: the number of the connection to the daemon; nil while it is away.
+    nonisolated(nonsending) mutating func update(_ context: WatchContext, connection: Int?) async {
+        guard let connection else { return }
+        let isRecent = lastExchange.map { $0.at + FolderLimits.resolutionPause > .now } == true
+        if lastExchange?.connection != connection || !isRecent {
+            lastExchange = (connection, .now)
+            await context.services.conflicts.synchronize(through: context.client)
+        }
+        let current = Set(context.conflicts.map(\.conflict.article))
+        for article in exchange(&open, with: current).subtracting(current) {
+            let text = "\(article) has no conflict any more"
+            try? await context.client.alert(FileAlert(.fileResolved, article: article, text: text))
+            let forks = ((try? await context.client.notices()) ?? []).filter {
+                $0.conflict == true && $0.article == article
+            }
+            if !forks.isEmpty { _ = try? await context.client.see(forks.compactMap(\.notice)) }
+        }
+    }
+}

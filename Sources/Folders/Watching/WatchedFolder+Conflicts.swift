@@ -1,0 +1,58 @@
+internal import DocumentIO
+internal import Documents
+
+/// Keeps the stored conflicts in line with the folder's files.
+extension WatchedFolder {
+    /// Gives a moved file its versions and its conflict.
+    func noteMove(from old: String, to new: String) {
+        context.versions.copyVersions(from: folder.article(of: old), to: folder.article(of: new))
+        // Programs move a document aside while they save it.
+        guard Files.isMissing(folder.absolute(old)), !Files.isMissing(folder.absolute(new)) else {
+            return
+        }
+        try? context.services.conflicts.move(
+            FolderFile(folder: folder, relativePath: old),
+            to: FolderFile(folder: folder, relativePath: new))
+    }
+
+    func updateConflicts(in tree: FolderTree) {
+        let searched = exchange(&strayConflicts, with: [:])
+        for entry in context.conflicts where folder.remainder(of: entry.conflict.article) != nil {
+            let article = entry.conflict.article
+            if entry.path.map(Files.isMissing) ?? true {
+                strayConflicts[article] = tree.generation
+                if searched[article] != tree.generation, findFile(of: entry, in: tree) { continue }
+            }
+            // A directory that cannot be read lists nothing.
+            let isGone = { (path: String) in
+                Path.relative(path, to: self.folder.root).map(tree.conflictFiles.contains) == false
+                    && Files.isMissing(path)
+            }
+            if entry.conflict.texts.compactMap(entry.conflictFile).contains(where: isGone) {
+                _ = try? context.services.conflicts.endDeletedTexts(of: entry)
+            }
+        }
+    }
+
+    /// Looks for the file of a conflict, which another machine may have moved.
+    private func findFile(of entry: ConflictStore.Entry, in tree: FolderTree) -> Bool {
+        let article = entry.conflict.article
+        if let path = path(of: article, in: tree) {
+            _ = try? context.services.conflicts.update(article, at: folder.absolute(path)) { _ in }
+            return true
+        }
+        guard let old = entry.path.flatMap({ Path.relative($0, to: folder.root) }) else {
+            return false
+        }
+        let known =
+            entry.conflict.texts.compactMap(\.revision)
+            + context.versions.versions(of: article).suffix(1).map(\.revision)
+        let new = tree.findDocument { path, _ in
+            Path.split(path).name == Path.split(old).name
+                && VersionStore.content(of: folder.absolute(path), isIdle: false)
+                    .map { known.contains($0.revision) } == true
+        }
+        new.map { noteMove(from: old, to: $0) }
+        return new != nil
+    }
+}

@@ -73,7 +73,8 @@ package struct Scenario: Hashable, Sendable {
         let work: [Act] = [
             .open, .open, .open, .type, .type, .type, .save, .save, .save, .close, .close,
         ]
-        let acts = work + work + Act.allCases.filter { $0 != .upgradeDaemon && pick([true, false]) }
+        let acts =
+            work + work + Act.allCases.filter { $0 != .upgradeDaemon && pick([true, false]) }
         let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in

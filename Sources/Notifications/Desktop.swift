@@ -25,6 +25,8 @@ final class Desktop: @unchecked Sendable {
     private var service: String?
     /// The oldest first.
     private var open: [(id: UInt32, number: UInt64, notification: DesktopNotification)] = []
+    /// The alarms that wait for room on the screen.
+    private var backlog: [(number: UInt64, notification: DesktopNotification)] = []
 
     init(
         environment: [String: String], limits: NotificationLimits, queue: DispatchQueue,
@@ -54,6 +56,14 @@ final class Desktop: @unchecked Sendable {
             notification.topic != nil && $0.notification.topic == notification.topic
         }?.id
         open.removeAll { $0.id == earlier }
+        backlog.removeAll {
+            notification.topic != nil && $0.notification.topic == notification.topic
+        }
+        if earlier == nil, notification.isAlarm, !hasRoom {
+            backlog = (backlog + [(number, notification)]).suffix(NotificationLimits.open)
+            return .shown
+        }
+        if earlier == nil, notification.isRequest { makeRoomForRequest() }
         func notify(replacing id: UInt32?) throws(SessionBus.Failure) -> Outcome {
             let id = try bus.notify(
                 notification, replacing: id, capabilities, within: limits.answer)
@@ -73,9 +83,37 @@ final class Desktop: @unchecked Sendable {
         }
     }
 
+    private var hasRoom: Bool {
+        open.count(where: \.notification.isAlarm) < NotificationLimits.alarms
+    }
+
+    /// Plasma shows only the oldest popups, so the later alarms are shown again after the request.
+    private func makeRoomForRequest() {
+        let places = NotificationLimits.popups - 1 - open.count(where: \.notification.isRequest)
+        let later = open.filter { $0.notification.isLasting && !$0.notification.isRequest }
+            .dropFirst(max(places, 0))
+        for shown in later { withdraw(shown.id) }
+        backlog = later.map { ($0.number, $0.notification) } + backlog
+    }
+
+    private func showBacklog() {
+        guard hasRoom, !backlog.isEmpty else { return }
+        let next = backlog.removeFirst()
+        if case .absent = show(next.notification, number: next.number) { backlog = [] }
+    }
+
+    /// Withdraws the requests, whose buttons end with the daemon. Its next start repeats them.
+    func withdrawRequests() {
+        backlog = []
+        for shown in open where shown.notification.isRequest { withdraw(shown.id) }
+    }
+
     /// Adds a button to the alarm that has only the other one.
     func add(_ button: NotificationButton, before other: NotificationButton) {
         receive()
+        for (index, waiting) in backlog.enumerated() where waiting.notification.buttons == [other] {
+            backlog[index].notification.buttons = [button, other]
+        }
         guard
             var shown = open.first(where: {
                 $0.notification.isAlarm && $0.notification.buttons == [other]
@@ -87,6 +125,7 @@ final class Desktop: @unchecked Sendable {
 
     /// Withdraws the notifications whose cause this event ends.
     func withdraw(endedBy event: Event, upTo last: UInt64) {
+        backlog.removeAll { $0.number <= last && $0.notification.cause?.isEnded(by: event) == true }
         for shown in open
         where shown.number <= last && shown.notification.cause?.isEnded(by: event) == true {
             withdraw(shown.id)
@@ -125,6 +164,7 @@ final class Desktop: @unchecked Sendable {
             withdraw(signal.id)
             onPress(button)
         }
+        if hasRoom, !backlog.isEmpty { queue.async { [weak self] in self?.showBacklog() } }
         guard !bus.isConnected else { return }
         reader.cancel()
         (link, service, open) = (nil, nil, [])

@@ -16,6 +16,8 @@ struct DesktopNotification: Hashable, Sendable {
     /// Whether it stays until the editor dismisses it, or its cause ends.
     var isLasting: Bool { isAlarm || !buttons.isEmpty }
 
+    var isRequest: Bool { if case .request = cause { true } else { false } }
+
     private static let alarms: Set<EventName> = [
         .lost, .fileChanged, .fileStale, .fileHeld, .revisionForked, .cloned,
     ]

@@ -7,6 +7,13 @@ public struct NotificationLimits: Sendable {
     static let textBytes = 512
     /// The maximum number of open notifications. Beyond it, the oldest is withdrawn.
     static let open = 256
+    /// The alarms that are shown at once. GNOME drops all but an application's last ten
+    /// notifications, so the others wait.
+    static let alarms = 8
+    /// The popups that Plasma shows on a small screen.
+    static let popups = 4
+    /// How long the daemon's end waits for the desktop.
+    static let closing = Duration.milliseconds(200)
 
     /// How long the notification service may take to start: D-Bus's default for a call.
     public var startup = Duration.seconds(25)

@@ -114,12 +114,15 @@ public final class Notifier: Sendable {
         if isFirst { queue.async { self.work() } }
     }
 
-    /// Stops showing notifications. Does not wait, because a hung desktop would delay the shutdown.
+    /// Stops showing notifications. Waits only briefly, because the desktop may hang.
     public func close() {
         state.withLock { state in
             state.isClosed = true
             state.waiting = []
         }
+        let work = DispatchWorkItem { self.desktop.withdrawRequests() }
+        queue.async(execute: work)
+        _ = work.wait(timeout: .now() + NotificationLimits.closing / .seconds(1))
     }
 
     /// Shows a queued notification. If no desktop is available, schedules a retry.

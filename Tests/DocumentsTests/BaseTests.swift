@@ -25,6 +25,12 @@ import Testing
             result.texts(of: 0).last?.contains("over your version") == true && result.forks == 2)
     }
 
+    @Test(arguments: [Scenario.Program.nano, .vim])
+    func `on SMB, her script's write is no save from her stale window`(program: Scenario.Program) {
+        let result = play(.smb, [program, .vim], ada(.open), grace(.sed), ada(.sed))
+        #expect(!result.alerts[0].contains(.savedOverNewer(nil)))
+    }
+
     @Test(arguments: [Scenario.Storage.syncthing, .smb])
     func `a reader's buffer stays stale when its server restarts`(storage: Scenario.Storage) {
         let steps = grace(.open) + ada(.open, .type, .save, .close) + grace(.restartServer)

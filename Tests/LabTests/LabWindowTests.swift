@@ -59,7 +59,7 @@ extension LabSuite {
 
         @Test(arguments: ["gnome", "plasma"])
         func `notifications stay, are replaced and are withdrawn`(shell: String) async throws {
-            try await Lab.play(shell, of: "shells")
+            try await Lab.play(shell, of: "shells", seconds: 400)
         }
 
         @Test func `under KDE, the search field keeps its keys`() async throws {

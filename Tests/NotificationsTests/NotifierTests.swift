@@ -242,7 +242,7 @@ import Testing
         }
     }
 
-    @Test func `a refusal affects one notification, and a request has buttons after many others`()
+    @Test func `a refusal affects one notification, and a request is among the first of many`()
         async throws
     {
         try await withDesktop { notifier, service in
@@ -252,7 +252,25 @@ import Testing
             }
             notifier.take(request(for: "a"))
             #expect(await eventually { notifier.counts == .init(shown: 12, dropped: 1) })
-            #expect(service.offeredButtons.first == "give")
+            // Plasma shows the oldest four, and GNOME keeps ten.
+            let first = ["1", "2", "4", "a", "5", "6", "7", "8", "9"]
+            #expect(await eventually { service.open.map(\.summary) == first })
+            notifier.take(Event(.fileResolved, "", of: "1"))
+            notifier.take(Event(.fileResolved, "", of: "11"))
+            #expect(await eventually { service.open.map(\.summary) == first.dropFirst() + ["10"] })
+            notifier.close()
+            #expect(await eventually { !service.open.map(\.summary).contains("a") })
+        }
+    }
+
+    @Test func `the alarm of a conflict gets Merge while it is shown`() async throws {
+        try await withDesktop { notifier, service in
+            notifier.take(Event(.fileChanged, "two", of: "a") { $0.conflict = true })
+            #expect(await notifier.conflicts.first { _ in true } == "a")
+            notifier.offerMerge(of: "a")
+            let buttons = ["merge", "Merge", "compare", "Compare"]
+            #expect(await eventually { service.offeredButtons == buttons })
+            #expect(service.open.count == 1)
         }
     }
 

@@ -14,7 +14,8 @@ extension DocumentRunner {
             let session = if case .held = alert { link?.id } else { String?.none }
             services.log(text)
             var shown = FileAlert(alert.event, article: article, text: text, session: session)
-            if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true {
+            if alert.event == .fileChanged, services.conflicts.conflict(of: article)?.isOpen == true
+            {
                 shown.conflict = true
             }
             try? await client.alert(shown)

@@ -57,7 +57,8 @@ extension Office {
             Texts.text(of: $0.revision)
         }
         for gone in listed where !gone.isOnlyTheFile {
-            guard let text = Texts.text(of: gone.revision), texts.edition(of: text) == texts.edition,
+            guard let text = Texts.text(of: gone.revision),
+                texts.edition(of: text) == texts.edition,
                 !(remaining + record.resolved).contains(where: {
                     texts.leads(text, to: $0) || hasUnseenOrigin($0)
                 })

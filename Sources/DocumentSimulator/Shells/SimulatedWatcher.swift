@@ -129,7 +129,8 @@ final class SimulatedWatcher {
     private func conflictFiles(of name: String) -> [ConflictFile] {
         directory.documents.filter { FileName.original(ofConflict: $0) == name }
             .map {
-                var file = ConflictFile(name: $0, revision: directory.text(of: $0).map(Texts.revision))
+                var file = ConflictFile(
+                    name: $0, revision: directory.text(of: $0).map(Texts.revision))
                 file.modified = directory.files[$0].map { Timestamp(since1970: $0.stamp.modified) }
                 return file
             }

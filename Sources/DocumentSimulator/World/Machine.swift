@@ -144,7 +144,9 @@ final class Machine {
             guard let own = texts[0], let other = texts[1] else { break }
             forks.append((own, other))
             office.checkFork(own, other)
-            if "\(fork.own.article)" == Directory.article, let saves = view.event(announcement)?.saves {
+            if "\(fork.own.article)" == Directory.article,
+                let saves = view.event(announcement)?.saves
+            {
                 office.store(saves.map(ConflictText.init), on: self)
             }
         case .action(let action) where "\(action.id.member)" != member:

@@ -113,7 +113,9 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
         if let index = texts.firstIndex(where: isContinued), let revision = resolution.result {
             var result = ConflictText(revision, author: author, at: resolution.at)
-            (result.lineage, result.isBesideFile) = (resolution.continued, texts[index].isBesideFile)
+            (result.lineage, result.isBesideFile) = (
+                resolution.continued, texts[index].isBesideFile
+            )
             texts.removeAll(where: isContinued)
             if !texts.contains(where: { $0.key == revision }) { texts.append(result) }
         }

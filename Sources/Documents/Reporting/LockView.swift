@@ -66,7 +66,7 @@ package struct LockView {
         lock?.isEditorsOwn == true ? lock?.line.filter(\.asks).map(\.who) ?? [] : []
     }
 
-    var placeInLine: Int? { 
+    var placeInLine: Int? {
         lock?.line.firstIndex { $0.who.isSelf && $0.who.agent == nil }.map { $0 + 1 }
     }
 

@@ -226,9 +226,17 @@ package struct MarkedProgram: Hashable, Sendable {
                 && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
         case .emacs, .kate, .nano, .microsoftOffice, .inCopy:
             // Polling can miss a marker that lives only from one keystroke to the save.
-            guard let olderOutput, let output = signs.bytesWritten else { return true }
-            return output - olderOutput >= file.size
+            return hasWrittenEnough(for: file)
         }
+    }
+
+    /// Whether its process may have written as many bytes as a changed file has. LibreOffice
+    /// writes them long before the file changes.
+    func hasWrittenEnough(for file: FileStamp) -> Bool {
+        guard program != .libreOffice, let olderOutput, let output = signs.bytesWritten else {
+            return true
+        }
+        return output - olderOutput >= file.size
     }
 
     /// Whether a write has followed its save as closely as that of a formatter does.

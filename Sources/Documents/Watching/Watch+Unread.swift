@@ -40,7 +40,9 @@ extension Document {
             facts.hasReporter
             ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
         guard facts.verdict != .overwrite || age >= patience else { return true }
-        let wasOutdated = watch.own.programs.contains(where: \.hasMissedWrite)
+        let wasOutdated = watch.own.programs.contains {
+            $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
+        }
         noteUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
         accept(nil)
         if facts.isReported, isMine { noteAnnouncement() }

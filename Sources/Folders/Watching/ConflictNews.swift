@@ -13,6 +13,11 @@ struct ConflictNews {
         let isRecent = lastExchange.map { $0.at + FolderLimits.resolutionPause > .now } == true
         if lastExchange?.connection != connection || !isRecent {
             lastExchange = (connection, .now)
+            // A conflict may have begun or ended while no watcher ran.
+            let notices = (try? await context.client.notices()) ?? []
+            let alerts = (try? await context.client.folders().openAlerts) ?? []
+            notices.forEach(context.services.conflicts.note)
+            open.formUnion((notices + alerts).filter { $0.conflict == true }.compactMap(\.article))
             await context.services.conflicts.synchronize(through: context.client)
         }
         let current = Set(context.conflicts.map(\.conflict.article))

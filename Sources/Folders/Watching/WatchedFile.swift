@@ -77,7 +77,7 @@ final class WatchedFile {
         signs.conflictFiles = folder.conflicts.files(of: path)
         if !signs.conflictFiles.isEmpty {
             let versions = folder.context.versions.versions(of: document.article)
-            signs.mergedRevisions = 
+            signs.mergedRevisions =
                 runner.services.conflicts.conflict(of: document.article)?.endedTexts ?? []
             signs.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
         }

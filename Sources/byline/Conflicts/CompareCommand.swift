@@ -64,11 +64,11 @@ struct CompareCommand: AsyncParsableCommand {
                         let path = try APICoding.decode(Line.self, from: Data(text.utf8)).use
                     {
                         do {
-                            try say(Line(used: try await edit.accept(path)))
+                            try say(Line(used: try await edit.accept(path).asSentence))
                             break
                         } catch {
                             await edit.report(.possiblyUnsaved)
-                            try say(Line(refused: cause(error).withoutControls))
+                            try say(Line(refused: cause(error).withoutControls.asSentence))
                         }
                     }
                     await edit.report(.unchanged)

@@ -28,7 +28,8 @@ struct ConflictEdit {
         }
         (self.dispute, self.rival, self.file) = (dispute, rival, file)
         (self.session, self.client) = (session, client)
-        versions = VersionStore(in: home.state, limits: try FolderSettings.load(from: home).versions)
+        versions = VersionStore(
+            in: home.state, limits: try FolderSettings.load(from: home).versions)
         try await Self.claim(dispute.article, in: session, through: client)
         let writer = WrittenFile(file, home: home, client: client, session: session)
         switch try await writer.observe(.claimed) {

@@ -37,7 +37,8 @@ struct ConflictListing: Encodable {
             let position = dispute.position(of: text).map { "\($0), " } ?? ""
             return "  \(position)\(text.label(now: .now)): \(place(of: text, in: dispute))"
         }
-        return ([dispute.article, "  \(dispute.rivalry.current.label(now: .now)): in the file"]
+        return
+            ([dispute.article, "  \(dispute.rivalry.current.label(now: .now)): in the file"]
             + rivals).map(\.withoutControls)
     }
 

@@ -39,9 +39,10 @@ struct ConflictsCommand: AsyncParsableCommand {
         if let resolved {
             let dispute = try await Dispute.required(resolved, in: home)
             let text = try dispute.rival(rival.text)
-            outcome = try await dispute.resolve(text).map {
-                "\(text.label(now: .now)) is resolved, but \($0)"
-            } ?? "the conflict of \(dispute.article) is resolved"
+            outcome =
+                try await dispute.resolve(text).map {
+                    "\(text.label(now: .now)) is resolved, but \($0)"
+                } ?? "the conflict of \(dispute.article) is resolved"
         }
         let disputes = try await Dispute.all(in: home)
         if daemon.json { return try Output.json(disputes.map(ConflictListing.init)) }

@@ -53,7 +53,9 @@ extension VersionStore {
         do {
             let content = try capture(path, size: FileStamp(path)?.size ?? 0, isIdle: true)
             let kept = { versions(of: article).last { $0.digest == content.digest } }
-            if reason != .opened || kept() == nil { try keep(content, of: article, because: reason) }
+            if reason != .opened || kept() == nil {
+                try keep(content, of: article, because: reason)
+            }
             if let version = kept() { return version }
         } catch {
             throw FolderError("no version of \(path) can be kept, so nothing changes: \(error)")

@@ -30,12 +30,13 @@ struct FolderListCommand: AsyncParsableCommand {
         let isWatching = WatcherLock.isTaken(home: location)
         let list = try? await daemon.home.ask { try await $0.folders() }
         let reports = isWatching ? list?.folders ?? [] : []
-        let folders = settings.folders.map { entry in
-            reports.first { $0.path == entry.path }
-                ?? FolderReport(
-                    name: entry.folder?.name ?? "", path: entry.path,
-                    mode: entry.mode)
-        } + reports.filter { report in !settings.folders.contains { $0.path == report.path } }
+        let folders =
+            settings.folders.map { entry in
+                reports.first { $0.path == entry.path }
+                    ?? FolderReport(
+                        name: entry.folder?.name ?? "", path: entry.path,
+                        mode: entry.mode)
+            } + reports.filter { report in !settings.folders.contains { $0.path == report.path } }
         let alerts = list?.alerts ?? []
         if daemon.json {
             return try Output.json(Listing(watching: isWatching, folders: folders, alerts: alerts))

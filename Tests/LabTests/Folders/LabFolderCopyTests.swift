@@ -58,7 +58,9 @@ extension LabSuite {
                 for name in names { try await ada.sees("Grace", holding: name) }
                 office.kill()
                 for editor in editors { try editor.kill() }
-                for name in names { try ada.sh(#"byline take "$1" --yes || byline claim "$1""#, name) }
+                for name in names {
+                    try ada.sh(#"byline take "$1" --yes || byline claim "$1""#, name)
+                }
                 try await eventually("her programs would name Ada", within: .seconds(25)) {
                     try grace.sh("grep -la Ada .*.swp .~lock.*odt# || true")
                         == ".story.md.swp\n.~lock.report.odt#\n"
@@ -67,7 +69,8 @@ extension LabSuite {
             }
         }
 
-        @Test func `a file belongs to the nearest folder, also if that was not added`() async throws {
+        @Test func `a file belongs to the nearest folder, also if that was not added`() async throws
+        {
             try await Lab.withFolder("--copy") { ada, grace in
                 try ada.sh("mkdir Photos Backup; echo Photos > Photos/.byline; touch Photos/a.md")
                 try ada.sh("cp .byline Backup")

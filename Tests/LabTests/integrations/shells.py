@@ -67,6 +67,8 @@ class Shell:
     """A desktop shell on a screen, where Byline's menu entry is installed."""
 
     program = None
+    # Further alarms before a request.
+    crowd = 0
 
     def __init__(self, screen):
         self.screen = screen
@@ -171,6 +173,8 @@ class Gnome(Shell):
 
 class Plasma(Shell):
     program = "plasmashell"
+    # More than fit on the screen.
+    crowd = 5
 
     def __init__(self, screen):
         super().__init__(screen)
@@ -186,8 +190,8 @@ class Plasma(Shell):
         self.press(text, "Close")
 
 
-def raise_alarm(shell, machine, text):
-    alert = json.dumps({"event": "fileChanged", "article": STORY, "text": text})
+def raise_alarm(shell, machine, text, article=STORY):
+    alert = json.dumps({"event": "fileChanged", "article": article, "text": text})
     result = shell.screen.run(
         "curl", "--fail-with-body", "--unix-socket", machine.home / "byline.sock", "--json", alert,
         "http://localhost/v1/folders/alerts")
@@ -226,6 +230,8 @@ def alarm_is_replaced(shell, ada):
 
 def click_hands_over(shell, ada, grace):
     message = "for the captions"
+    for number in range(shell.crowd):
+        raise_alarm(shell, ada, "another story has two texts", f"story-{number}")
     ask(shell, grace, message, AT_ONCE_SECONDS)
     shell.screen.photograph(f"{shell.program}-alarm-and-request")
     shell.press(message, "Give")

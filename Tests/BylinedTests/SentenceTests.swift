@@ -231,7 +231,7 @@ import Testing
             last = announcement
         }
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/LocalAPI/openapi.yaml")
+            .appendingPathComponent("../../Sources/Daemon/LocalAPI/openapi.yaml")
         let description = try String(contentsOf: file, encoding: .utf8)
         let list = try #require(description.components(separatedBy: "examples: [snapshot").last)
         let described = "snapshot\(list.prefix { $0 != "]" })".components(separatedBy: ", ")

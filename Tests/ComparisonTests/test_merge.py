@@ -11,7 +11,7 @@ import unittest
 import zipfile
 from unittest import mock
 
-SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison"
+SOURCES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"
 sys.path.insert(0, str(SOURCES))
 
 import merge  # noqa: E402

@@ -22,7 +22,7 @@ import time
 import unittest
 from collections import Counter
 
-PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison/merge.py"
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison/merge.py"
 HAS_WRITER = bool(shutil.which("lowriter", path="/usr/bin") and importlib.util.find_spec("uno"))
 PAIRS_PER_ARTICLE = 10
 # One pair in this many overlaps.

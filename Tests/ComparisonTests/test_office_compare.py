@@ -15,7 +15,7 @@ import zipfile
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 SOURCES = TESTS.parent / "Sources"
-sys.path += [str(TESTS / "LabTests/integrations"), str(SOURCES / "Comparison")]
+sys.path += [str(TESTS / "LabTests/integrations"), str(SOURCES / "Editing/Comparison")]
 
 import compare_window as window  # noqa: E402
 from office_formats import as_utf8, like_original  # noqa: E402
@@ -152,7 +152,7 @@ class OfficeCompareTests(unittest.TestCase):
         command = json.dumps([sys.executable, "-c", resolver, json.dumps(answers)])
         options = ("--position", "1 of 2", "--resolver", command) if answers else ()
         with tempfile.TemporaryDirectory() as modules:
-            shutil.copytree(SOURCES / "Comparison", modules, dirs_exist_ok=True)
+            shutil.copytree(SOURCES / "Editing/Comparison", modules, dirs_exist_ok=True)
             result = self.screen.run(
                 sys.executable, flags, f"{modules}/office_compare.py", "--article", "budget", *options, "--",
                 self.folder / "file", "Ada's text", self.folder / "other", "Grace's text", **environment)
@@ -170,7 +170,7 @@ class OfficeCompareTests(unittest.TestCase):
 
     def visit(self, statements=""):
         result = self.screen.run(
-            sys.executable, "-Bc", VISITOR, statements, PYTHONPATH=str(SOURCES / "Comparison"))
+            sys.executable, "-Bc", VISITOR, statements, PYTHONPATH=str(SOURCES / "Editing/Comparison"))
         self.assertEqual(result.stderr, "")
         return result.stdout
 
@@ -242,7 +242,7 @@ class OfficeCompareTests(unittest.TestCase):
             return odt(paragraphs(*lead, f"The council {verb} the {link} of {DATE}.{footnote(source)}"))
 
         self.use_gtk()
-        shutil.copytree(SOURCES / "LibreOffice", self.home / "extensions/byline")
+        shutil.copytree(SOURCES / "Extensions/LibreOffice", self.home / "extensions/byline")
         self.screen.environment["BUNDLED_EXTENSIONS"] = (self.home / "extensions").as_uri()
         lines = self.opens(text("approves", "minutes"), text("rejects", "rumour", "News"), MAY_USE, USED)
         self.assertRegex(lines[0], r"not fully marked: footnotes, link targets\. .* has Ada's text")

@@ -14,7 +14,7 @@ import tempfile
 import time
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison"))
 
 from remainder import differing_parts
 from texts import load

@@ -12,7 +12,7 @@ import tempfile
 import unittest
 import zipfile
 
-PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Comparison/word_diff.py"
+PROGRAM = pathlib.Path(__file__).resolve().parents[2] / "Sources/Editing/Comparison/word_diff.py"
 ODT = "application/vnd.oasis.opendocument.text"
 
 

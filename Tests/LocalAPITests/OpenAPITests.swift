@@ -10,7 +10,7 @@ import Testing
 
     init() throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/LocalAPI/openapi.yaml")
+            .appendingPathComponent("../../Sources/Daemon/LocalAPI/openapi.yaml")
         lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
     }
 

@@ -45,7 +45,7 @@ import Testing
     /// Whether the text matches the pattern in openapi.yaml.
     private func isDocumented(_ text: String) throws -> Bool {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../../Sources/LocalAPI/openapi.yaml")
+            .appendingPathComponent("../../Sources/Daemon/LocalAPI/openapi.yaml")
         let schema = try String(contentsOf: file, encoding: .utf8)
             .components(separatedBy: "    PeerAddress:\n")[1]
         let pattern = try #require(schema.firstMatch(of: /pattern: '(.*)'/)).1

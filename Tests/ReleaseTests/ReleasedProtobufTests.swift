@@ -6,7 +6,7 @@ import Testing
 @Suite struct ReleasedProtobufTests {
     @Test("released numbers keep their meaning", arguments: Release.withFrozenFormats)
     func unchanged(release: Release) throws {
-        let current = try ProtobufNumbers(in: Checkout.url("Sources/Wire"))
+        let current = try ProtobufNumbers(in: Checkout.url("Sources/Daemon/Wire"))
         #expect(try ProtobufNumbers(in: release.directory).violations(in: current) == [])
     }
 

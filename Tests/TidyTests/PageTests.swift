@@ -47,7 +47,7 @@ import Testing
     @Test("the Routes page lists exactly the routes of openapi.yaml")
     func routes() throws {
         let description = try #require(
-            try Repository.files().first { $0.path == "Sources/LocalAPI/openapi.yaml" })
+            try Repository.files().first { $0.path == "Sources/Daemon/LocalAPI/openapi.yaml" })
         var (path, routes) = ("", Set<String>())
         for line in description.lines.prefix(while: { $0 != "components:" }) {
             if let match = line.wholeMatch(of: /\s{2}(\/.*):/) { path = String(match.1) }

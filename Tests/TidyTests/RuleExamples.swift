@@ -1,17 +1,17 @@
 extension RuleTests {
     static let examples: [Example] = walls + iteration + everywhere + sizes
 
-    private static let reducer = "Sources/Newsroom/Reducer.swift"
-    private static let shell = "Sources/Transport/Link.swift"
-    private static let simulator = "Sources/Simulator/World/Host.swift"
+    private static let reducer = "Sources/Core/Newsroom/Reducer.swift"
+    private static let shell = "Sources/Daemon/Transport/Link.swift"
+    private static let simulator = "Sources/Simulation/Simulator/World/Host.swift"
 
     private static let walls: [Example] = [
         Example(
-            .deprecations, "Sources/Redux/Deprecated/Old.swift",
+            .deprecations, "Sources/Core/Redux/Deprecated/Old.swift",
             bad: ["public struct Old {}", "extension Store {}"],
             good: ["@available(*, deprecated)\npublic struct Old {}", "public import Swift"]),
         Example(
-            .deprecations, "Sources/Redux/Store.swift",
+            .deprecations, "Sources/Core/Redux/Store.swift",
             bad: ["@available(*, deprecated)\npublic struct Old {}"],
             good: ["public struct New {}"]),
         Example(
@@ -24,15 +24,15 @@ extension RuleTests {
                 "import Redux", "public import Replication", "import Swift", "let important = 1",
             ]),
         Example(
-            .imports, "Sources/Wire/Codec.swift",
+            .imports, "Sources/Daemon/Wire/Codec.swift",
             bad: ["import Transport", "import Storage"],
             good: ["import FoundationEssentials", "import Crypto", "public import Newsroom"]),
         Example(
-            .imports, "Sources/byline/WhoCommand.swift",
+            .imports, "Sources/Client/byline/WhoCommand.swift",
             bad: ["internal import Newsroom"],
             good: ["internal import FoundationEssentials", "internal import Vocabulary"]),
         Example(
-            .imports, "Sources/LocalAPI/Route.swift", bad: ["import Newsroom"],
+            .imports, "Sources/Daemon/LocalAPI/Route.swift", bad: ["import Newsroom"],
             good: ["public import BylineClient", "import NIOHTTP1"]),
         Example(
             .clocks, reducer,

@@ -60,7 +60,7 @@ import Testing
 
     @Test("generated code is ignored")
     func generated() {
-        let file = SourceFile(path: "Sources/Wire/byline.pb.swift", text: "try! x()")
+        let file = SourceFile(path: "Sources/Daemon/Wire/byline.pb.swift", text: "try! x()")
         #expect(Rule.traps.findings([file]).isEmpty)
     }
 }

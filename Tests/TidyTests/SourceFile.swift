@@ -2,7 +2,7 @@ import Foundation
 
 /// One text file of the repository, prepared for the rules.
 struct SourceFile: Sendable {
-    /// The path relative to the package, such as `Sources/Redux/Store.swift`.
+    /// The path relative to the package, such as `Sources/Core/Redux/Store.swift`.
     let path: String
     /// The lines as written.
     let lines: [Substring]
@@ -29,7 +29,9 @@ struct SourceFile: Sendable {
     /// The target that it belongs to, such as `Redux`.
     var target: String? {
         let parts = path.split(separator: "/")
-        return parts.count > 2 ? String(parts[1]) : nil
+        // Under Sources, targets lie in groups, except the one that is a group by itself.
+        let depth = isSource && !path.hasPrefix("Sources/Web/") ? 2 : 1
+        return parts.count > depth + 1 ? String(parts[depth]) : nil
     }
 
     var isSource: Bool { path.hasPrefix("Sources/") }
@@ -42,7 +44,7 @@ struct SourceFile: Sendable {
     }
 
     /// Whether the file belongs to a target of the pure core.
-    var isPure: Bool { isSource && target.map(Arrows.pure.contains) == true }
+    var isPure: Bool { isSource && target.flatMap { Arrows.pure[$0] } != nil }
 
     /// Whether the file must be deterministic: the pure core, and the simulator, in which a seed
     /// determines the run.

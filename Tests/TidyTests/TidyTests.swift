@@ -25,6 +25,8 @@ import Testing
     @Test("the rules check the real sources, not an empty directory")
     func seesTheSources() throws {
         let targets = Set(try Repository.files().filter { $0.isSource }.compactMap(\.target))
-        #expect(targets.isSuperset(of: ["Redux", "Replication", "Newsroom", "Wire", "byline"]))
+        #expect(targets.isSuperset(of: Arrows.pure.keys))
+        #expect(targets.isSuperset(of: Arrows.forbidden.flatMap(\.targets)))
+        #expect(try Repository.files().contains { $0.isDeterministic && !$0.isPure })
     }
 }

@@ -15,10 +15,12 @@ process.exit();
 
 
 def surface(tree: Path) -> Facts:
-    folder = tree / "Sources/LocalAPI/redux"
-    if not folder.is_dir():
+    # Older trees have the module in another folder, or not at all.
+    manifest = next((tree / "Sources").rglob("redux/package.json"), None)
+    if not manifest:
         return set()
-    package = json.loads((folder / "package.json").read_text())
+    folder = manifest.parent
+    package = json.loads(manifest.read_text())
     reader = Path(__file__).resolve().with_name("exports.mjs")
     facts: Facts = set()
     for entry, files in package["exports"].items():

@@ -26,13 +26,17 @@ FILES = {
     "swift": "swift.txt",
 }
 EXCEPTIONS = "exceptions.txt"
-OPENAPI = "Sources/LocalAPI/openapi.yaml"
+
+
+def openapi(tree: Path) -> Path:
+    """Finds the description of the API, which older trees have in another folder."""
+    return next((tree / "Sources").rglob("openapi.yaml"))
 
 
 @functools.cache
 def current(part: str, tree: Path, build: Path) -> facts.Facts:
     if part == "api":
-        return api.surface(tree / OPENAPI)
+        return api.surface(openapi(tree))
     if part == "javascript":
         return javascript.surface(tree)
     return commands.surface(build) if part == "commands" else behavior.surface(build)
@@ -40,7 +44,7 @@ def current(part: str, tree: Path, build: Path) -> facts.Facts:
 
 def freeze(release: Path, tree: Path, build: Path) -> None:
     release.mkdir(parents=True, exist_ok=True)
-    shutil.copyfile(tree / OPENAPI, release / FILES["api"])
+    shutil.copyfile(openapi(tree), release / FILES["api"])
     swift.freeze(build, release / FILES["swift"])
     for part in ("commands", "behavior", "javascript"):
         if found := current(part, tree, build):

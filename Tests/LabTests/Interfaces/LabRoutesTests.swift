@@ -8,8 +8,7 @@ extension LabSuite {
         /// Returns every method and path, parsed by indentation. Omits the board's own routes,
         /// which the socket does not serve.
         private func described() throws -> [String] {
-            let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-                .appendingPathComponent("../../Sources/LocalAPI/openapi.yaml")
+            let file = Command.root.appendingPathComponent("Sources/Daemon/LocalAPI/openapi.yaml")
             let lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
             var path = ""
             var routes: [String] = []

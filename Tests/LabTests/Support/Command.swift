@@ -11,6 +11,7 @@ extension Command {
     /// The package's directory.
     static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent()
 
     /// Runs `scripts/lab` with `arguments` under the lab's name.
     static func lab(_ name: String, _ arguments: [String], seconds: Int = limitSeconds) throws

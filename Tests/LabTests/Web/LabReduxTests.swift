@@ -171,8 +171,7 @@ extension LabSuite {
         private func serve(on host: Host) throws -> Child {
             let files = FileManager.default
             let site = host.directory.appendingPathComponent("site", isDirectory: true)
-            let source = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-                .appendingPathComponent("cms")
+            let source = Command.root.appendingPathComponent("Tests/LabTests/cms")
             try files.copyItem(at: source, to: site)
             for library in [Self.library] + Self.react where files.fileExists(atPath: library) {
                 let file = URL(fileURLWithPath: library)

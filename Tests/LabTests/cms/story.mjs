@@ -2,7 +2,7 @@
 // `converge` keeps in one order: node story.mjs URL CODE
 
 import { webcrypto } from "node:crypto";
-import { converge, createByline, redeem } from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { converge, createByline, redeem } from "../../../Sources/Web/redux/byline-redux.js";
 
 // Node 18 has it, but not where browsers do.
 globalThis.crypto ??= webcrypto;

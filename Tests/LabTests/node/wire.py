@@ -14,7 +14,7 @@ MAX_PACKET_ENVELOPE = 1_143
 def _generate():
     with tempfile.TemporaryDirectory() as directory:
         command = [
-            "/usr/bin/protoc", f"--proto_path={SOURCES / 'Wire'}", f"--python_out={directory}",
+            "/usr/bin/protoc", f"--proto_path={SOURCES / 'Daemon/Wire'}", f"--python_out={directory}",
             "byline.proto"]
         subprocess.run(command, check=True)
         spec = importlib.util.spec_from_file_location("byline_pb2", Path(directory) / "byline_pb2.py")

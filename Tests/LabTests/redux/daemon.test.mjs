@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import * as sources from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import * as sources from "../../../Sources/Web/redux/byline-redux.js";
 import { originalApp, startEditing, stopEditing } from "../../LocalAPITests/redux/original-app.mjs";
 import { endAll, openStore } from "../../LocalAPITests/redux/support.mjs";
 import { ada, daemonURL, eventually, grace, isFree, isHeldBy } from "./newsroom.mjs";

@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { request } from "node:http";
 import { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { redeem } from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { redeem } from "../../../Sources/Web/redux/byline-redux.js";
 
 globalThis.crypto ??= webcrypto;
 

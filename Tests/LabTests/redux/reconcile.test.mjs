@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createByline, startEditingArticle, stopEditingArticle }
-  from "../../../Sources/LocalAPI/redux/byline-redux.js";
+  from "../../../Sources/Web/redux/byline-redux.js";
 import { FakeLockManager } from "../../LocalAPITests/redux/fake-locks.mjs";
 import { redux } from "../../LocalAPITests/redux/support.mjs";
 import { ada, daemonURL, eventually, grace } from "./newsroom.mjs";

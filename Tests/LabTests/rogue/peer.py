@@ -27,7 +27,7 @@ MOST = (1 << 53) - 1  # the highest stamp, term and version
 
 def messages():
     """The classes of byline.proto by name, made by protoc."""
-    folder = pathlib.Path(__file__).resolve().parents[3] / "Sources" / "Wire"
+    folder = pathlib.Path(__file__).resolve().parents[3] / "Sources" / "Daemon" / "Wire"
     command = ["/usr/bin/protoc", "--descriptor_set_out=/dev/stdout", f"-I{folder}", "byline.proto"]
     files = descriptor_pb2.FileDescriptorSet.FromString(subprocess.check_output(command)).file
     classes = message_factory.GetMessages(files)

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { converge, emitAction } from "../../../Sources/LocalAPI/redux/byline-redux.js";
-import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+import { converge, emitAction } from "../../../Sources/Web/redux/byline-redux.js";
+import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { endAll, eventually, openStore } from "./support.mjs";
 
 afterEach(endAll);

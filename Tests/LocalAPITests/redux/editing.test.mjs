@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { createByline, startEditingArticle as start, stopEditingArticle as stop }
-  from "../../../Sources/LocalAPI/redux/byline-redux.js";
-import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+  from "../../../Sources/Web/redux/byline-redux.js";
+import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import { FakeLockManager } from "./fake-locks.mjs";
 import { endAll, eventually, openStore, redux } from "./support.mjs";

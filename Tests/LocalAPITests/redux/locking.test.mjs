@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
-import { converge, createByline, emitAction, events } from "../../../Sources/LocalAPI/redux/byline-redux.js";
-import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+import { converge, createByline, emitAction, events } from "../../../Sources/Web/redux/byline-redux.js";
+import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { locking, originalApp, startEditing, stopEditing } from "./original-app.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
 import { breakable } from "./breakable.mjs";

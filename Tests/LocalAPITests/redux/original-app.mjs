@@ -1,6 +1,6 @@
 // An app in the style of the CMS that Byline descends from, as FromSocketIO.md describes it.
 
-import { emitAction } from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { emitAction } from "../../../Sources/Web/redux/byline-redux.js";
 import { openStore } from "./support.mjs";
 
 const creator = (type) => emitAction((data) =>

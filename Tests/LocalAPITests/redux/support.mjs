@@ -2,7 +2,7 @@
 
 import { webcrypto } from "node:crypto";
 import { createRequire } from "node:module";
-import { createByline } from "../../../Sources/LocalAPI/redux/byline-redux.js";
+import { createByline } from "../../../Sources/Web/redux/byline-redux.js";
 
 // Node 18 has it, but not where browsers do.
 globalThis.crypto ??= webcrypto;

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { emitAction, events, matchers, startEditingArticle, stopEditingArticle }
-  from "../../../Sources/LocalAPI/redux/byline-redux.js";
-import { createTestNewsroom } from "../../../Sources/LocalAPI/redux/testing.js";
+  from "../../../Sources/Web/redux/byline-redux.js";
+import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { FakeLockManager } from "./fake-locks.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
 

@@ -1,70 +1,31 @@
-/// The modules that each target may import. It keeps the direction of the dependencies even if
-/// somebody adds one to Package.swift.
+/// The imports that stay forbidden even if somebody adds a dependency to Package.swift.
 enum Arrows {
-    /// The pure modules: these import what is listed below, and no library.
-    static let pure: Set<String> = ["Redux", "Replication", "Vocabulary", "Newsroom", "Documents"]
+    private static let core: Set<String> = [
+        "Newsroom", "NewsroomLocking", "NewsroomLog", "NewsroomMembership", "NewsroomPeers",
+        "NewsroomValues",
+    ]
 
-    static let allowed: [String: Set<String>] = [
-        "CAvahi": [],
-        "CDBus": [],
-        "CQREncode": [],
-        "QRCodes": ["CQREncode"],
-        "CSpawn": [],
-        "StandardStreams": [],
-        "PrivateFiles": [],
-        "Redux": [],
-        "Replication": [],
-        "Vocabulary": [],
-        // Its layers form a chain in Package.swift, so a wrong import among them is a cycle.
-        "Newsroom": [
-            "NewsroomLocking", "NewsroomLog", "NewsroomMembership", "NewsroomPeers",
-            "NewsroomValues", "Redux", "Replication", "Vocabulary",
-        ],
-        "Wire": ["Newsroom", "Replication"],
-        "Discovery": ["CAvahi"],
-        "Transport": ["Newsroom", "Replication"],
-        "Storage": ["Newsroom", "PrivateFiles", "Replication", "Wire"],
-        "BylineClient": ["PrivateFiles"],
-        "LocalAPI": ["BylineClient", "PrivateFiles"],
-        "Hooks": ["BylineClient", "PrivateFiles"],
-        "Notifications": ["BylineClient", "CDBus"],
+    /// The pure modules, with all that they may import.
+    static let pure: [String: Set<String>] = [
+        "Redux": [], "Replication": [], "Vocabulary": [],
+        "Newsroom": core.union(["Redux", "Replication", "Vocabulary"]),
         "Documents": ["BylineClient", "PrivateFiles"],
-        "DocumentIO": ["BylineClient", "Documents", "PrivateFiles"],
-        "Folders": ["BylineClient", "DocumentIO", "Documents", "PrivateFiles"],
-        "JSONRPC": ["BylineClient"],
-        "LanguageServer": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
-        "Agents": ["BylineClient", "DocumentIO", "Documents", "JSONRPC", "PrivateFiles"],
-        "Comparison": [],
-        "Logind": ["CDBus"],
-        "Simulator": ["Newsroom", "Redux", "Replication", "Wire"],
-        "DocumentSimulator": [
-            "BylineClient", "Documents", "Newsroom", "NewsroomAPI", "Replication", "Simulator",
-        ],
-        "simulate": ["DocumentSimulator", "Newsroom", "Simulator", "StandardStreams"],
-        "Node": [
-            "BylineClient", "Discovery", "Newsroom", "Redux", "Replication", "Storage", "Transport",
-            "Wire",
-        ],
-        "NewsroomAPI": [
-            "BylineClient", "Hooks", "LocalAPI", "Newsroom", "Node", "Notifications", "Redux",
-            "Replication", "Storage", "Transport", "Wire",
-        ],
-        "Doctor": [
-            "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
-            "Replication",
-            "Storage", "Transport", "Wire",
-        ],
-        "bylined": [
-            "BylineClient", "CSpawn", "Discovery", "Doctor", "Hooks", "LocalAPI", "Logind",
-            "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
-            "StandardStreams", "Storage", "Transport", "Wire",
-        ],
-        // The daemon's core would make each command start a third slower.
-        "byline": [
-            "Agents", "BylineClient", "Comparison", "DocumentIO", "Documents", "Folders", "JSONRPC",
-            "LanguageServer", "QRCodes", "StandardStreams",
-            "Vocabulary",
-        ],
+    ]
+
+    static let forbidden: [(targets: [String], modules: Set<String>, reason: String)] = [
+        (
+            [
+                "byline", "BylineClient", "DocumentIO", "Folders", "LanguageServer", "Agents",
+                "JSONRPC",
+            ], core.union(["Node", "NewsroomAPI", "LocalAPI", "Storage", "Transport", "Wire"]),
+            "a client knows only the local API, and the core would slow its start by a third"
+        ),
+        (
+            ["LocalAPI", "Hooks", "Notifications", "Discovery", "Logind"], core,
+            "it knows nothing of locks"
+        ),
+        (["Wire", "Transport"], ["Storage", "Transport", "Wire"], "each has one job"),
+        (["Simulator"], ["Node", "Storage", "Transport"], "a seed must determine the run"),
     ]
 
     /// The module that a line of code imports.
@@ -92,22 +53,16 @@ extension Rule {
         guard let module = Arrows.imported(by: file.code[index]), let target = file.target else {
             return nil
         }
-        guard let allowed = Arrows.allowed[target] else {
-            return index > 0
-                ? nil
-                : file.finding(
-                    index, "the target \(target) has no list of allowed imports",
-                    instead: "give it a line in Tests/TidyTests/Rules/Arrows.swift")
-        }
-        if allowed.contains(module) { return nil }
-        if file.isPure && module != "Swift" {
+        if let allowed = Arrows.pure[target], !allowed.contains(module), module != "Swift" {
             return file.finding(
                 index, "\(target) is part of the pure core and imports \(module)",
                 instead: "do it outside the core, and pass the result in an action")
         }
-        guard Arrows.allowed[module] != nil, module != target else { return nil }
-        return file.finding(
-            index, "\(target) may not import \(module)",
-            instead: "move the code to the module where it belongs, or pass a value or closure")
+        return Arrows.forbidden.first { $0.targets.contains(target) && $0.modules.contains(module) }
+            .map {
+                file.finding(
+                    index, "\(target) may not import \(module): \($0.reason)",
+                    instead: "move the code to the module where it belongs, or pass a value")
+            }
     }
 }

@@ -28,7 +28,7 @@ final class PythonRun {
         }
         directory = name
         for (name, source) in PythonProgram.modules {
-            try Files.create(path(name + ".py"), source)
+            try Files.create(path(name), Array(source.utf8))
         }
     }
 

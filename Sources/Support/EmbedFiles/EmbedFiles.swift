@@ -1,0 +1,21 @@
+import Foundation
+import PackagePlugin
+
+/// Compiles a target's web pages and scripts into it, because only the two programs are installed.
+/// They are in `EmbeddedFiles.texts`, by their paths in the target.
+@main struct EmbedFiles: BuildToolPlugin {
+    func createBuildCommands(context: PluginContext, target: any Target) -> [Command] {
+        let inputs = (target.sourceModule?.sourceFiles.map(\.url) ?? [])
+            .filter { ["html", "css", "js", "py"].contains($0.pathExtension) }
+        let script = context.package.directoryURL.appending(path: "scripts/embed")
+        let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedFiles.swift")
+        return [
+            .buildCommand(
+                displayName: "Embedding the files of \(target.name)",
+                executable: URL(filePath: "/bin/sh"),
+                arguments: [script.path, output.path, target.directoryURL.path]
+                    + inputs.map(\.path).sorted(),
+                inputFiles: inputs + [script], outputFiles: [output])
+        ]
+    }
+}

@@ -85,17 +85,17 @@ let core: [Target] = [
 
 let daemon: [Target] = [
     module(
-        "Daemon/Wire", on: ["Newsroom", "Replication", crypto, protobuf],
+        "Daemon/Wire", on: ["NewsroomValues", "Replication", crypto, protobuf],
         exclude: ["byline.proto", "Format1/format1.proto"]),
     module("Daemon/Discovery", on: ["CAvahi", logging]),
     module(
         "Daemon/Transport",
         on: nio + [
-            "Newsroom", "Replication", logging, crypto, tls,
+            "NewsroomValues", "Replication", logging, crypto, tls,
             .product(name: "NIOTLS", package: "swift-nio"),
         ]),
     module(
-        "Daemon/Storage", on: ["Newsroom", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
+        "Daemon/Storage", on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
     module(
         "Daemon/LocalAPI",
         on: nio + ["BylineClient", "PrivateFiles", "Web", logging, crypto, http, lifecycle],

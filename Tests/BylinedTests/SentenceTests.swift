@@ -203,23 +203,6 @@ import Testing
             by: claim.member, at: .unknown)
     }
 
-    @Test func `silence is not called a gift`() throws {
-        let simulation = Simulation(Options(seed: 1, faults: .none))
-        simulation.found(members: 2)
-        simulation.run(.seconds(5))
-        let (asker, holder) = (simulation.hosts[0], simulation.hosts[1])
-        simulation.ask(.claim(article, ClaimDetails(), offline: false), holder)
-        simulation.run(.seconds(1))
-        let ask = AskParameters(message: nil, within: .seconds(30), session: nil)
-        simulation.ask(.ask(article, ask), asker)
-        simulation.run(.seconds(40))
-        let state = try #require(asker.process?.state)
-        let claim = try #require(state.locking.lock(of: article)?.claim)
-        #expect(
-            Views(state: state).event(.given(claim, by: holder.member))?.text
-                == "Editor 1 on host-1 did not answer, so budget is yours")
-    }
-
     @Test func `each announcement has its message, and openapi.yaml lists its event`() throws {
         var names: Set = ["snapshot", "session", "overflow", "pending", "refreshed"]
         names.formUnion(FileAlert.names.map(\.rawValue))

@@ -28,9 +28,9 @@ import Wire
         }
     }
 
-    private func dispatch(_ event: Event, at milliseconds: Int64 = 0) -> [Effect] {
+    private func dispatch(_ action: Action, at milliseconds: Int64 = 0) -> [Effect] {
         let time = Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
-        return store.dispatch(Action(at: time, event))
+        return store.dispatch(TimedAction(at: time, action))
     }
 
     private func action(_ stamp: UInt64) -> ApplicationAction {
@@ -127,7 +127,7 @@ import Wire
         let room = NewsroomLimits.actionWindowBytes / (size + type.utf8.count)
         for number in 0..<room + 3 {
             let payload = Array(repeating: UInt8(number), count: size)
-            let command = Event.command(RequestID(UInt64(number)), .emit(type, payload))
+            let command = Action.command(RequestID(UInt64(number)), .emit(type, payload))
             _ = store.settle(command, at: Time(monotonic: Moment(milliseconds: 0), wall: .unknown))
         }
         let kept = (0..<room + 3).map { number in

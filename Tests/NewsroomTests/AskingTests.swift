@@ -23,9 +23,9 @@ import Wire
         var boot = Boot(
             member: identity.member, newsroom: founding.newsroom, facts: founding.facts(2))
         fill(&boot)
-        for effect in store.dispatch(Action(at: time(milliseconds), .started(boot))) {
+        for effect in store.dispatch(TimedAction(at: time(milliseconds), .started(boot))) {
             if case .write(let write, let records) = effect {
-                _ = store.dispatch(Action(at: time(milliseconds), .written(write, records)))
+                _ = store.dispatch(TimedAction(at: time(milliseconds), .written(write, records)))
             }
         }
         return store
@@ -51,12 +51,12 @@ import Wire
             self.asker = asker
         }
 
-        mutating func dispatch(_ event: Event, to place: Int, at milliseconds: Int64) {
+        mutating func dispatch(_ action: Action, to place: Int, at milliseconds: Int64) {
             let stores = [holder, asker]
             let time = Time(
                 monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
             // Queue the resulting effects behind those that are still pending.
-            pending += stores[place].dispatch(Action(at: time, event)).map { ($0, place) }
+            pending += stores[place].dispatch(TimedAction(at: time, action)).map { ($0, place) }
             guard !isCarryingOut else { return }
             isCarryingOut = true
             while !pending.isEmpty {

@@ -24,8 +24,8 @@ import Wire
     @Test func whatIsLackingIsAskedForAsLongAsItComes() {
         let store = founding.startedStore(of: founding.identities[0], at: time)
         let (other, author) = (founding.identities[1].member, founding.identities[2].member)
-        func asks(on event: Event) -> Bool {
-            store.dispatch(Action(at: time, event)).contains { effect in
+        func asks(on action: Action) -> Bool {
+            store.dispatch(TimedAction(at: time, action)).contains { effect in
                 if case .send(.digest, to: [link]) = effect { true } else { false }
             }
         }

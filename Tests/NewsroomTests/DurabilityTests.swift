@@ -19,15 +19,15 @@ import Wire
         claim = .claim(article, ClaimDetails(), offline: false)
         let boot = Boot(
             member: identity.member, newsroom: founding.newsroom, facts: founding.facts(2))
-        started = store.dispatch(Action(at: DurabilityTests.time(0), .started(boot)))
+        started = store.dispatch(TimedAction(at: DurabilityTests.time(0), .started(boot)))
     }
 
     private static func time(_ milliseconds: Int64) -> Time {
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.dispatch(Action(at: DurabilityTests.time(milliseconds), event))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.dispatch(TimedAction(at: DurabilityTests.time(milliseconds), action))
     }
 
     private func told(_ effects: [Effect], isWritten: Bool, at milliseconds: Int64) throws

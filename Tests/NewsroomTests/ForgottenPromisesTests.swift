@@ -16,7 +16,7 @@ import Wire
         article = try ArticleID("front-page")
         let boot = Boot(
             member: identity.member, newsroom: founding.newsroom, facts: founding.facts(3))
-        _ = store.dispatch(Action(at: ForgottenPromisesTests.time(0), .started(boot)))
+        _ = store.dispatch(TimedAction(at: ForgottenPromisesTests.time(0), .started(boot)))
     }
 
     private static func time(_ milliseconds: Int64) -> Time {
@@ -45,9 +45,9 @@ import Wire
             signer.sign(
                 .presence(Presence(base: base)), key: .presence, instance: instance,
                 version: base, lamport: LamportStamp(clamping: run + 2)))
-        let heard = Event.datagram(.entries(entries), from: Endpoint(host: "192.0.2.1", port: 1))
+        let heard = Action.datagram(.entries(entries), from: Endpoint(host: "192.0.2.1", port: 1))
         return [heard, .gathered].flatMap {
-            store.dispatch(Action(at: ForgottenPromisesTests.time(10), $0)).records
+            store.dispatch(TimedAction(at: ForgottenPromisesTests.time(10), $0)).records
         }
     }
 

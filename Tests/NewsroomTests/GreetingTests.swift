@@ -21,8 +21,8 @@ import Wire
         store.settle(.started(boot), at: time)
     }
 
-    private func said(on event: Event) -> [Message] {
-        store.settle(event, at: time).compactMap { effect in
+    private func said(on action: Action) -> [Message] {
+        store.settle(action, at: time).compactMap { effect in
             if case .send(let message, to: [link]) = effect { message } else { nil }
         }
     }

@@ -60,7 +60,7 @@ private final class CountingSigner: Signing {
 
 @Suite struct HotPathTests {
     /// Returns a started node in a newsroom of three, whose stamp ceiling is durable.
-    private func startedNode() -> (Store<NewsroomReducer>, CountingSigner, (Event) -> [Effect]) {
+    private func startedNode() -> (Store<NewsroomReducer>, CountingSigner, (Action) -> [Effect]) {
         let founding = Founding.shared
         let identity = founding.identities[0]
         let signer = CountingSigner(Signer(identity: identity, newsroom: founding.newsroom))
@@ -68,7 +68,7 @@ private final class CountingSigner: Signing {
         let store = Store(
             NewsroomState(member: identity.member, newsroom: founding.newsroom, at: time),
             reducer: NewsroomReducer(signing: signer))
-        let dispatch = { store.dispatch(Action(at: time, $0)) }
+        let dispatch = { store.dispatch(TimedAction(at: time, $0)) }
         var boot = Boot(
             member: identity.member, newsroom: founding.newsroom, facts: founding.facts(3))
         boot.entropy = 7

@@ -33,18 +33,18 @@ import Wire
             .sign(.removal(removal), lamport: LamportStamp(clamping: 40))
     }
 
-    /// Dispatches an event, and returns the messages sent on the link.
+    /// Dispatches an action, and returns the messages sent on the link.
     @discardableResult
     private func said(
-        by store: Store<NewsroomReducer>, on event: Event, after span: Span = .seconds(0)
+        by store: Store<NewsroomReducer>, on action: Action, after span: Span = .seconds(0)
     ) -> [Newsroom.Message] {
         let time = Time(monotonic: self.time.monotonic + span, wall: self.time.wall)
-        return store.dispatch(Action(at: time, event)).compactMap { effect in
+        return store.dispatch(TimedAction(at: time, action)).compactMap { effect in
             if case .send(let message, to: [link]) = effect { message } else { nil }
         }
     }
 
-    private func hello(from sender: Identity, to receiver: MemberID, proof: InviteProof?) -> Event {
+    private func hello(from sender: Identity, to receiver: MemberID, proof: InviteProof?) -> Action {
         .message(
             link,
             .hello(
@@ -117,7 +117,7 @@ import Wire
         return store
     }
 
-    private func greeting(to store: Store<NewsroomReducer>) -> Event {
+    private func greeting(to store: Store<NewsroomReducer>) -> Action {
         hello(from: founding.identities[0], to: store.state.member, proof: nil)
     }
 
@@ -159,14 +159,14 @@ import Wire
         let removal = removal(of: 1)
         let invite = invite(removals: [removal.id])
         #expect(!show([founding.facts(1)[0], invite], to: store).isEmpty)
-        let key = Event.message(link, .newsroomKey(founding.newsroomKey))
+        let key = Action.message(link, .newsroomKey(founding.newsroomKey))
         #expect(said(by: store, on: key) == [.refused(.factsMissing)])
         #expect(store.state.membership.keyring.newsroomKey == nil)
         // Another member delivers the removal.
         let other = founding.identities[2].member
         let second = LinkID(2)
         store.dispatch(
-            Action(
+            TimedAction(
                 at: time,
                 .linkUp(second, other, Endpoint(host: "10.0.0.3", port: 7_947), isDialled: true)))
         let tag = founding.tag(from: other, to: newcomer.member)
@@ -177,7 +177,7 @@ import Wire
             .hello(hello), .facts(founding.facts(3) + [removal]),
             .newsroomKey(founding.newsroomKey),
         ] {
-            store.dispatch(Action(at: time, .message(second, message)))
+            store.dispatch(TimedAction(at: time, .message(second, message)))
         }
         #expect(store.state.peers.joinProgress == .joined)
         #expect(store.state.roster.removed.keys.contains(founding.identities[1].member))

@@ -28,12 +28,12 @@ import Wire
         }
     }
 
-    private func dispatch(_ event: Event, at milliseconds: Int64 = 0) -> [Effect] {
+    private func dispatch(_ action: Action, at milliseconds: Int64 = 0) -> [Effect] {
         store.dispatch(
-            Action(
+            TimedAction(
                 at: Time(
                     monotonic: Moment(milliseconds: milliseconds),
-                    wall: WallTime(millisecondsSinceEpoch: 1_000 + milliseconds)), event))
+                    wall: WallTime(millisecondsSinceEpoch: 1_000 + milliseconds)), action))
     }
 
     private func journaled(_ effects: [Effect]) -> [JournalEntry] {

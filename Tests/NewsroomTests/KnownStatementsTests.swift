@@ -29,7 +29,7 @@ import Wire
         _ = dispatch(.message(link, .hello(hello)))
     }
 
-    private func dispatch(_ event: Event) -> [Effect] { store.dispatch(Action(at: time, event)) }
+    private func dispatch(_ action: Action) -> [Effect] { store.dispatch(TimedAction(at: time, action)) }
 
     private func signer(_ index: Int) -> Signer {
         Signer(identity: founding.identities[index], newsroom: founding.newsroom)

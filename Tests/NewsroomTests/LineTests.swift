@@ -34,8 +34,8 @@ import Wire
     }
 
     @discardableResult
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.dispatch(Action(at: LineTests.time(milliseconds), event))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.dispatch(TimedAction(at: LineTests.time(milliseconds), action))
     }
 
     @discardableResult

@@ -156,7 +156,7 @@ import Wire
         store.settle(.started(boot), at: time)
         func linkUp(_ id: UInt64, to other: MemberID) -> [Effect] {
             store.dispatch(
-                Action(at: time, .linkUp(LinkID(id), other, endpoint(9), isDialled: false)))
+                TimedAction(at: time, .linkUp(LinkID(id), other, endpoint(9), isDialled: false)))
         }
         // The other identities are not in this roster.
         for id in 1...UInt64(NewsroomLimits.links) { _ = linkUp(id, to: member(2)) }

@@ -39,10 +39,10 @@ import Wire
         return dispatch(.started(boot), at: 0)
     }
 
-    /// Dispatches an event, and completes its writes.
+    /// Dispatches an action, and completes its writes.
     @discardableResult
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.settle(event, at: LosingTests.time(milliseconds))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.settle(action, at: LosingTests.time(milliseconds))
     }
 
     private func losses(_ effects: [Effect]) -> [Notice] {
@@ -98,10 +98,10 @@ import Wire
         _ = start(after: 8 * LosingTests.day)
         let other = StampID(lamport: LamportStamp(clamping: 9), member: claim.member)
         let asked = store.dispatch(
-            Action(at: LosingTests.time(10), .command(RequestID(1), .see([other, claim.id]))))
+            TimedAction(at: LosingTests.time(10), .command(RequestID(1), .see([other, claim.id]))))
         #expect(asked.records == [.noticeSeen(claim.id)] && asked.count == 1)
         let answered = store.dispatch(
-            Action(at: LosingTests.time(11), try #require(asked.outcome(isWritten: true))))
+            TimedAction(at: LosingTests.time(11), try #require(asked.outcome(isWritten: true))))
         #expect(
             answered == [.answer(RequestID(1), .seen([claim.id])), .notify(.seen([claim.id]))])
         #expect(store.state.locking.unseenNotices.isEmpty)
@@ -112,9 +112,9 @@ import Wire
     @Test func whoeverSeesANoticeHearsThatTheDiskDoesNotKnow() throws {
         _ = start(after: 8 * LosingTests.day)
         let asked = store.dispatch(
-            Action(at: LosingTests.time(10), .command(RequestID(1), .see([claim.id]))))
+            TimedAction(at: LosingTests.time(10), .command(RequestID(1), .see([claim.id]))))
         let refused = store.dispatch(
-            Action(at: LosingTests.time(20), try #require(asked.outcome(isWritten: false))))
+            TimedAction(at: LosingTests.time(20), try #require(asked.outcome(isWritten: false))))
         #expect(
             refused == [
                 .answer(RequestID(1), .diskRefused(isDone: true)), .notify(.seen([claim.id])),
@@ -124,10 +124,10 @@ import Wire
 
     @Test func aLossIsShownToWhoeverBeginsToWatchOnceItWasTold() throws {
         _ = start(after: 0)
-        let effects = store.dispatch(Action(at: LosingTests.time(8 * LosingTests.day), .tick))
+        let effects = store.dispatch(TimedAction(at: LosingTests.time(8 * LosingTests.day), .tick))
         #expect(store.state.locking.unseenNotices.isEmpty, "or it would be told twice")
         let told = store.dispatch(
-            Action(
+            TimedAction(
                 at: LosingTests.time(8 * LosingTests.day + 1),
                 try #require(effects.outcome(isWritten: true))))
         #expect(losses(told).map(\.claim) == [claim.id])

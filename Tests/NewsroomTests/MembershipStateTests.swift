@@ -45,8 +45,8 @@ import Wire
         start(key: founding.newsroomKey)
         store.settle(.stopping, at: StandingTests.time(10))
         #expect(store.state.membershipState == .stopping)
-        for event in [Event.tick, .networkChanged, .stopping] {
-            #expect(store.settle(event, at: StandingTests.time(60_000)).isEmpty)
+        for action in [Action.tick, .networkChanged, .stopping] {
+            #expect(store.settle(action, at: StandingTests.time(60_000)).isEmpty)
         }
         let release = Command.release(try ArticleID("a"))
         #expect(

@@ -39,8 +39,8 @@ import Wire
     }
 
     @discardableResult
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.dispatch(Action(at: QuorumDurabilityTests.time(milliseconds), event))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.dispatch(TimedAction(at: QuorumDurabilityTests.time(milliseconds), action))
     }
 
     private func claim(by index: Int, term: UInt64, at stamp: UInt64) -> Claim {

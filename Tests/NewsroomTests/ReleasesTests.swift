@@ -24,10 +24,10 @@ import Wire
         Time(monotonic: Moment(milliseconds: milliseconds), wall: .unknown)
     }
 
-    /// Dispatches an event, completes its writes, and returns the reply.
+    /// Dispatches an action, completes its writes, and returns the reply.
     @discardableResult
-    private func perform(_ event: Event, at milliseconds: Int64) -> [Reply] {
-        store.settle(event, at: ReleasesTests.time(milliseconds)).compactMap { effect in
+    private func perform(_ action: Action, at milliseconds: Int64) -> [Reply] {
+        store.settle(action, at: ReleasesTests.time(milliseconds)).compactMap { effect in
             if case .answer(_, let reply) = effect { reply } else { nil }
         }
     }

@@ -39,8 +39,8 @@ import Wire
     }
 
     @discardableResult
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.dispatch(Action(at: SessionTests.time(milliseconds), event))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.dispatch(TimedAction(at: SessionTests.time(milliseconds), action))
     }
 
     private func ask(_ command: Command, at milliseconds: Int64) -> Reply? {

@@ -39,8 +39,8 @@ import Wire
     }
 
     @discardableResult
-    private func dispatch(_ event: Event, at milliseconds: Int64) -> [Effect] {
-        store.dispatch(Action(at: SharedArticleTests.time(milliseconds), event))
+    private func dispatch(_ action: Action, at milliseconds: Int64) -> [Effect] {
+        store.dispatch(TimedAction(at: SharedArticleTests.time(milliseconds), action))
     }
 
     @discardableResult

@@ -4,14 +4,14 @@ import Replication
 
 /// Simulates a disk on which every write succeeds immediately.
 extension Store where R == NewsroomReducer {
-    /// Dispatches an event and completes its writes. Returns all resulting effects in order.
+    /// Dispatches an action and completes its writes. Returns all resulting effects in order.
     @discardableResult
-    func settle(_ event: Event, at time: Time) -> [Effect] {
-        var effects = dispatch(Action(at: time, event))
+    func settle(_ action: Action, at time: Time) -> [Effect] {
+        var effects = dispatch(TimedAction(at: time, action))
         var place = 0
         while place < effects.count {
             if case .write(let write, let records) = effects[place] {
-                effects += dispatch(Action(at: time, .written(write, records)))
+                effects += dispatch(TimedAction(at: time, .written(write, records)))
             }
             place += 1
         }
@@ -38,8 +38,8 @@ extension [Effect] {
         }
     }
 
-    /// Returns the event that reports the success or failure of these writes.
-    func outcome(isWritten: Bool) -> Event? {
+    /// Returns the action that reports the success or failure of these writes.
+    func outcome(isWritten: Bool) -> Action? {
         let last = compactMap { effect -> UInt64? in
             if case .write(let write, _) = effect { write } else { nil }
         }.last

@@ -95,9 +95,9 @@ final class ReplayedNode {
         }
     }
 
-    private func dispatch(_ event: Event) {
+    private func dispatch(_ action: Action) {
         let time = Self.time(now, since: start)
-        store.dispatch(Action(at: time, event)) { _, effects in
+        store.dispatch(TimedAction(at: time, action)) { _, effects in
             let key = store.state.membership.keyring.newsroomKey
             if let key { keys[key.generation] = key }
             packets.update(
@@ -105,10 +105,10 @@ final class ReplayedNode {
                 instance: store.state.node.instance, key: key, at: time.monotonic)
             for effect in effects {
                 if case .write(let write, let records) = effect { writes.add(write, records) }
-                if case .gather = effect { store.enqueue(Action(at: time, .gathered)) }
+                if case .gather = effect { store.enqueue(TimedAction(at: time, .gathered)) }
             }
             if writes.begin() != nil {
-                store.enqueue(Action(at: time, writes.end(isWritten: true)))
+                store.enqueue(TimedAction(at: time, writes.end(isWritten: true)))
             }
         }
     }

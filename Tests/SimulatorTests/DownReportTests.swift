@@ -55,11 +55,11 @@ import Wire
             tag: tag, instance: try #require(link.hello).instance, lamport: .zero,
             factsDigest: cluster[0].state.facts.digest, port: earlier.port, digestHint: 0)
         let other = LinkID(9_999)
-        for event in [
-            Event.linkUp(other, link.member, earlier, isDialled: false),
+        for action in [
+            Action.linkUp(other, link.member, earlier, isDialled: false),
             .message(other, .hello(hello)), .linkDown(id, isClosedByPeer: true),
             .linkDown(other, isClosedByPeer: true),
-        ] { cluster[0].dispatch(event) }
+        ] { cluster[0].dispatch(action) }
         #expect(cluster[0].state.peers.linkTable.addresses.addresses[earlier]?.isKept == true)
         #expect(cluster[0].state.peers[link.member]?.isSuspect == true)
         cluster[0].dispatch(.dialFailed(earlier, isRefused: true))

@@ -13,10 +13,10 @@ extension Node {
     func expectReplay(sourceLocation: SourceLocation = #_sourceLocation) throws {
         let text = try recorded.map { try JSONEncoder().encode($0) }
         let run = try RecordedRun(text, in: ClusterLog.format) {
-            try JSONDecoder().decode(RecordLine<Action, KeyUse>.self, from: $0)
+            try JSONDecoder().decode(RecordLine<TimedAction, KeyUse>.self, from: $0)
         }
         let first = run.steps[0].action
-        guard case .started(let boot) = first.event else {
+        guard case .started(let boot) = first.action else {
             Issue.record("it does not begin with a start", sourceLocation: sourceLocation)
             return
         }

@@ -43,8 +43,8 @@ import Wire
         restart(1, of: cluster, adding: rotations.map(Record.fact) + [.newsroomKey(key)])
         cluster.run(.seconds(5))
         #expect(cluster[1].state.membership.keyring.newsroomKey == key && !cluster[1].links.isEmpty)
-        for case .action(let action) in cluster[2].recorded {
-            if case .message(_, .newsroomKey(let received)) = action.event {
+        for case .action(let timed) in cluster[2].recorded {
+            if case .message(_, .newsroomKey(let received)) = timed.action {
                 #expect(received != key)
             }
         }

@@ -25,8 +25,8 @@ extension RuleTests {
             ]),
         Example(
             .imports, "Sources/Daemon/Wire/Codec.swift",
-            bad: ["import Transport", "import Storage"],
-            good: ["import FoundationEssentials", "import Crypto", "public import Newsroom"]),
+            bad: ["import Transport", "import Storage", "import Newsroom"],
+            good: ["import FoundationEssentials", "import Crypto", "public import NewsroomValues"]),
         Example(
             .imports, "Sources/Client/byline/WhoCommand.swift",
             bad: ["internal import Newsroom"],

@@ -31,8 +31,8 @@ extension NodeActor {
         surveyor?.identify(peer) { self.report(.networkIdentified($0)) }
     }
 
-    /// Dispatches an event on a later turn of the loop. Any thread may call it.
-    private nonisolated func report(_ event: Newsroom.Event) {
-        eventLoop.execute { self.assumeIsolated { $0.dispatch(event) } }
+    /// Dispatches an action on a later turn of the loop. Any thread may call it.
+    private nonisolated func report(_ action: Action) {
+        eventLoop.execute { self.assumeIsolated { $0.dispatch(action) } }
     }
 }

@@ -10,13 +10,13 @@ public import Wire
 
 /// The sole owner of the store. It dispatches incoming events and performs effects in order.
 ///
-/// It runs on the transport's event loop, so a datagram is reduced and answered without switching
+/// It runs on the transport's action loop, so a datagram is reduced and answered without switching
 /// threads.
 public actor NodeActor {
     /// Receives a command's result and the state at that moment.
     public typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
-    /// The event loop on which the node runs.
+    /// The action loop on which the node runs.
     public nonisolated let eventLoop: any EventLoop
     /// The executor of ``eventLoop``.
     public nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -63,7 +63,7 @@ public actor NodeActor {
     public init(
         boot: Boot, signer: Signer, keyMaker: KeyMaker, records: any RecordStore,
         journal: Journal?, eventLoop: any EventLoop, logger: Logger,
-        recorder: Recorder<Action, KeyUse>?, surveyor: NetworkSurveyor?
+        recorder: Recorder<TimedAction, KeyUse>?, surveyor: NetworkSurveyor?
     ) {
         self.eventLoop = eventLoop
         (presenceChanges, presenceChanged) = AsyncStream.makeStream(
@@ -131,7 +131,7 @@ public actor NodeActor {
         dispatch(.started(boot), at: store.state.now)
         let missed = early ?? []
         early = nil
-        for event in missed { handle(event) }
+        for action in missed { handle(action) }
     }
 
     /// Sends the goodbye message and stops the node.
@@ -200,10 +200,10 @@ public actor NodeActor {
         dispatch(.sessionClosed(id))
     }
 
-    /// Dispatches an event and performs its effects. Does nothing after the node has stopped.
-    public func dispatch(_ event: Newsroom.Event, at time: Time = SystemTime.now) {
+    /// Dispatches an action and performs its effects. Does nothing after the node has stopped.
+    public func dispatch(_ action: Action, at time: Time = SystemTime.now) {
         guard !isClosed else { return }
-        store.dispatch(Action(at: time, event)) { action, effects in
+        store.dispatch(TimedAction(at: time, action)) { timed, effects in
             packets.update(
                 roster: store.state.facts.rosterDigest, store.state.roster.orderedIDs,
                 instance: store.state.node.instance,
@@ -216,14 +216,14 @@ public actor NodeActor {
             {
                 presenceChanged.yield()
             }
-            scheduleTick(after: action, effects)
+            scheduleTick(after: timed, effects)
         }
     }
 
-    private func scheduleTick(after action: Action, _ effects: [Effect]) {
-        switch ticks?.note(action, effects, beaconDue: store.state.peers.beaconDue) {
+    private func scheduleTick(after timed: TimedAction, _ effects: [Effect]) {
+        switch ticks?.note(timed, effects, beaconDue: store.state.peers.beaconDue) {
         case nil: return
-        case .tick: store.enqueue(Action(at: SystemTime.now, .tick))
+        case .tick: store.enqueue(TimedAction(at: SystemTime.now, .tick))
         case .setTimer(let delay):
             tickTimer?.cancel()
             tickTimer = eventLoop.scheduleTask(in: .milliseconds(delay.milliseconds)) {
@@ -278,7 +278,7 @@ public actor NodeActor {
             case .rotateKey(let order):
                 requests += 1
                 let adopt = Command.adopt(keyMaker.rotation(order))
-                store.enqueue(Action(at: SystemTime.now, .command(RequestID(requests), adopt)))
+                store.enqueue(TimedAction(at: SystemTime.now, .command(RequestID(requests), adopt)))
             case .notify(let announcement):
                 listener?(announcement, store.state)
             case .journal(let task):

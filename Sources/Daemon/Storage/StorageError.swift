@@ -1,5 +1,5 @@
 internal import Glibc
-public import Newsroom
+public import NewsroomValues
 public import PrivateFiles
 public import Replication
 

@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 
 /// Size limits and timeouts for storage, in addition to those in `NewsroomLimits`.
 enum StorageLimits {

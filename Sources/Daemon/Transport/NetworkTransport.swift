@@ -1,7 +1,7 @@
 internal import Crypto
 public import Logging
 public import NIOCore
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Carries bytes between daemons without interpreting them: datagrams over multicast, and frames

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// An event that the transport delivers to its owner, one at a time, on the owner's event loop.

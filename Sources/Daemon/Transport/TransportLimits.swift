@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 /// The transport's limits and timeouts, with their reasons.
 public enum TransportLimits {

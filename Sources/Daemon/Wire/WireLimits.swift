@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 
 /// Limits on network input and output. A message that exceeds a limit is rejected entirely.
 public enum WireLimits {

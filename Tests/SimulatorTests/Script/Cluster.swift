@@ -169,8 +169,8 @@ final class Cluster {
         simulation.invite(host, with: code)
     }
 
-    func dispatch(_ event: Event, to index: Int) {
-        act(on: index) { simulation.dispatch(event, to: $0) }
+    func dispatch(_ action: Action, to index: Int) {
+        act(on: index) { simulation.dispatch(action, to: $0) }
     }
 
     private func act(on index: Int, _ act: (Host) -> Void) {

@@ -23,10 +23,10 @@ final class ClusterLog: Checker {
 
     func announcements(of index: Int) -> [Announcement] { announcements[index] ?? [] }
 
-    func recorded(by index: Int) -> [RecordLine<Action, KeyUse>] { records[index]?.lines ?? [] }
+    func recorded(by index: Int) -> [RecordLine<TimedAction, KeyUse>] { records[index]?.lines ?? [] }
 
     /// Starts recording a machine's next run.
-    func recorder(of host: Host) -> Recorder<Action, KeyUse> {
+    func recorder(of host: Host) -> Recorder<TimedAction, KeyUse> {
         let record = RunRecord()
         records[host.index] = record
         return Recorder(ClusterLog.format, of: "node \(host.index)") { record.add($0) }
@@ -66,9 +66,9 @@ final class ClusterLog: Checker {
 
 /// The in-memory recording of one run.
 private final class RunRecord: Sendable {
-    private let written = Mutex<[RecordLine<Action, KeyUse>]>([])
+    private let written = Mutex<[RecordLine<TimedAction, KeyUse>]>([])
 
-    var lines: [RecordLine<Action, KeyUse>] { written.withLock { $0 } }
+    var lines: [RecordLine<TimedAction, KeyUse>] { written.withLock { $0 } }
 
-    func add(_ line: RecordLine<Action, KeyUse>) { written.withLock { $0.append(line) } }
+    func add(_ line: RecordLine<TimedAction, KeyUse>) { written.withLock { $0.append(line) } }
 }

@@ -34,7 +34,7 @@ struct Node {
 
     var links: [LinkID] { host.process?.ends.keys.sorted() ?? [] }
 
-    func dispatch(_ event: Event) { cluster.dispatch(event, to: index) }
+    func dispatch(_ action: Action) { cluster.dispatch(action, to: index) }
 
     // MARK: Commands
 
@@ -145,5 +145,5 @@ struct Node {
     }
 
     /// The recording of its daemon's last run.
-    var recorded: [RecordLine<Action, KeyUse>] { cluster.log.recorded(by: index) }
+    var recorded: [RecordLine<TimedAction, KeyUse>] { cluster.log.recorded(by: index) }
 }

@@ -24,6 +24,10 @@ enum Arrows {
             ["LocalAPI", "Hooks", "Notifications", "Discovery", "Logind"], core,
             "it knows nothing of locks"
         ),
+        (
+            ["Wire", "Transport", "Storage"], core.subtracting(["NewsroomValues"]),
+            "it moves values, and decides nothing"
+        ),
         (["Wire", "Transport"], ["Storage", "Transport", "Wire"], "each has one job"),
         (["Simulator"], ["Node", "Storage", "Transport"], "a seed must determine the run"),
     ]

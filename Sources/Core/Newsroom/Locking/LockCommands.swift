@@ -1,6 +1,6 @@
 internal import Replication
 
-/// Checks the requirements of every command, and executes those that concern this layer.
+/// Checks the requirements of every command, and prepares this layer for it.
 extension LockLayer {
     /// Prepares a command. Returns the answer if it must not be executed.
     package mutating func admit(_ command: Command, _ out: inout Outbox) -> Reply? {
@@ -17,13 +17,16 @@ extension LockLayer {
         return resolveExclusivity(for: command, &out)
     }
 
-    package mutating func perform(_ command: Command, _ out: inout Outbox) {
+    /// Runs before a command. Returns the articles to pass to ``endAway(ifHolding:_:)`` after it.
+    package mutating func prepare(_ command: Command, _ out: inout Outbox) -> [ArticleID] {
         if let article = command.requirements.article, let details = command.claimDetails {
             renewOwnClaim(of: article, sessionTable.attributed(details), &out)
         }
-        let claimed = ownAway == nil ? [] : articlesClaimedByHand(in: command)
-        execute(command, &out)
-        if claimed.contains(where: { lockTable.claim(of: $0, by: member)?.isHeld == true }) {
+        return ownAway == nil ? [] : articlesClaimedByHand(in: command)
+    }
+
+    package mutating func endAway(ifHolding articles: [ArticleID], _ out: inout Outbox) {
+        if articles.contains(where: { lockTable.claim(of: $0, by: member)?.isHeld == true }) {
             setAway(nil, &out)
         }
     }
@@ -43,46 +46,8 @@ extension LockLayer {
         }
     }
 
-    private mutating func execute(_ command: Command, _ out: inout Outbox) {
-        switch command {
-        case .claim(let article, let details, let offline):
-            claim(article, sessionTable.attributed(details), offline: offline, &out)
-            setLeases(of: [article], details)
-        case .take(let article, let details, let offline, let takeoverMode):
-            take(article, sessionTable.attributed(details), offline: offline, takeoverMode, &out)
-            setLeases(of: [article], details)
-        case .release(let article, let revision, let note, _):
-            release(article, revision, note: note, &out)
-        case .claimAll(let articles, let details, let offline):
-            claimAll(articles, sessionTable.attributed(details), offline: offline, &out)
-        case .releaseAll(let articles, let note): releaseAll(articles, note: note, &out)
-        case .reportChanges(let article, let report): reportChanges(of: article, report, &out)
-        case .setAway(let note):
-            setAway(note, &out)
-            out.answer(.noted)
-        case .setFolders(let names, let session):
-            setFolders(names, of: session, &out)
-            out.answer(.noted)
-        case .saved(let article, let report): recordSave(of: article, report, &out)
-        case .wait(let article, let details, let isLasting):
-            wait(for: article, sessionTable.attributed(details), isLasting: isLasting, &out)
-        case .unwait(let article): unwait(article, &out)
-        case .give(let article, let heir, let note): give(article, to: heir, note: note, &out)
-        case .ask(let article, let question): ask(article, question, &out)
-        case .answer(let article, let asker, let word, let message):
-            answer(article, to: asker, word, message, &out)
-        case .openSession(let id, let agent, let isExclusive):
-            openSession(id, agent: agent, isExclusive: isExclusive, &out)
-        case .report(let id, let activity):
-            let isApplied = sessionTable.applyReport(activity, of: id, at: moment)
-            out.answer(isApplied ? .noted : .noSession)
-        case .endSession(let id): endSession(id, &out)
-        case .vouch(let other, let isOwn): setDeviceLink(for: other, isOwn, &out)
-        case .see(let notices): markNoticesSeen(notices, &out)
-        case .adopt, .invite, .withdraw, .grant, .remove, .rekey, .leave, .rename, .emit,
-            .setNetwork:
-            preconditionFailure("the store passes this command to a lower layer")
-        }
+    package mutating func report(_ activity: ActivityReport, of id: SessionID, _ out: inout Outbox) {
+        out.answer(sessionTable.applyReport(activity, of: id, at: moment) ? .noted : .noSession)
     }
 
     private func refusal(for required: Requirements) -> Reply? {

@@ -1,6 +1,6 @@
 internal import Replication
 
-/// The entry point of commands: `begin` orders them, and `perform` passes each to its layer.
+/// The entry point of commands: `begin` orders them, and `execute` passes each to its layer.
 extension NewsroomState {
     /// Executes a command, or defers it until the stamps it may need are durably reserved.
     ///
@@ -35,7 +35,49 @@ extension NewsroomState {
         out.request = request
         defer { out.request = nil }
         if let reply = locking.admit(command, &out) { return out.answer(reply) }
+        let claimed = locking.prepare(command, &out)
+        execute(command, &out)
+        locking.endAway(ifHolding: claimed, &out)
+    }
+
+    private func attributed(_ details: ClaimDetails) -> ClaimDetails {
+        locking.sessionTable.attributed(details)
+    }
+
+    private mutating func execute(_ command: Command, _ out: inout Outbox) {
         switch command {
+        case .claim(let article, let details, let offline):
+            locking.claim(article, attributed(details), offline: offline, &out)
+            locking.setLeases(of: [article], details)
+        case .take(let article, let details, let offline, let takeoverMode):
+            locking.take(article, attributed(details), offline: offline, takeoverMode, &out)
+            locking.setLeases(of: [article], details)
+        case .release(let article, let revision, let note, _):
+            locking.release(article, revision, note: note, &out)
+        case .claimAll(let articles, let details, let offline):
+            locking.claimAll(articles, attributed(details), offline: offline, &out)
+        case .releaseAll(let articles, let note): locking.releaseAll(articles, note: note, &out)
+        case .reportChanges(let article, let report): locking.reportChanges(of: article, report, &out)
+        case .setAway(let note):
+            locking.setAway(note, &out)
+            out.answer(.noted)
+        case .setFolders(let names, let session):
+            locking.setFolders(names, of: session, &out)
+            out.answer(.noted)
+        case .saved(let article, let report): locking.recordSave(of: article, report, &out)
+        case .wait(let article, let details, let isLasting):
+            locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
+        case .unwait(let article): locking.unwait(article, &out)
+        case .give(let article, let heir, let note): locking.give(article, to: heir, note: note, &out)
+        case .ask(let article, let question): locking.ask(article, question, &out)
+        case .answer(let article, let asker, let word, let message):
+            locking.answer(article, to: asker, word, message, &out)
+        case .openSession(let id, let agent, let isExclusive):
+            locking.openSession(id, agent: agent, isExclusive: isExclusive, &out)
+        case .report(let id, let activity): locking.report(activity, of: id, &out)
+        case .endSession(let id): locking.endSession(id, &out)
+        case .vouch(let other, let isOwn): locking.setDeviceLink(for: other, isOwn, &out)
+        case .see(let notices): locking.markNoticesSeen(notices, &out)
         case .adopt(let fact): stage([fact], &out)
         case .invite(let invite): propose(membership.invite(invite, out.signing), &out)
         case .withdraw(let invite): propose(membership.withdraw(invite, out.signing), &out)
@@ -48,7 +90,6 @@ extension NewsroomState {
         case .setNetwork(let network, let isKnown):
             peers.setNetwork(network, isKnown: isKnown, &out)
         case .emit(let type, let payload): log.emit(type, payload, &out)
-        default: locking.perform(command, &out)
         }
     }
 }

@@ -1,17 +1,3 @@
-public import Replication
-
-/// A statement whose signature has not been verified yet, decoded to decide whether it needs to be.
-public enum UnverifiedStatement {
-    /// An entry.
-    case entry(NewsroomEntry)
-    /// A beacon.
-    case beacon(Beacon)
-    /// An ack of a claim.
-    case ack(Ack)
-    /// A fact, by the digest of its content.
-    case fact(FactID)
-}
-
 extension NewsroomState {
     /// Returns whether a statement is already known, stale or useless, and so need not be verified.
     /// A claim that arrives by multicast and again over four links then costs one verification.

@@ -1,4 +1,4 @@
-/// This node's membership state. It is evaluated once per event and decides whether the event is
+/// This node's membership state. It is evaluated once per action and decides whether the action is
 /// handled.
 public enum MembershipState: Hashable, Sendable {
     /// No member has admitted the node yet, so it has no newsroom key.
@@ -12,11 +12,11 @@ public enum MembershipState: Hashable, Sendable {
     /// The daemon is shutting down and starts no new work.
     case stopping
 
-    /// Returns whether the node handles an event in this state. Messages from peers are handled in
+    /// Returns whether the node handles an action in this state. Messages from peers are handled in
     /// every state: a removed node may learn that it is a member again, and a stopping node still
     /// has requests to answer.
-    func handles(_ event: Event) -> Bool {
-        switch event {
+    func handles(_ action: Action) -> Bool {
+        switch action {
         case .tick, .stopping: self != .stopping
         case .networkChanged, .networkIdentified, .sleeping: self != .outsider && self != .stopping
         case .started, .command, .datagram, .linkUp, .message, .linkDown, .dialFailed, .discovered,
@@ -29,7 +29,7 @@ public enum MembershipState: Hashable, Sendable {
 
 // Inlined, because a call would copy the whole state several times per action.
 extension NewsroomState {
-    /// The current membership state. Merging a removal can change it in the middle of an event.
+    /// The current membership state. Merging a removal can change it in the middle of an action.
     @inline(__always) public var membershipState: MembershipState {
         if node.isStopping { return .stopping }
         if membership.isOutsider { return .outsider }

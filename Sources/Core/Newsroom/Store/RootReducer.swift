@@ -1,13 +1,31 @@
+public import Redux
 internal import Replication
+
+
+/// The root reducer, which every node runs, in the daemon and in the simulator.
+public struct NewsroomReducer: Reducer {
+    private let signing: any Signing
+
+    /// Creates a reducer that signs its node's statements and applies the newsroom's lock policy.
+    public init(signing: any Signing) { self.signing = signing }
+
+    /// Applies an action to `state`, and returns the effects in the order in which to perform them.
+    public func reduce(_ state: inout NewsroomState, _ timed: TimedAction) -> [Effect] {
+        var out = Outbox(signing: signing, clockRule: state.locking.common.advanceClock)
+        state.take(timed, &out)
+        return state.log.release(
+            holdsClaimsBack: state.locking.rules.persistsClaimsBeforeSending, &out)
+    }
+}
 
 /// The order in which one action updates the layers.
 extension NewsroomState {
     // MARK: One action
 
-    /// Applies one action: first the elapsed time, then the event, then their consequences.
-    mutating func take(_ action: Action, _ out: inout Outbox) {
-        let slept = action.time.monotonic - now.monotonic
-        node.now = action.time
+    /// Applies first the elapsed time, then the action, then their consequences.
+    mutating func take(_ timed: TimedAction, _ out: inout Outbox) {
+        let slept = timed.time.monotonic - now.monotonic
+        node.now = timed.time
         if membershipState != .stopping {
             if slept > NewsroomLimits.goneAfter {
                 resume(after: slept, &out)
@@ -17,7 +35,7 @@ extension NewsroomState {
                 tick(&out)
             }
         }
-        if membershipState.handles(action.event) { handle(action.event, &out) }
+        if membershipState.handles(timed.action) { handle(timed.action, &out) }
         admitNewcomers(&out)
         vote(&out)
         // After the vote, which may change whose majority counts.
@@ -36,8 +54,8 @@ extension NewsroomState {
         if !out.journal.isEmpty { out.add(.journal(.note(out.journal))) }
     }
 
-    private mutating func handle(_ event: Event, _ out: inout Outbox) {
-        switch event {
+    private mutating func handle(_ action: Action, _ out: inout Outbox) {
+        switch action {
         case .started(let boot): start(boot, &out)
         case .tick: tick(&out)
         case .command(let request, let command): begin(command, request, &out)

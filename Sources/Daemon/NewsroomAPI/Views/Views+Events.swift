@@ -2,9 +2,6 @@ internal import BylineClient
 internal import Newsroom
 internal import Replication
 
-/// The API's event, as opposed to the core's ``Newsroom/Event``, which is an input to the store.
-typealias Event = BylineClient.Event
-
 /// Converts the core's announcements into API events, each with a message for people.
 extension Views {
     /// Returns the event for an announcement, or nil if it is no longer relevant.

@@ -1,5 +1,5 @@
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 internal import Wire
 

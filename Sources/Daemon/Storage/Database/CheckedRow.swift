@@ -1,6 +1,6 @@
 internal import Foundation
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// Checked access to the values of one row. GRDB's subscripts trap if a value has an unexpected

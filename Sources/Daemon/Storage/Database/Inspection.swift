@@ -1,5 +1,5 @@
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// The result of inspecting a database file before any write. The connection is read-only, so a

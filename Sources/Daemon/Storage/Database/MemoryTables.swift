@@ -1,11 +1,11 @@
 internal import Crypto
 internal import Foundation
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 internal import Wire
 
-// The tables that persist `Newsroom.Memory`, a node's last known state of its newsroom.
+// The tables that persist `NewsroomValues.Memory`, a node's last known state of its newsroom.
 
 extension RecordWriter {
     func write(_ record: MemoryRecord) throws {

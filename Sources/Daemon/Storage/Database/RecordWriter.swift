@@ -1,6 +1,6 @@
 internal import Foundation
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 internal import Wire
 
@@ -17,11 +17,11 @@ struct RecordWriter {
             [Data(newsroom.bytes), member.key.data])
     }
 
-    func write(_ records: [Newsroom.Record]) throws {
+    func write(_ records: [NewsroomValues.Record]) throws {
         for record in records { try write(record) }
     }
 
-    private func write(_ record: Newsroom.Record) throws {
+    private func write(_ record: NewsroomValues.Record) throws {
         switch record {
         case .ceiling(let stamp): try raiseCeiling(to: stamp)
         case .alive(let time):

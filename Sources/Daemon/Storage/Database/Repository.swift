@@ -1,5 +1,5 @@
 internal import GRDB
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// The only interface to `byline.sqlite`. Every write is one transaction, and is durable when it
@@ -42,7 +42,7 @@ public final class Repository: Sendable {
 
     /// Stores the newsroom, the member and the first records in one transaction.
     func initialize(
-        newsroom: NewsroomID, member: MemberID, records: [Newsroom.Record]
+        newsroom: NewsroomID, member: MemberID, records: [NewsroomValues.Record]
     ) throws(StorageError) {
         try write {
             try $0.initialize(newsroom: newsroom, member: member)
@@ -69,7 +69,7 @@ public final class Repository: Sendable {
     ///
     /// - Throws: `StorageError.full` if there is no space (a later write may succeed), or another
     ///   case if the database fails.
-    public func write(_ records: [Newsroom.Record]) throws(StorageError) {
+    public func write(_ records: [NewsroomValues.Record]) throws(StorageError) {
         try write { try $0.write(records) }
     }
 
@@ -83,7 +83,7 @@ public final class Repository: Sendable {
     /// repository's queue, in call order, once the records are durable or have failed as in
     /// `write(_:)`.
     public func write(
-        _ records: [Newsroom.Record],
+        _ records: [NewsroomValues.Record],
         completion: @escaping @Sendable (Result<Void, StorageError>) -> Void
     ) {
         queue.asyncWrite { [path] db in

@@ -1,6 +1,6 @@
 internal import Foundation
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 internal import Wire
 

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 public import Wire
 

@@ -1,6 +1,6 @@
 internal import GRDB
 internal import Glibc
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 internal import Wire
 

@@ -1,6 +1,6 @@
 internal import Foundation
 internal import GRDB
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 internal import Wire
 

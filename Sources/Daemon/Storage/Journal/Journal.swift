@@ -1,7 +1,7 @@
 internal import Dispatch
 internal import Foundation
 internal import GRDB
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 internal import Synchronization
 internal import Wire

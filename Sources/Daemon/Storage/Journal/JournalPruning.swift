@@ -1,6 +1,6 @@
 internal import Foundation
 internal import GRDB
-internal import Newsroom
+internal import NewsroomValues
 
 /// Deletes journal changes that are too old or exceed the size limits.
 ///

@@ -1,6 +1,6 @@
 internal import Glibc
 internal import NIOCore
-public import Newsroom
+public import NewsroomValues
 internal import Synchronization
 
 /// Identifies the network that this machine is on, and checks whether its gateway responds.

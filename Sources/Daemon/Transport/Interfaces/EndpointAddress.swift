@@ -1,6 +1,6 @@
 internal import Glibc
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 /// Conversions between endpoints and socket addresses. A link-local IPv6 address (RFC 4007)
 /// includes its interface, as in `fe80::1%eth0`, because it is ambiguous without one.

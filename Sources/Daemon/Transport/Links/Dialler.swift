@@ -1,6 +1,6 @@
 internal import NIOCore
 internal import NIOPosix
-internal import Newsroom
+internal import NewsroomValues
 
 /// Opens outgoing connections, at most `TransportLimits.dialsAtOnce` at a time, and queues the
 /// rest.

@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 /// Splits a link's byte stream into frames: a 4-byte big-endian length followed by the payload.
 ///

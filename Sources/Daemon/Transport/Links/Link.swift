@@ -1,6 +1,6 @@
 internal import NIOCore
 internal import NIOSSL
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// The state of one TCP connection, from the handshake until it closes.

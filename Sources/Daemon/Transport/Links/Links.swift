@@ -2,7 +2,7 @@ internal import Glibc
 internal import Logging
 internal import NIOCore
 internal import NIOSSL
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// Manages all links: handshakes, sending and receiving frames, and teardown.

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Logging
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 /// Runs multicast on every usable interface, and adapts as interfaces appear, disappear and change
 /// address.

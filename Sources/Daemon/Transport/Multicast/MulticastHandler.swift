@@ -1,5 +1,5 @@
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 final class MulticastHandler: ChannelInboundHandler {
     typealias InboundIn = AddressedEnvelope<ByteBuffer>

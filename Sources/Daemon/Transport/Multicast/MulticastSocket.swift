@@ -1,7 +1,7 @@
 internal import Glibc
 internal import NIOCore
 internal import NIOPosix
-internal import Newsroom
+internal import NewsroomValues
 
 /// The socket of one multicast path. It sends to the group, and receives from it on that interface
 /// only.

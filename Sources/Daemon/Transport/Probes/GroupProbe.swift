@@ -1,6 +1,6 @@
 internal import Glibc
 internal import NIOCore
-internal import Newsroom
+internal import NewsroomValues
 
 /// Listens to a multicast group, and tests whether this machine's firewall lets the group pass.
 ///

@@ -1,6 +1,6 @@
 internal import Glibc
 internal import NIOCore
-public import Newsroom
+public import NewsroomValues
 
 /// Tests whether a daemon's ports can be reached, without privileges. It opens a TCP connection and
 /// closes it again, and sends empty datagrams to the UDP port of the multicast group.

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// Encodes and decodes acks, both as single statements and inside certificates.

@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// Decodes the certificates inside claims, and caches the acks that it has verified.

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 enum EntryCodec {

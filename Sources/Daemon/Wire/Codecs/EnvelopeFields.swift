@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 // The unsigned parts of an envelope. The link authenticates their sender.

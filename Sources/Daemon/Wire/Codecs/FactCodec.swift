@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 
 /// Converts between facts and signed statements.

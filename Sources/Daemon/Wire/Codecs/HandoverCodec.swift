@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 // Earlier versions relay these fields unchecked, so an invalid value is dropped and the rest of the

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-package import Newsroom
+package import NewsroomValues
 internal import Replication
 
 // The messages that synchronize journals. The journal verifies their statements before it stores

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 
 /// How far a message's sender was authenticated before decoding.

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 internal import Replication
 
 // Splits messages to fit datagrams and frames.

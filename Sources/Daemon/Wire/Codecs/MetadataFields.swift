@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 
 /// A message that carries a claim's metadata. An empty string stands for a missing value.
 protocol MetadataFields {

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// A signed statement that is parsed but not yet verified. Parsing is enough to recognize a known

@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// A fast path for envelopes that hold a single entry, beacon or ack, as nine in ten messages do.

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Decodes entries that were stored as signed statements, such as the evidence in the journal.

@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Synchronization
 
 /// A cache of recently verified statements and their decoded values. A statement that arrives by

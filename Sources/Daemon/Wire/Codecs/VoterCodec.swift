@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 // The facts that change the set of voters. Every list is sorted, so it has only one encoding.

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Encodes and decodes wait requests, for storage and inside entries.

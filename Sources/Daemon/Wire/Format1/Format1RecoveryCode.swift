@@ -1,4 +1,4 @@
-internal import Newsroom
+internal import NewsroomValues
 internal import Replication
 
 /// The recovery code of format 1, which founders may still have on paper. Its 60 base 32 characters

@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-package import Newsroom
+package import NewsroomValues
 package import Replication
 
 // Format 1 statements sign all 32 bytes of the genesis digest, and later formats sign the first 16.

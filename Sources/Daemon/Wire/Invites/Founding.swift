@@ -1,5 +1,5 @@
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// The result of founding a newsroom.

@@ -1,5 +1,5 @@
 internal import Crypto
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// An invite code: the newsroom's id and the invite's secret. Anyone who has the code can join, so

@@ -1,6 +1,6 @@
 internal import Crypto
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Encrypts a newsroom key for one member. The simulator substitutes its own implementation,

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 internal import Synchronization
 
 /// The result of a private-key operation during an action. A recording stores it, like the time and

@@ -1,6 +1,6 @@
 internal import Crypto
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// A decrypted datagram. It proves only that some member of the newsroom sealed it, because every

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Encrypts and decrypts datagrams, and decodes their envelopes into messages.

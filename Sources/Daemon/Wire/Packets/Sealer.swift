@@ -1,6 +1,6 @@
 internal import Crypto
 internal import FoundationEssentials
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// Encrypts this instance's multicast datagrams with ChaCha20-Poly1305 (RFC 8439).

@@ -1,4 +1,4 @@
-public import Newsroom
+public import NewsroomValues
 public import Replication
 
 /// An opaque id for a member or a newsroom, sent in cleartext in multicast and mDNS. Members of the

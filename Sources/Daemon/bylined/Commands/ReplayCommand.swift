@@ -46,7 +46,7 @@ struct ReplayCommand: ParsableCommand {
 
     func run() throws {
         let steps = try ActionLog.run(at: file).steps.prefix(until ?? .max)
-        guard let first = steps.first?.action, case .started(let boot) = first.event else {
+        guard let first = steps.first?.action, case .started(let boot) = first.action else {
             throw Obstacle(
                 "\(file) is not a complete recording: it does not begin with the daemon's start")
         }
@@ -57,7 +57,7 @@ struct ReplayCommand: ParsableCommand {
         var export = DevToolsExport(state, at: first.time.wall.millisecondsSinceEpoch)
         for (index, step) in steps.enumerated() {
             let before = diff ? state : nil
-            if case .written(let write, _) = step.action.event, !state.log.isAwaiting(write: write)
+            if case .written(let write, _) = step.action.action, !state.log.isAwaiting(write: write)
             {
                 throw Obstacle(
                     "\(file), action \(index + 1): the replay's disk writes differ from "
@@ -71,7 +71,7 @@ struct ReplayCommand: ParsableCommand {
             if let before { try show(step.action, index + 1, from: before, to: state) }
             if devtools {
                 export.add(
-                    step.action.event, leadingTo: state,
+                    step.action.action, leadingTo: state,
                     at: step.action.time.wall.millisecondsSinceEpoch)
             }
         }
@@ -85,18 +85,18 @@ struct ReplayCommand: ParsableCommand {
 
     /// Prints one line for the action, and one for each part of the state that it changed.
     private func show(
-        _ action: Action, _ number: Int, from old: NewsroomState, to new: NewsroomState
+        _ timed: TimedAction, _ number: Int, from old: NewsroomState, to new: NewsroomState
     ) throws {
-        let event = Inspection(of: action.event).line
+        let action = Inspection(of: timed.action).line
         let changes = Inspection.changes(from: old, to: new).map { change in
             // The layers contain each other, and would begin nearly every path.
             let layers = ["log.", "peers.", "membership.", "node."]
             return "    \(layers.reduce(change.description[...]) { $0.trimmingPrefix($1) })\n"
         }.joined()
         try StandardStream.output.write(
-            "\(number) \(event.prefix(ReplayCommand.longestEvent))\n\(changes)")
+            "\(number) \(action.prefix(ReplayCommand.longestAction))\n\(changes)")
     }
 
     /// The number of characters printed of an action. More is rarely useful.
-    private static let longestEvent = 160
+    private static let longestAction = 160
 }

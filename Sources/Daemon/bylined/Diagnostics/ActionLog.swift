@@ -15,13 +15,13 @@ final class ActionLog: Sendable {
     private let path: String
     private let logger: Logger
 
-    /// Increment the version whenever the encoding of an action or an event changes.
+    /// Increment the version whenever the encoding of an action changes.
     private static let format = RecordFormat(name: "byline run", version: 1)
 
     /// Starts recording a member's run in a new file.
     static func recorder(
         creating path: String, of boot: Boot, logger: Logger
-    ) throws(Obstacle) -> Recorder<Action, KeyUse> {
+    ) throws(Obstacle) -> Recorder<TimedAction, KeyUse> {
         let log = try ActionLog(creating: path, logger: logger)
         return Recorder(format, of: "member \(boot.member) of newsroom \(boot.newsroom)") {
             log.write($0)
@@ -42,7 +42,7 @@ final class ActionLog: Sendable {
     }
 
     /// Writes one line. Stops recording if the write fails.
-    private func write(_ record: RecordLine<Action, KeyUse>) {
+    private func write(_ record: RecordLine<TimedAction, KeyUse>) {
         file.withLock { file in
             guard let open = file else { return }
             do {
@@ -61,14 +61,14 @@ final class ActionLog: Sendable {
     }
 
     /// Reads a recorded run from a file.
-    static func run(at path: String) throws(Obstacle) -> RecordedRun<Action, KeyUse> {
+    static func run(at path: String) throws(Obstacle) -> RecordedRun<TimedAction, KeyUse> {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw Obstacle("cannot read \(path); specify a file written by --record")
         }
         let decoder = JSONDecoder()
         do {
             return try RecordedRun(data.split(separator: UInt8(ascii: "\n")), in: format) {
-                try decoder.decode(RecordLine<Action, KeyUse>.self, from: $0)
+                try decoder.decode(RecordLine<TimedAction, KeyUse>.self, from: $0)
             }
         } catch {
             throw Obstacle("cannot replay \(path): \(error)")

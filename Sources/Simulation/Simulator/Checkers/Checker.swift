@@ -8,10 +8,10 @@ protocol Checker: AnyObject {
     func observe(_ observation: Observation, in simulation: Simulation)
 }
 
-/// An event in the simulation, passed to the checkers as it happens.
+/// An action in the simulation, passed to the checkers as it happens.
 enum Observation {
-    /// A store reduced an event and returned these effects. None has been performed yet.
-    case reduced(Host, Event, [Effect])
+    /// A store reduced an action and returned these effects. None has been performed yet.
+    case reduced(Host, Action, [Effect])
     /// An effect is being performed, after everything that it was waiting for.
     case performs(Host, Effect)
     /// Bytes from the network were rejected before they reached the store.
@@ -41,8 +41,8 @@ extension Observation {
     /// The host whose entries, facts or locks this observation may have changed. Most input repeats
     /// what a node already knows, so events that carry no new state and have no effects give nil.
     var changedHost: Host? {
-        guard case .reduced(let host, let event, let effects) = self else { return nil }
-        switch event {
+        guard case .reduced(let host, let action, let effects) = self else { return nil }
+        switch action {
         case .datagram(.beacons, _), .message(_, .beacons), .message(_, .heardBeacons),
             .message(_, .beaconRequest),
             .message(_, .digest), .message(_, .history), .dialFailed, .peersConfigured, .discovered,

@@ -5,10 +5,10 @@ internal import Replication
 /// Clocks"). Otherwise its next claim would lose to a claim that it already knows.
 final class Clocks: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
-        guard case .reduced(let host, let event, _) = observation, let process = host.process else {
+        guard case .reduced(let host, let action, _) = observation, let process = host.process else {
             return
         }
-        for entry in event.entries where entry.member != host.member {
+        for entry in action.entries where entry.member != host.member {
             let clock = process.state.node.clock.now
             guard entry.lamport > clock,
                 let held = process.state.log.replica.entry(entry.member, entry.key),
@@ -23,8 +23,8 @@ final class Clocks: Checker {
     }
 }
 
-extension Event {
-    /// The entries that the event carries.
+extension Action {
+    /// The entries that the action carries.
     fileprivate var entries: [NewsroomEntry] {
         switch self {
         case .datagram(.entries(let entries), _), .message(_, .entries(let entries)): entries

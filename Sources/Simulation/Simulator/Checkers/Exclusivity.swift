@@ -8,20 +8,20 @@ final class Exclusivity: Checker {
     /// The sessions that were opened as exclusive. Unlike a daemon, the checker remembers them
     /// across restarts.
     private var exclusive: Set<SessionID> = []
-    /// Each node's waits and claim owners after its previous event.
+    /// Each node's waits and claim owners after its previous action.
     private var waits = PerHost<[ArticleID: Wait]>()
     private var owners = PerHost<[ArticleID: ClaimOwners]>()
 
     func observe(_ observation: Observation, in simulation: Simulation) {
         guard simulation.options.hasAgents else { return }
         if case .starts(let host, _) = observation { waits[host.index] = nil }
-        guard case .reduced(let host, let event, let effects) = observation,
+        guard case .reduced(let host, let action, let effects) = observation,
             simulation.changedHost != nil, let state = host.process?.state
         else { return }
-        if case .command(_, .openSession(let id, _, true?)) = event { exclusive.insert(id) }
+        if case .command(_, .openSession(let id, _, true?)) = action { exclusive.insert(id) }
         let failure =
             sharedClaim(state) ?? sharedWait(state, before: waits[host.index] ?? [:])
-            ?? foreignEffect(event, effects, state, before: owners[host.index] ?? [:])
+            ?? foreignEffect(action, effects, state, before: owners[host.index] ?? [:])
             ?? lossToAgent(effects, state)
         if let failure { simulation.fail(.agents, "node \(host.index) \(failure)") }
         waits[host.index] = state.locking.waitQueue.waits
@@ -54,10 +54,10 @@ final class Exclusivity: Checker {
 
     /// Checks the asks and releases that were answered at once, whose earlier state is known.
     private func foreignEffect(
-        _ event: Event, _ effects: [Effect], _ state: NewsroomState,
+        _ action: Action, _ effects: [Effect], _ state: NewsroomState,
         before: [ArticleID: ClaimOwners]
     ) -> String? {
-        guard case .command(let request, let command) = event else { return nil }
+        guard case .command(let request, let command) = action else { return nil }
         for case .answer(request, let reply) in effects {
             switch (command, reply) {
             case (.release(let article, _, _, let id?), .released)

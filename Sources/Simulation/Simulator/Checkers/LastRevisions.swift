@@ -21,13 +21,13 @@ final class LastRevisions: Checker {
         case .starts(let host, _):
             let durable = known[host.index]?.durable ?? [:]
             known[host.index]?.last = durable
-        case .reduced(let host, let event, let effects):
-            guard simulation.changedHost != nil || event.isWritten, let process = host.process
+        case .reduced(let host, let action, let effects):
+            guard simulation.changedHost != nil || action.isWritten, let process = host.process
             else { return }
             var mine = known[host.index].take() ?? Known()
             note(effects, in: &mine)
             process.ask { compare(&mine, with: $0, of: host, simulation) }
-            if case .written(let write, _) = event, !process.state.log.isAwaiting(write: write + 1)
+            if case .written(let write, _) = action, !process.state.log.isAwaiting(write: write + 1)
             {
                 mine.durable = mine.last
             }
@@ -71,6 +71,6 @@ final class LastRevisions: Checker {
     }
 }
 
-extension Event {
+extension Action {
     fileprivate var isWritten: Bool { if case .written = self { true } else { false } }
 }

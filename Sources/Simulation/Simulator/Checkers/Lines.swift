@@ -28,9 +28,9 @@ final class Lines: Checker {
         switch observation {
         case .starts(let host, let boot): start(host, boot)
         case .stopped(let host), .tainted(let host): forget(host)
-        case .reduced(let host, let event, let effects):
+        case .reduced(let host, let action, let effects):
             guard !host.isTainted, let process = host.process else { return }
-            if host.isHonest { check(event, effects, host, process, simulation) }
+            if host.isHonest { check(action, effects, host, process, simulation) }
             // Track dishonest hosts too: they may be checked later against this history.
             trackWaitsAndOffers(host, process)
         case .finished: finish(simulation)
@@ -56,14 +56,14 @@ final class Lines: Checker {
     // MARK: Tracking a node
 
     private func check(
-        _ event: Event, _ effects: [Effect], _ host: Host, _ process: Process,
+        _ action: Action, _ effects: [Effect], _ host: Host, _ process: Process,
         _ simulation: Simulation
     ) {
-        if case .command(_, .claim(let article, _, offline: false)) = event {
+        if case .command(_, .claim(let article, _, offline: false)) = action {
             check(article, effects, host, process.state, simulation)
         }
         guard let waits = waits[host.index], !waits.isEmpty else { return }
-        if case .command(_, .wait(let article, _, _)) = event, waits[article] != nil,
+        if case .command(_, .wait(let article, _, _)) = action, waits[article] != nil,
             !process.state.peers.detector.isVerified,
             let own = process.state.locking.lockTable.contests[article]?.contenders[host.member]?
                 .claim,

@@ -5,7 +5,7 @@ internal import Newsroom
 final class Revisions: Checker {
     /// The checker's state for one node.
     private struct Known {
-        /// The claims that other members released with a revision, as of before the current event.
+        /// The claims that other members released with a revision, as of before the current action.
         var released: [ArticleID: Claim] = [:]
         /// The start times of the node's own tenures that followed such a release.
         var successors: [ArticleID: WallTime] = [:]
@@ -16,12 +16,12 @@ final class Revisions: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
         switch observation {
         case .starts(let host, _), .tainted(let host): known[host.index] = nil
-        case .reduced(let host, let event, _):
+        case .reduced(let host, let action, _):
             guard simulation.changedHost != nil, let process = host.process else { return }
             var known = known[host.index].take() ?? Known()
             // order-free: each article on its own
             for (article, contest) in process.state.locking.lockTable.contests {
-                checkArticle(at: article, contest, event, host, process, &known, simulation)
+                checkArticle(at: article, contest, action, host, process, &known, simulation)
             }
             self.known[host.index] = known
         default: return
@@ -29,7 +29,7 @@ final class Revisions: Checker {
     }
 
     private func checkArticle(
-        at article: ArticleID, _ contest: Contest, _ event: Event, _ host: Host,
+        at article: ArticleID, _ contest: Contest, _ action: Action, _ host: Host,
         _ process: Process, _ known: inout Known, _ simulation: Simulation
     ) {
         guard let mine = contest.contenders[host.member]?.claim, mine.isHeld else {
@@ -45,7 +45,7 @@ final class Revisions: Checker {
         }
         // Skip a release that the node forgot in the same action.
         if let last = known.released.removeValue(forKey: article),
-            case .command(_, .claim) = event, contest.contenders[last.member]?.claim == last
+            case .command(_, .claim) = action, contest.contenders[last.member]?.claim == last
         {
             known.successors[article] = mine.since
         }

@@ -30,22 +30,22 @@ final class SavePermission: Checker {
                 host.clock.time(at: now).monotonic - last > Self.undetectedSleep
             else { return }
             runs[host.index] = Run(awake: now)
-        case .reduced(let host, let event, _):
+        case .reduced(let host, let action, _):
             guard let process = host.process else { return }
-            note(event, on: host, process, at: now)
+            note(action, on: host, process, at: now)
             if host.isHonest { checkPermission(host, process, simulation) }
         default: return
         }
     }
 
-    private func note(_ event: Event, on host: Host, _ process: Process, at now: Instant) {
+    private func note(_ action: Action, on host: Host, _ process: Process, at now: Instant) {
         func hear(_ member: MemberID) {
             guard member != host.member else { return }
             received[member] = now
             runs[host.index]?.heard[member] = now
             runs[host.index]?.isElsewhere = false
         }
-        switch event {
+        switch action {
         case .datagram(.beacons(let beacons), _), .message(_, .beacons(let beacons)),
             .message(_, .heardBeacons(let beacons, _)):
             for beacon in beacons { hear(beacon.member) }

@@ -28,11 +28,11 @@ final class Sessions: Checker {
         var sharing: Set<SessionID> = []
         /// The claims that a reply has reported in this run.
         var answered: Set<StampID> = []
-        /// The waits that end with a session, as they were after the previous event.
+        /// The waits that end with a session, as they were after the previous action.
         var waits: [ArticleID: Wait] = [:]
 
-        func isInUse(by event: Event) -> Bool {
-            switch event {
+        func isInUse(by action: Action) -> Bool {
+            switch action {
             case .command, .written: true
             default: !owned.isEmpty || !connections.isEmpty || !waits.isEmpty
             }
@@ -45,13 +45,13 @@ final class Sessions: Checker {
         switch observation {
         case .starts(let host, let boot): start(host, boot, simulation)
         case .stopped(let host): runs[host.index] = nil
-        case .reduced(let host, let event, let effects):
+        case .reduced(let host, let action, let effects):
             // A Byzantine node still serves its own programs correctly, so track it too.
-            guard runs[host.index]?.isInUse(by: event) == true, let state = host.process?.state
+            guard runs[host.index]?.isInUse(by: action) == true, let state = host.process?.state
             else { return }
-            note(event, effects, host, state)
+            note(action, effects, host, state)
             if simulation.options.hasAgents { noteTurns(effects, host, state) }
-            switch event {
+            switch action {
             case .tick:
                 forgetAbandoned(host, state)
                 checkReleases(host, state, effects, isTick: true, simulation)
@@ -77,9 +77,9 @@ final class Sessions: Checker {
     }
 
     private func note(
-        _ event: Event, _ effects: [Effect], _ host: Host, _ state: NewsroomState
+        _ action: Action, _ effects: [Effect], _ host: Host, _ state: NewsroomState
     ) {
-        switch event {
+        switch action {
         case .sessionClosed(let id):
             // A session whose opening failed with a disk error is not open.
             guard let open = runs[host.index]?.connections[id], open > 0 else { break }

@@ -14,7 +14,7 @@ final class Unverified: Checker {
         var confirmed: Set<ArticleID> = []
         /// The highest stamp at the start of the run. The run's own claims are above it.
         var known = LamportStamp.max
-        /// The node's digest hint after its previous event. Incoming beacons are compared with it,
+        /// The node's digest hint after its previous action. Incoming beacons are compared with it,
         /// because the node may write more entries during the current action.
         var hint: UInt64?
     }
@@ -44,8 +44,8 @@ final class Unverified: Checker {
             else { return }
             runs[host.index] = Run(unsyncedSince: since, hasLeftColleagues: leavesColleagues(host))
             runs[host.index]?.known = host.process?.state.node.clock.now ?? .max
-        case .reduced(let host, let event, _):
-            recordEvent(event, host, simulation)
+        case .reduced(let host, let action, _):
+            recordEvent(action, host, simulation)
             checkOwnClaims(at: host, simulation)
             if runs[host.index]?.unsyncedSince != nil {
                 runs[host.index]?.hint = host.process?.ask { $0.log.digestHint }
@@ -61,21 +61,21 @@ final class Unverified: Checker {
         return left - since > .seconds(1)
     }
 
-    private func recordEvent(_ event: Event, _ host: Host, _ simulation: Simulation) {
+    private func recordEvent(_ action: Action, _ host: Host, _ simulation: Simulation) {
         lastEvent[host.index] = simulation.now
         if host.process?.state.peers.connectivity != .connected {
             connectedSince[host.index] = nil
         } else if connectedSince[host.index] == nil {
             connectedSince[host.index] = simulation.now
         }
-        switch event {
+        switch action {
         case .command(_, .claim(let article, let details, _)),
             .command(_, .take(let article, let details, _, _)),
             .command(_, .wait(let article, let details, _)):
             if details.session == nil { runs[host.index]?.confirmed.insert(article) }
         case .datagram(let message, _), .message(_, let message):
             guard var run = runs[host.index], run.unsyncedSince != nil else { return }
-            switch event {
+            switch action {
             // A reply to a digest, or a handshake that shows that nothing is missing.
             case .message(_, .deltas), .message(_, .hello), .message(_, .digest),
                 .message(_, .facts):

@@ -26,15 +26,15 @@ extension Simulation {
     }
 
     static func transformingInput(_ change: @escaping MessageChange) -> Sabotage {
-        { state, action, next in
-            switch action.event {
+        { state, timed, next in
+            switch timed.action {
             case .datagram(let message, let endpoint):
                 guard let changed = change(message, nil, state()) else { return [] }
-                return next(Action(at: action.time, .datagram(changed, from: endpoint)))
+                return next(TimedAction(at: timed.time, .datagram(changed, from: endpoint)))
             case .message(let link, let message):
                 guard let changed = change(message, link, state()) else { return [] }
-                return next(Action(at: action.time, .message(link, changed)))
-            default: return next(action)
+                return next(TimedAction(at: timed.time, .message(link, changed)))
+            default: return next(timed)
             }
         }
     }
@@ -153,8 +153,8 @@ extension Simulation {
     }
 }
 
-extension Event {
-    /// The received message, if the event carries one.
+extension Action {
+    /// The received message, if the action carries one.
     var receivedMessage: Message? {
         switch self {
         case .datagram(let message, _), .message(_, let message): message

@@ -3,7 +3,7 @@ internal import Redux
 internal import Replication
 internal import Wire
 
-typealias Sabotage = Middleware<NewsroomState, Action, Effect>
+typealias Sabotage = Middleware<NewsroomState, TimedAction, Effect>
 
 extension Simulation {
     /// Returns the middleware that makes a node behave as if it had the planted bug.
@@ -42,9 +42,9 @@ extension Simulation {
 
     /// Acknowledges every incoming claim, even if the store has promised the term to another.
     private static var acknowledgingAll: Sabotage {
-        { state, action, next in
-            var effects = next(action)
-            for entry in action.event.receivedMessage?.carriedEntries ?? [] {
+        { state, timed, next in
+            var effects = next(timed)
+            for entry in timed.action.receivedMessage?.carriedEntries ?? [] {
                 guard case .claim(let claim) = entry.payload.body, claim.isHeld,
                     let promised = state().locking.lockTable.promises[claim.article]?[claim.term],
                     promised != claim.id
@@ -59,19 +59,19 @@ extension Simulation {
     /// Treats a promise as durable as soon as its write is submitted.
     private static func trustingTheDisk() -> Sabotage {
         let disk = TrustedDisk()
-        return { _, action, next in
-            switch action.event {
+        return { _, timed, next in
+            switch timed.action {
             case .written(let write, _) where write <= disk.trusted: return []
             case .refused(let write, _) where write <= disk.trusted: return []
             default: break
             }
-            var effects = next(action)
+            var effects = next(timed)
             for case .write(let write, let records) in effects {
                 disk.pending += records
                 let hasPromise = records.contains { if case .promise = $0 { true } else { false } }
                 guard hasPromise else { continue }
                 disk.trusted = write
-                effects += next(Action(at: action.time, .written(write, disk.pending)))
+                effects += next(TimedAction(at: timed.time, .written(write, disk.pending)))
                 disk.pending = []
             }
             return effects
@@ -81,26 +81,26 @@ extension Simulation {
     /// Simulates a monotonic clock that stops during a suspend.
     private static func sleepingClock() -> Sabotage {
         let clock = StoppedClock()
-        return { state, action, next in
-            let read = action.time.monotonic.milliseconds - clock.slept
+        return { state, timed, next in
+            let read = timed.time.monotonic.milliseconds - clock.slept
             let gap = read - state().now.monotonic.milliseconds
             let step = gap > NewsroomLimits.goneAfter.milliseconds ? 1 : gap
             clock.slept += gap - step
-            let moment = Moment(milliseconds: action.time.monotonic.milliseconds - clock.slept)
+            let moment = Moment(milliseconds: timed.time.monotonic.milliseconds - clock.slept)
             return next(
-                Action(at: Time(monotonic: moment, wall: action.time.wall), action.event))
+                TimedAction(at: Time(monotonic: moment, wall: timed.time.wall), timed.action))
         }
     }
 
     // MARK: Outgoing effects
 
     private static func transformingEffects(_ change: @escaping (Effect) -> [Effect]) -> Sabotage {
-        { _, action, next in next(action).flatMap(change) }
+        { _, timed, next in next(timed).flatMap(change) }
     }
 
     private static var reversingActions: Sabotage {
-        { _, action, next in
-            let effects = next(action)
+        { _, timed, next in
+            let effects = next(timed)
             var actions = effects.filter(\.isAction)
             return effects.map { $0.isAction ? actions.removeLast() : $0 }
         }

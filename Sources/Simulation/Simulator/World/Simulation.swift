@@ -7,7 +7,7 @@ internal import Wire
 /// production store, reducers, replication and wire code on simulated machines, disks, clocks and
 /// networks.
 ///
-/// The options determine every event, so a seed gives the same trace in any process. The design
+/// The options determine every action, so a seed gives the same trace in any process. The design
 /// follows FoundationDB's simulation (Zhou et al., SIGMOD 2021) and TigerBeetle's VOPR.
 public final class Simulation {
     let options: Options
@@ -45,7 +45,7 @@ public final class Simulation {
     /// The datagrams recorded for replay.
     var sample = PacketSample()
     /// Returns a recorder for a host's next run, or nil to record nothing.
-    var recorder: (Host) -> Recorder<Action, KeyUse>? = { _ in nil }
+    var recorder: (Host) -> Recorder<TimedAction, KeyUse>? = { _ in nil }
     /// Returns a node's own verifier. If set, nodes do not share the verification cache.
     var verifierOfHost: ((Host, any SignatureVerifier) -> any SignatureVerifier)?
     /// Whether editors mark their notices as seen.
@@ -160,26 +160,26 @@ public final class Simulation {
 
     // MARK: Actions and effects
 
-    func dispatch(_ event: Event, to host: Host) {
+    func dispatch(_ action: Action, to host: Host) {
         guard let process = host.process else { return }
-        process.store.dispatch(action(event, on: host)) { action, effects in
+        process.store.dispatch(withTime(action, on: host)) { timed, effects in
             actions += 1
             process.updateCodec()
-            trace.note(now, host.index, TraceText.line(action.event, effects))
-            observe(.reduced(host, action.event, effects))
+            trace.note(now, host.index, TraceText.line(timed.action, effects))
+            observe(.reduced(host, timed.action, effects))
             carryOut(effects, of: host, process)
             guard host.process === process else { return }
-            switch process.ticks.note(action, effects, beaconDue: process.state.peers.beaconDue) {
+            switch process.ticks.note(timed, effects, beaconDue: process.state.peers.beaconDue) {
             case nil: break
-            case .tick: process.store.enqueue(self.action(.tick, on: host))
+            case .tick: process.store.enqueue(withTime(.tick, on: host))
             case .setTimer(let delay):
                 setTimer(of: host, process, to: .milliseconds(delay.milliseconds))
             }
         }
     }
 
-    private func action(_ event: Event, on host: Host) -> Action {
-        Action(at: host.clock.time(at: now), event)
+    private func withTime(_ action: Action, on host: Host) -> TimedAction {
+        TimedAction(at: host.clock.time(at: now), action)
     }
 
     /// Sends an editor's command to her daemon.
@@ -247,7 +247,7 @@ public final class Simulation {
                     member: host.member, newsroom: host.newsroom, signing: host.signer,
                     sealing: KeyedHash())
                 let adopt = Command.adopt(maker.rotation(order, using: &random))
-                process.store.enqueue(action(.command(process.nextRequest(), adopt), on: host))
+                process.store.enqueue(withTime(.command(process.nextRequest(), adopt), on: host))
             }
         }
     }

@@ -4,9 +4,9 @@ internal import Replication
 /// Formats events and effects as readable lines: each case's name, followed by its values. Ids are
 /// shortened, and binary data is omitted.
 enum TraceText {
-    static func line(_ event: Event, _ effects: [Effect]) -> String {
+    static func line(_ action: Action, _ effects: [Effect]) -> String {
         let out = effects.map(text).joined(separator: ", ")
-        return out.isEmpty ? text(event) : "\(text(event)) -> \(out)"
+        return out.isEmpty ? text(action) : "\(text(action)) -> \(out)"
     }
 
     static func name(_ command: Command) -> String { text(command) }
@@ -38,6 +38,8 @@ enum TraceText {
         case is [UInt8], is Bytes32, is NewsroomID, is SignedStatement, is Digest, is JournalTask,
             is JournalAnswer, is HistoryMessage:
             return ""
+        case let articles as Set<ArticleID> where !articles.isEmpty:
+            return joined(articles.sorted())
         case let values as [Any]: return "[\(joined(values))]"
         default: return parts(of: value)
         }

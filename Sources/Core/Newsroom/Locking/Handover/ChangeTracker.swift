@@ -112,7 +112,7 @@ struct ChangeTracker: Hashable, Sendable {
 
 extension LockLayer {
     /// Handles a program's report about an article that it has open.
-    mutating func reportChanges(
+    package mutating func reportChanges(
         of article: ArticleID, _ report: ChangeReport, _ out: inout Outbox
     ) {
         guard var mine = lockTable.claim(of: article, by: member), mine.isHeld else {

@@ -10,7 +10,7 @@ extension LockLayer {
     }
 
     /// Sets or clears this editor's away note.
-    mutating func setAway(_ note: Text?, _ out: inout Outbox) {
+    package mutating func setAway(_ note: Text?, _ out: inout Outbox) {
         let away = note.map { Away(note: $0, since: now.wall) }
         guard away != ownAway else { return }
         ownAway = away
@@ -18,7 +18,7 @@ extension LockLayer {
         publishStatus(&out)
     }
 
-    mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {
+    package mutating func setFolders(_ names: [Text], of session: SessionID?, _ out: inout Outbox) {
         (ownFolders, folderSession) = (names, session)
         publishStatus(&out)
     }

@@ -1,7 +1,7 @@
 /// Batch claims and releases. A batch succeeds or fails as a whole, based on this node's state.
 /// Afterwards the claims are independent, so losing one in a tie does not affect the others.
 extension LockLayer {
-    mutating func claimAll(
+    package mutating func claimAll(
         _ articles: [ArticleID], _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
         let blockers = articles.compactMap { article in
@@ -27,7 +27,7 @@ extension LockLayer {
         out.answer(.batch(items))
     }
 
-    mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
+    package mutating func releaseAll(_ articles: [ArticleID], note: Text?, _ out: inout Outbox) {
         let blockers = articles.compactMap { article -> BatchItem? in
             let lock = ownPending(article) ?? lockTable.lock(of: article)
             guard lock?.member != member else { return nil }

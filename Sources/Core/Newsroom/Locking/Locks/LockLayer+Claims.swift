@@ -1,7 +1,7 @@
-internal import Replication
+package import Replication
 
 extension LockLayer {
-    mutating func claim(
+    package mutating func claim(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ out: inout Outbox
     ) {
         if let refusal = obstacle(toClaiming: article, details, offline: offline) {
@@ -34,7 +34,7 @@ extension LockLayer {
         }
     }
 
-    mutating func take(
+    package mutating func take(
         _ article: ArticleID, _ details: ClaimDetails, offline: Bool, _ takeoverMode: TakeoverMode,
         _ out: inout Outbox
     ) {
@@ -63,7 +63,7 @@ extension LockLayer {
         }
     }
 
-    mutating func release(_ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox)
+    package mutating func release(_ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox)
     {
         guard let lock = ownPending(article) ?? lockTable.lock(of: article) else {
             return out.answer(.free)

@@ -1,4 +1,4 @@
-internal import Replication
+package import Replication
 
 /// Notices of lost locks and of answers. They are kept until the editor marks them as seen.
 extension LockLayer {
@@ -24,7 +24,7 @@ extension LockLayer {
     }
 
     /// Marks notices as seen. Replies once that is durable, so that no later run shows them again.
-    mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
+    package mutating func markNoticesSeen(_ ids: [StampID], _ out: inout Outbox) {
         var seen: [StampID] = []
         for id in ids {
             if inbox.markSeen(lossOf: id) {

@@ -2,7 +2,6 @@ internal import Replication
 
 /// The rules that differ between the two lock policies.
 public struct LockRules: Sendable {
-    let needsMajority: Bool
     /// Returns the effective part of a member's newest claim; nil if no part counts.
     let counting: @Sendable (Contender) -> Contender?
     package var deciding: @Sendable ([Contender]) -> Contender?
@@ -31,7 +30,7 @@ extension LockPolicy {
 extension AdvisoryPolicy {
     /// Every claim counts, and the deciding claim is acknowledged once per term.
     static let rules = LockRules(
-        needsMajority: false, counting: { $0 }, deciding: { deciding($0) }, pending: { _ in [] },
+        counting: { $0 }, deciding: { deciding($0) }, pending: { _ in [] },
         settle: { settle($0, among: $1) }, names: { $2 },
         judge: { state, claim, _ in
             state.lockTable.promises[claim.article]?[claim.term] == nil
@@ -43,7 +42,7 @@ extension AdvisoryPolicy {
 extension QuorumPolicy {
     /// A claim is pending until a majority has promised it.
     static let rules = LockRules(
-        needsMajority: true, counting: certified, deciding: { deciding($0) }, pending: pending,
+        counting: certified, deciding: { deciding($0) }, pending: pending,
         settle: { settle($0, among: $1) }, names: { $0.supersededUnderQuorum($1, $2) },
         judge: { $0.judge($1, under: $2) }, persistsClaimsBeforeSending: true,
         acknowledge: { $0.judgePending($1, &$2) })

@@ -3,7 +3,7 @@ public import Replication
 /// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
 /// holder's namespace. A gift is a release that names the next holder.
 extension LockLayer {
-    mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox) {
+    package mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox) {
         if let mine = ownPending(article) { return out.answer(.pending(mine)) }
         if let rival = pendingRival(of: article) {
             return out.answer(.refused(rival, .pendingOther))
@@ -78,7 +78,7 @@ extension LockLayer {
     }
 
     /// Answers an ask. If `word` is nil, gives the article to the asker.
-    mutating func answer(
+    package mutating func answer(
         _ article: ArticleID, to asker: MemberID?, _ word: Answer.AnswerKind?, _ message: Text?,
         _ out: inout Outbox
     ) {

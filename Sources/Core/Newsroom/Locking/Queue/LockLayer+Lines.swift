@@ -1,10 +1,10 @@
-internal import Replication
+package import Replication
 
 /// Joining and leaving the wait line, and handing an article over.
 extension LockLayer {
     /// Claims the article if possible. Otherwise joins the line, or keeps this member's place in
     /// it.
-    mutating func wait(
+    package mutating func wait(
         for article: ArticleID, _ details: ClaimDetails, isLasting: Bool, _ out: inout Outbox
     ) {
         // A claim that outlives its session is shared with the daemon.
@@ -65,7 +65,7 @@ extension LockLayer {
         out.write([.ownWish(wait)])
     }
 
-    mutating func unwait(_ article: ArticleID, _ out: inout Outbox) {
+    package mutating func unwait(_ article: ArticleID, _ out: inout Outbox) {
         guard waitQueue.waits[article] != nil else { return out.answer(.notWaiting) }
         out.answer(.leftLine)
         leaveLine(article, &out)
@@ -100,7 +100,7 @@ extension LockLayer {
 
     /// Hands an article over with a release that names the recipient. Unsaved changes get a yield
     /// first.
-    mutating func give(
+    package mutating func give(
         _ article: ArticleID, to heir: MemberID, note: Text?, hasYielded: Bool = false,
         _ out: inout Outbox
     ) {

@@ -21,7 +21,7 @@ extension LockLayer {
     }
 
     /// Links or unlinks another member as this editor's device, and replies once that is durable.
-    mutating func setDeviceLink(for other: MemberID, _ isOwn: Bool, _ out: inout Outbox) {
+    package mutating func setDeviceLink(for other: MemberID, _ isOwn: Bool, _ out: inout Outbox) {
         guard other != member, !isOwn || roster.includes(other) else {
             return out.answer(.forbidden)
         }

@@ -1,8 +1,8 @@
-internal import Replication
+package import Replication
 
 /// Opens and closes sessions, and releases their claims when they end.
 extension LockLayer {
-    mutating func openSession(
+    package mutating func openSession(
         _ id: SessionID, agent: Text?, isExclusive: Bool?, _ out: inout Outbox
     ) {
         guard sessionTable.open(id, agent: agent, isExclusive: isExclusive) else {
@@ -19,7 +19,7 @@ extension LockLayer {
     }
 
     /// Ends a session and all its connections at its own request. Its claims are released at once.
-    mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
+    package mutating func endSession(_ id: SessionID, _ out: inout Outbox) {
         guard sessionTable.sessions[id] != nil else { return out.answer(.noSession) }
         out.answer(.session(releaseAll(of: id, &out)))
     }
@@ -36,7 +36,7 @@ extension LockLayer {
     }
 
     /// Sets or removes the lease of the claims that a request has made in its session.
-    mutating func setLeases(of articles: [ArticleID], _ details: ClaimDetails) {
+    package mutating func setLeases(of articles: [ArticleID], _ details: ClaimDetails) {
         guard let id = details.session else { return }
         for article in articles {
             sessionTable.setLease(of: article, in: id, until: details.lease.map { moment + $0 })

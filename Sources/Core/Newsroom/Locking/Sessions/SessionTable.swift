@@ -209,7 +209,7 @@ public struct SessionTable: Hashable, Sendable {
     }
 
     /// Returns the details with `agent` defaulting to the session's agent.
-    func attributed(_ details: ClaimDetails) -> ClaimDetails {
+    package func attributed(_ details: ClaimDetails) -> ClaimDetails {
         var details = details
         details.agent = details.agent ?? details.session.flatMap { sessions[$0]?.agent }
         return details

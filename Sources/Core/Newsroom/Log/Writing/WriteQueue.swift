@@ -27,8 +27,8 @@ public struct WriteQueue: Sendable {
         return pending
     }
 
-    /// Ends the transaction, and returns the event that reports its result to the store.
-    public mutating func end(isWritten: Bool) -> Event {
+    /// Ends the transaction, and returns the action that reports its result to the store.
+    public mutating func end(isWritten: Bool) -> Action {
         guard let (write, count) = underWay else {
             preconditionFailure("no transaction is under way; begin one first")
         }

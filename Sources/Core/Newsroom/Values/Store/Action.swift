@@ -1,21 +1,27 @@
 public import Replication
 
-/// An event and the time at which it occurred. This is the reducer's only source of time.
-public struct Action: Hashable, Sendable, Codable {
+/// An action and the time at which it occurred. This is the reducer's only source of time.
+public struct TimedAction: Hashable, Sendable, Codable {
     /// The monotonic and wall clock readings.
     public let time: Time
-    /// The event.
-    public let event: Event
+    /// The action.
+    public let action: Action
 
-    /// Creates an action.
-    public init(at time: Time, _ event: Event) {
+    /// Recordings have these names.
+    private enum CodingKeys: String, CodingKey {
+        case time
+        case action = "event"
+    }
+
+    /// Gives an action its time.
+    public init(at time: Time, _ action: Action) {
         self.time = time
-        self.event = event
+        self.action = action
     }
 }
 
-/// An input to a node's reducer.
-public indirect enum Event: Hashable, Sendable, Codable {
+/// Everything that can be dispatched to a node's store.
+public indirect enum Action: Hashable, Sendable, Codable {
     /// The daemon started. This is the first action of a run.
     case started(Boot)
     /// Time passed.

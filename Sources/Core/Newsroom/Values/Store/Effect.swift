@@ -1,6 +1,6 @@
 /// A side effect of an action, as a value. Effects are performed in order.
 ///
-/// The enum is indirect, like `Event`, because lists of effects are passed on several times and
+/// The enum is indirect, like `Action`, because lists of effects are passed on several times and
 /// contain whole claims.
 public indirect enum Effect: Hashable, Sendable {
     /// Answer a request.
@@ -13,22 +13,22 @@ public indirect enum Effect: Hashable, Sendable {
     /// Send over links.
     case send(Message, to: [LinkID])
     /// Persist these records atomically, after all earlier writes. Queued writes are combined into
-    /// one transaction (`WriteQueue`). `Event.written` or `Event.refused` follows.
+    /// one transaction (`WriteQueue`). `Action.written` or `Action.refused` follows.
     case write(UInt64, [Record])
     /// Open a link.
     case dial(Endpoint)
     /// Close a link after its queued messages have been sent.
     case close(LinkID)
-    /// Test whether this machine can send to an address; `Event.pathProbed` follows.
+    /// Test whether this machine can send to an address; `Action.pathProbed` follows.
     case probePath(Endpoint)
-    /// Probe the gateways and query mDNS; `Event.networkSurveyed` follows.
+    /// Probe the gateways and query mDNS; `Action.networkSurveyed` follows.
     case surveyNetwork
-    /// Look up this peer's network without sending anything; `Event.networkIdentified` follows if
+    /// Look up this peer's network without sending anything; `Action.networkIdentified` follows if
     /// the peer is on-link and the gateway is known.
     case identifyNetwork(Endpoint)
     /// Generate a new newsroom key, and return the fact with `Command.adopt`.
     case rotateKey(KeyRotationRequest)
-    /// Wait for `NewsroomLimits.gathering`; `Event.gathered` follows.
+    /// Wait for `NewsroomLimits.gathering`; `Action.gathered` follows.
     case gather
     /// Notify local subscribers.
     case notify(Announcement)

@@ -1,0 +1,31 @@
+import BylineClient
+import Replication
+import Testing
+
+@testable import Newsroom
+@testable import NewsroomAPI
+@testable import NewsroomLocking
+@testable import NewsroomValues
+@testable import Simulator
+
+@Suite struct SilenceTests {
+    @Test func `silence is not called a gift`() throws {
+        let article = try ArticleID("budget")
+        let simulation = Simulation(Options(seed: 1, faults: .none))
+        simulation.found(members: 2)
+        simulation.run(.seconds(5))
+        let (asker, holder) = (simulation.hosts[0], simulation.hosts[1])
+        simulation.ask(.claim(article, ClaimDetails(), offline: false), holder)
+        // A claim counts as activity for a while.
+        simulation.run(NewsroomLimits.activeFor + .seconds(1))
+        let ask = AskParameters(message: nil, within: .seconds(30), session: nil)
+        simulation.ask(.ask(article, ask), asker)
+        simulation.run(.seconds(40))
+        let state = try #require(asker.process?.state)
+        let claim = try #require(state.locking.lock(of: article)?.claim)
+        #expect(claim.member == asker.member)
+        #expect(
+            Views(state: state).event(.given(claim, by: holder.member))?.text
+                == "Editor 1 on host-1 did not answer, so budget is yours")
+    }
+}

@@ -37,7 +37,7 @@ import Testing
     private mutating func see(_ lock: Lock?, absence: Duration? = nil) {
         var view = ArticleView()
         (view.lock, view.absence, view.isConnected) = (lock, absence, true)
-        observe(.look(Look(view, signs)))
+        observe(.scan(Scan(view, signs)))
     }
 
     @Test mutating func `her agent's place in line is not hers`() {

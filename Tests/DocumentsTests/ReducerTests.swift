@@ -38,7 +38,7 @@ import Testing
         let steps: [(Observation, [Effect])] = [
             (.buffer(.opened, BufferText(TextID(2)), signs), [.read(isIdle: false)]),
             (.read(content), []),
-            (.look(Look(view, signs)), [.openSession, .send(.lookUp)]),
+            (.scan(Scan(view, signs)), [.openSession, .send(.lookUp)]),
             (.lookedUp(records), []),
             (
                 .session(.connected(hasArticle: false)),
@@ -77,9 +77,9 @@ import Testing
                 == [.keep(.buffer, .unsaved), .alert(.lost(cause: "taken"))])
         for (since, isLost) in [(Int64(1), true), (5, false)] {
             view.lock = held(since: since).lock
-            var look = Look(view, signs)
-            look.hasNews = false
-            let effects = document.reduce(.look(look), at: time)
+            var scan = Scan(view, signs)
+            scan.hasNews = false
+            let effects = document.reduce(.scan(scan), at: time)
             #expect(document.claim.isLost == isLost && effects.isEmpty == isLost)
         }
     }
@@ -95,9 +95,9 @@ import Testing
             article: "a.md", state: .held, holder: .ada, term: 1, token: 1, claim: "1-aa",
             since: Timestamp(milliseconds: 1), established: true)
         _ = document.reduce(.recalled(save), at: time)
-        #expect(document.reduce(.look(Look(view, nil)), at: time) == [])
+        #expect(document.reduce(.scan(Scan(view, nil)), at: time) == [])
         view.lock = nil
-        #expect(document.reduce(.look(Look(view, nil)), at: time) == [.send(.lookUp)])
+        #expect(document.reduce(.scan(Scan(view, nil)), at: time) == [.send(.lookUp)])
         #expect(document.reduce(.lookedUp(records), at: time) == [.openSession])
     }
 
@@ -106,7 +106,7 @@ import Testing
         var (document, signs) = (Document("a.md", .init(.watcher, access: .always)), signs)
         signs.conflictFiles = [ConflictFile(name: "a.sync-conflict.md", revision: "ab")]
         (signs.ownRevisions, signs.mergedRevisions) = (["ab"], isMerged ? ["ab"] : [])
-        let steps: [Observation] = [.look(Look(view, signs)), .read(content), .lookedUp(records)]
+        let steps: [Observation] = [.scan(Scan(view, signs)), .read(content), .lookedUp(records)]
         let effects = steps.flatMap { document.reduce($0, at: time) }
         #expect(
             effects.contains { if case .alert(.conflict) = $0 { true } else { false } } != isMerged)
@@ -127,12 +127,12 @@ import Testing
 
     @Test func `a watcher that stops waits for a LibreOffice whose marker has just gone`() {
         var document = Document("a.md", .init(.watcher, access: .never))
-        var look = Look(view, signs)
-        look.programs = [ProgramSigns(id: 1, .libreOffice)]
-        document.claim.held = held().lock
+        var scan = Scan(view, signs)
+        scan.programs = [ProgramSigns(id: 1, .libreOffice)]
+        document.claim.hold = held().lock.map(SessionClaim.Hold.held) ?? .none
         for marker in [ProgramSigns.Marker.own(isDirty: false, documentTime: nil), nil] {
-            look.programs[0].marker = marker
-            _ = document.reduce(.look(look), at: time)
+            scan.programs[0].marker = marker
+            _ = document.reduce(.scan(scan), at: time)
             #expect(document.isSettling == (marker == nil))
         }
     }

@@ -12,7 +12,7 @@ extension LSPServer {
             guard let answer = try await request(action, for: file, member: member) else { return }
             guard !file.document.isWindow else {
                 // Its state shows a success, and a holder who cannot be reached.
-                if answer.outcome == .refused, file.unreachableClaim == nil {
+                if answer.outcome == .refused, file.document.claim.unreachableClaim == nil {
                     show(answer.text, as: .warning)
                 }
                 return
@@ -49,10 +49,9 @@ extension LSPServer {
                 true, member, Lock.reporterContext
             )
             let claim = mirror.view.lock(of: article)?.claim
-            request.offline = claim != nil && claim == file.unreachableClaim
+            request.offline = file.document.claim.mayTakeOffline(claim)
             let answer = try await client.perform(.take, article, request)
-            file.unreachableClaim = answer.refusal == .cutOff ? claim : nil
-            runner.observe(.chose(.answer(answer)))
+            runner.observe(.chose(.takeOver(answer, of: claim)))
             return answer
         case .wait, .ask:
             // Joining the line first makes the lock end with the document.

@@ -15,7 +15,7 @@ extension LSPServer {
         for event in mirror.take().events { apply(event) }
         await reportViewing()
         for (uri, file) in documents {
-            file.look(at: mirror.view)
+            file.scan(at: mirror.view)
             await file.runner.flush()
             if file.document.buffer == nil { documents[uri] = nil }
             if file.document.newsroom.isLive { file.livePasses += 1 }
@@ -43,9 +43,7 @@ extension LSPServer {
 
     func view(of file: OpenFile) -> LockView {
         var view = LockView(of: file.document)
-        (view.loss, view.note, view.unreachableClaim) = (
-            file.loss, file.note, file.unreachableClaim
-        )
+        (view.loss, view.note) = (file.loss, file.note)
         view.messages = askMessages[file.document.article] ?? [:]
         view.namesakes = mirror.view.snapshot.namesakes
         return view

@@ -53,12 +53,12 @@ extension LSPServer {
 
     func permission(toSave uri: String) async -> SavePermission? {
         guard let file = openWindow(at: uri) else { return nil }
-        file.look(at: mirror.view)
+        file.scan(at: mirror.view)
         file.savePermission = nil
         file.report(.window(.willSave))
         // A pass may be waiting for a daemon that hangs.
         await wait(DocumentLimits.savePermission + DocumentLimits.settle) {
-            if file.savePermission == nil { file.look(at: mirror.view) }
+            if file.savePermission == nil { file.scan(at: mirror.view) }
             return file.savePermission != nil
         }
         return file.savePermission

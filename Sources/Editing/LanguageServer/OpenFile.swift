@@ -19,8 +19,6 @@ final class OpenFile {
     private(set) var loss = ""
     /// The last holder's note, until the first save. A message would vanish while she types.
     private(set) var note: String?
-    /// The claim whose take-over was refused because its holder cannot be reached.
-    var unreachableClaim: String?
     var published: [Diagnostic] = []
     /// What a window has last been told.
     var state: WindowState?
@@ -76,13 +74,13 @@ final class OpenFile {
         keptText = nil
     }
 
-    func look(at newsroom: NewsroomMirror.View) {
+    func scan(at newsroom: NewsroomMirror.View) {
         if isOpen { refreshSigns() }
-        var look = Look(newsroom.view(of: document.article, in: file.folder), signs)
-        if !isCopy { look.newsroom.viewers = newsroom.snapshot.viewers(of: document.article) }
-        look.hasNews = exchange(&hasNews, with: false)
+        var scan = Scan(newsroom.view(of: document.article, in: file.folder), signs)
+        if !isCopy { scan.newsroom.viewers = newsroom.snapshot.viewers(of: document.article) }
+        scan.hasNews = exchange(&hasNews, with: false)
         runner.receiveEvents()
-        runner.observe(.look(look))
+        runner.observe(.scan(scan))
     }
 
     /// Lists the directory only as often as that does not keep its server busy.

@@ -6,23 +6,24 @@ extension MarkerTable {
     /// That program would reuse or delete it without a question.
     package func isLeftOver(_ path: String, by user: LocalUser) -> Bool {
         guard let seen = markers[path], let marker = seen.marker, let document = seen.document,
-            marker.author == .editor, marker.host.map(user.isOn) == true,
+            marker.program.rules.ignoresLeftover, marker.author == .editor,
+            marker.host.map(user.isOn) == true,
             seen.stamp.owner == geteuid(), .wallClock - seen.stamp.changed > FolderLimits.newMarker
         else { return false }
         // After a restart of the machine, another program may have the marker's pid.
         let isOlder = { (process: LocalProcess) in
             process.started < seen.stamp.changed + FolderLimits.newMarker
         }
-        switch marker.program {
-        case .vim where !marker.isDirty:
+        switch marker.program.rules.process {
+        case .opensMarker where !marker.isDirty:
             return !LocalProcess.all.contains { $0.hasOpen(path, in: folder) }
                 && marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
-        case .libreOffice:
+        case .opensDocument(let name):
             return !LocalProcess.all.contains {
-                $0.executable.hasPrefix("soffice")
+                $0.executable.hasPrefix(name)
                     && (isOlder($0) || $0.hasOpen(document, in: folder))
             }
-        case .emacs: return marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
+        case .hasPID: return marker.pid.flatMap(LocalProcess.init).map(isOlder) != true
         default: return false
         }
     }

@@ -39,16 +39,8 @@ extension Marker {
 
     /// A marker that must not be opened: on SMB, its program could then not replace it.
     package init(unread kind: MarkerName.Kind, size: Int64) {
-        let program: EditorProgram =
-            switch kind {
-            case .libreOffice: .libreOffice
-            case .swap: size == SwapHeader.size ? .nano : .vim
-            case .emacs: .emacs
-            case .kate: .kate
-            case .microsoftOffice: .microsoftOffice
-            case .inCopy: .inCopy
-            }
-        self.init(program: program, isDirty: kind == .emacs || kind == .kate, wasRead: false)
+        let program = kind == .swap && size == SwapHeader.size ? .nano : kind.program
+        self.init(program: program, isDirty: program.rules.changes == .presence, wasRead: false)
     }
 
     /// Nil if the bytes are truncated or not of this format.
@@ -57,9 +49,8 @@ extension Marker {
         case .libreOffice: self.init(libreOffice: bytes)
         case .swap: self.init(swap: bytes)
         case .emacs: self.init(emacs: String(decoding: bytes, as: UTF8.self))
-        case .kate: self.init(program: .kate, isDirty: true)
         case .microsoftOffice: self.init(program: .microsoftOffice, user: Self.officeUser(bytes))
-        case .inCopy: self.init(program: .inCopy)
+        default: self.init(program: kind.program, isDirty: kind.program.rules.changes == .presence)
         }
     }
 

@@ -33,7 +33,7 @@ extension FolderFile {
         table.refresh(names.map { Path.join(directory, $0) })
         return table.markers.sorted { $0.key < $1.key }.lazy.map(\.value).filter { seen in
             let mayBeOwn =
-                seen.marker?.wasRead == false && [.swap, .emacs, .kate].contains(seen.name.kind)
+                seen.marker?.wasRead == false && seen.name.kind.program.rules.changes != .hidden
             return seen.document == relativePath && !seen.isOnlyViewed
                 && !(isTextEditor && mayBeOwn)
         }.compactMap { $0.openOutside(in: folder, user: .current) }.first

@@ -22,7 +22,7 @@ public struct SyncTool: Hashable, Sendable {
     private let directory: String
 
     /// The rules that ignore all markers.
-    public static let patterns = [".~lock.*", ".*.sw?", ".#*", ".*.kate-swp"]
+    public static let patterns = MarkerName.Kind.allCases.compactMap(\.naming.ignoreRule)
     package static let plantedKinds: Set<MarkerName.Kind> = [.libreOffice, .swap, .emacs]
     private static let heading = "Markers of open documents, for Byline"
 

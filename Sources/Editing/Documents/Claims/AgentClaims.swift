@@ -71,7 +71,7 @@ extension Lock {
 
     package var guardSession: String? { contextField("session") }
 
-    /// The first person who has asked for the article. An agent gives it to her.
+    /// The first person who has asked for the article. An agent hands it over.
     package var askingPerson: Holder? {
         line.first { $0.asks && $0.who.agent == nil && $0.who.kind == .person }?.who
     }

@@ -13,12 +13,12 @@ package struct Save: Codable, Hashable, Sendable {
     var bytes: Int64?
     /// When it was made, in milliseconds since 1970.
     let time: Int64
-    /// Whether a program of the editor made it, and not just something on her machine.
+    /// Whether a program of the editor made it, and not just something on this machine.
     var isByProgram = true
-    /// Whether it only withdraws her last save, and so competes with nothing.
+    /// Whether it only withdraws the last save, and so competes with nothing.
     var isRevert: Bool?
     var isKept = false
-    /// Whether the editor knows that she has saved without the lock.
+    /// Whether the editor has been warned of this save without the lock.
     var isAnnounced = false
     var isStored = false
 }
@@ -50,32 +50,32 @@ extension Document {
     }
 
     /// Deals with a save that the document's session cannot record now.
-    mutating func placeSave() -> Bool {
+    mutating func placeSave() -> Progress {
         guard let save = claim.save, !claim.isHeld || claim.isPending || !newsroom.isLive else {
-            return true
+            return .done
         }
         let age = now.wall - .milliseconds(save.time)
         guard age < DocumentLimits.staleness else { return forgetSave() }
         if !newsroom.isLive || age > DocumentLimits.flicker { storeSave() }
-        guard newsroom.isLive, !claim.isHeld else { return true }
+        guard newsroom.isLive, !claim.isHeld else { return .done }
         if save.claim != nil {
-            return claim.nextReport > now.monotonic || send(.save(save, remaining: nil))
+            return claim.nextReport > now.monotonic ? .done : send(.save(save, remaining: nil))
         }
         if let lock = newsroom.obstacle { return announce(save, under: lock, age: age) }
-        guard save.isStored else { return true }
+        guard save.isStored else { return .done }
         // Another process may have recorded it. If not, a claim does, and the daemons tell both
         // editors if a colleague has saved from the same base.
-        guard lookUp() else { return false }
+        guard lookUp() == .done else { return .waiting }
         let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
-        return !isRecorded || save.isRevert == true && lastSave?.revision == save.base
-            || forgetSave()
+        let isStillDue = !isRecorded || save.isRevert == true && lastSave?.revision == save.base
+        return isStillDue ? .done : forgetSave()
     }
 
-    private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Bool {
+    private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Progress {
         guard save.isRevert != true else { return forgetSave() }
         if lock.holder.isSelf {
             // The watcher may yet join a claim that is not exclusive.
-            guard claim.isExcluded || buffer != nil else { return true }
+            guard claim.isExcluded || buffer != nil else { return .done }
             // It must not be recorded later, over the agent's saves.
             alert(.savedWithoutLock(holder: lock.holder, isHolderTold: false, isKept: save.isKept))
             return forgetSave()
@@ -102,11 +102,11 @@ extension Document {
                 claim.save?.isStored = false
             }
             storeSave()
-            return true
+            return .done
         }
         var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
         (notice.bytes, notice.byEditor, notice.base) = (save.bytes, true, base)
-        watch.told.note(.change(notice.outcome))
+        watch.notices.note(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.isRequested = false
         return forgetSave()
@@ -122,11 +122,11 @@ extension Document {
         guard answer.outcome == .saved else {
             if save.claim == nil { return dropRefusedClaim() }
             claim.save?.claim = nil
-            if !save.isByProgram { _ = forgetSave() }
+            if !save.isByProgram { forgetSave() }
             return
         }
         if save.claim == nil { claim.reported = remaining ?? .unchanged }
-        if isLatest { _ = forgetSave() } else { claim.save?.base = save.revision }
+        if isLatest { forgetSave() } else { claim.save?.base = save.revision }
     }
 
     private mutating func storeSave() {
@@ -140,8 +140,9 @@ extension Document {
         if let save = claim.save.take(), save.revision != nil { emit(.leaveSave(save)) }
     }
 
-    private mutating func forgetSave() -> Bool {
+    @discardableResult
+    private mutating func forgetSave() -> Progress {
         if claim.save.take()?.isStored == true { emit(.storeSave(nil)) }
-        return true
+        return .done
     }
 }

@@ -4,6 +4,22 @@ package import BylineClient
 package struct SessionClaim: Sendable {
     enum Session: Sendable { case none, connecting, open }
 
+    enum Hold: Sendable {
+        case none
+        /// The claim waits for a majority.
+        case pending(Lock)
+        case held(Lock)
+    }
+
+    /// How the last tenure has ended against the editor's wish.
+    enum Interruption: Sendable {
+        case none
+        /// The session expired while the daemon was away.
+        case lapsed
+        /// It lasts until the editor has the lock again, or the colleague's text.
+        case lost
+    }
+
     /// What the open programs ask for.
     struct Demand {
         var changes: ChangeState
@@ -16,24 +32,18 @@ package struct SessionClaim: Sendable {
     }
 
     var session = Session.none
-    /// The session's lock or pending claim, as the daemon first showed it.
-    package internal(set) var held: Lock?
-    /// Whether that claim waits for a majority.
-    package internal(set) var isPending = false
+    var hold = Hold.none
+    fileprivate var interruption = Interruption.none
     /// When the last tenure that has ended began. The newsroom's events may still show it.
     var endedTenure: Timestamp?
     /// Whether to claim the article when it is free. After a loss or a release, only new work sets
     /// this again.
     package internal(set) var isRequested = false
-    /// Whether the editor has just begun to work, which verifies a lock while she is alone.
+    /// Whether the editor has just begun to work, which verifies a lock while no colleague is here.
     var isExplicit = false
     /// Whether the session has joined the line.
     var isWaiting = false
-    /// Whether the session expired while the daemon was away.
-    var hasLapsed = false
-    /// Whether the lock was lost, until the editor has the lock or the colleague's text.
-    package internal(set) var isLost = false
-    /// Whether her own agent keeps the session out.
+    /// Whether a local agent keeps the session out.
     var isExcluded = false
     /// The state of the text that the daemon knows.
     var reported: ChangeState?
@@ -46,16 +56,34 @@ package struct SessionClaim: Sendable {
     /// Since when the claim has not succeeded, and why.
     var failure: (since: Duration, cause: String)?
 
+    /// The claim of a holder who could not be reached at the last attempt to take it over.
+    package fileprivate(set) var unreachableClaim: String?
+
+    /// The session's lock or pending claim, as the daemon first showed it.
+    package var held: Lock? {
+        switch hold {
+        case .none: nil
+        case .pending(let lock), .held(let lock): lock
+        }
+    }
+
     package var isHeld: Bool { held != nil }
+    package var isPending: Bool { if case .pending = hold { true } else { false } }
+    package var isLost: Bool { interruption == .lost }
     /// Why the last claim failed.
     package var problem: String? { failure?.cause }
 
     /// The editor has opened the file, or begun to type.
     mutating func request() { (isRequested, isExplicit) = (true, true) }
 
-    mutating func drop() {
-        (held, isPending, reported, owesYieldAnswer) = (nil, false, nil, false)
+    /// Whether to take a lock over without its holder: the editor has chosen that twice.
+    package func mayTakeOffline(_ claim: String?) -> Bool {
+        claim != nil && claim == unreachableClaim
     }
+
+    mutating func drop() { (hold, reported, owesYieldAnswer) = (.none, nil, false) }
+
+    mutating func end(_ ended: Interruption) { if interruption == ended { interruption = .none } }
 }
 
 extension Document {
@@ -65,19 +93,20 @@ extension Document {
         emit(.openSession)
     }
 
-    mutating func endSession(releases: Bool = false) -> Bool {
+    mutating func endSession(releases: Bool = false) -> Progress {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
-        (claim.session, claim.isWaiting, claim.hasLapsed) = (.none, false, false)
+        (claim.session, claim.isWaiting) = (.none, false)
+        claim.end(.lapsed)
         return send(.endSession(releases: releases))
     }
 
     /// Brings the daemon in line with the open programs.
-    mutating func hold(_ demand: SessionClaim.Demand) -> Bool {
-        guard newsroom.isLive else { return true }
+    mutating func hold(_ demand: SessionClaim.Demand) -> Progress {
+        guard newsroom.isLive else { return .done }
         if needsClaim(demand) {
             openSession()
-            lookAgain(within: DocumentLimits.retry)
+            scanAgain(within: DocumentLimits.retry)
             if claim.session == .open, claim.nextClaim <= now.monotonic {
                 return send(.claim(context: demand.context, isExplicit: claim.isExplicit))
             }
@@ -105,17 +134,17 @@ extension Document {
     }
 
     /// Reports a save, a change of the unsaved flag, or that a yield cannot be met.
-    mutating func report(_ changes: ChangeState) -> Bool {
+    mutating func report(_ changes: ChangeState) -> Progress {
         guard claim.isHeld, claim.session == .open, newsroom.isLive,
             claim.nextReport <= now.monotonic
-        else { return true }
+        else { return .done }
         if var save = claim.save, !claim.isPending {
             save.claim = nil
             return send(.save(save, remaining: changes.isUnsaved ? changes : nil))
         }
         // A pending claim cannot record a save, so its text stays unsaved until then.
         let changes = claim.save == nil ? changes : .unsaved
-        guard claim.reported != changes || claim.owesYieldAnswer else { return true }
+        guard claim.reported != changes || claim.owesYieldAnswer else { return .done }
         return send(.changes(changes, cannotSave: exchange(&claim.owesYieldAnswer, with: false)))
     }
 
@@ -126,16 +155,17 @@ extension Document {
         claim.inTouchSince = isInTouch ? claim.inTouchSince ?? now.monotonic : nil
         guard newsroom.isLive else { return }
         if let lock, lock.isEditorsOwn {
-            claim.isPending = false
-            // She has got it back by other means, such as `byline undo`.
-            if lock.since != claim.endedTenure, exchange(&claim.isLost, with: false) {
+            if case .pending(let own) = claim.hold { claim.hold = .held(own) }
+            // The editor has got it back by other means, such as `byline undo`.
+            if lock.since != claim.endedTenure, claim.isLost {
+                claim.end(.lost)
                 claim.isRequested = true
             }
         }
         guard newsroom.obstacle != nil else { return claim.isExcluded = false }
         if !claim.isHeld { claim.isExplicit = false }
-        if claim.hasLapsed {
-            watch.told.due.insert(.holder)
+        if claim.interruption == .lapsed {
+            watch.notices.schedule(.holder)
             lose(because: "it ended while the daemon was not running")
         }
     }
@@ -146,7 +176,7 @@ extension Document {
             (claim.session, claim.reported) = (.open, nil)
             guard !hasArticle else { return }
             // The session has expired, which was not the editor's wish.
-            if claim.isHeld { (claim.isRequested, claim.hasLapsed) = (true, true) }
+            if claim.isHeld { (claim.isRequested, claim.interruption) = (true, .lapsed) }
             claim.drop()
             claim.isWaiting = false
         case .disconnected: claim.session = .connecting
@@ -165,7 +195,7 @@ extension Document {
             if newsroom.colleaguesLock != nil,
                 watch.own.hasUnsavedChanges(at: now.monotonic)
             {
-                watch.told.due.insert(.holder)
+                watch.notices.schedule(.holder)
             }
             if keepUnsavedText() { alert(.released) }
         }
@@ -174,17 +204,22 @@ extension Document {
     private mutating func endTenure() {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
-        (claim.isRequested, claim.isExplicit, claim.hasLapsed) = (false, false, false)
+        (claim.isRequested, claim.isExplicit) = (false, false)
+        claim.end(.lapsed)
     }
 
     private mutating func lose(because cause: String) {
         endTenure()
         // The daemon itself notifies the desktop.
         guard buffer != nil else {
-            if newsroom.obstacle == nil { watch.told.note(.loss) } else { watch.told.forget(.loss) }
+            if newsroom.obstacle == nil {
+                watch.notices.note(.loss)
+            } else {
+                watch.notices.forget(.loss)
+            }
             return
         }
-        claim.isLost = !isWindow || buffer?.isDirty == true
+        claim.interruption = !isWindow || buffer?.isDirty == true ? .lost : .none
         keepUnsavedText()
         alert(.lost(cause: cause))
     }
@@ -194,6 +229,9 @@ extension Document {
         case .session: openSession()
         case .answer(let answer):
             if !noteHeld(answer), answer.outcome == .waiting { claim.isWaiting = true }
+        case .takeOver(let answer, let rival):
+            claim.unreachableClaim = answer.refusal == .cutOff ? rival : nil
+            noteChoice(.answer(answer))
         case .edit: chooseToEdit()
         case .leaveLine: claim.isWaiting = false
         case .release: claim.isRequested = false
@@ -238,9 +276,8 @@ extension Document {
         guard let lock = answer.lock, lock.holder.isSelf,
             [.held, .pending].contains(answer.outcome)
         else { return false }
-        (claim.held, claim.isPending) = (lock, answer.outcome == .pending)
-        (claim.isWaiting, claim.hasLapsed, claim.isLost) = (false, false, false)
-        claim.isExplicit = false
+        claim.hold = answer.outcome == .pending ? .pending(lock) : .held(lock)
+        (claim.isWaiting, claim.interruption, claim.isExplicit) = (false, .none, false)
         if !claim.isPending { (newsroom.lock, claim.failure) = (lock, nil) }
         return true
     }

@@ -44,11 +44,11 @@ extension Document {
         return save.flatMap { !$0.by.isSelf || $0.by.agent != nil ? $0 : nil }
     }
 
-    /// Tells both editors that this one has saved over a text that her own was not made from.
+    /// Tells both editors that this one has saved over a text that the saved one was not made from.
     ///
     /// - Parameters:
     ///   - save: nil where the file cannot be read.
-    ///   - base: what her text was made from.
+    ///   - base: what the saved text was made from.
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save without the lock has a message of its own.
         guard newsroom.obstacle == nil else { return }

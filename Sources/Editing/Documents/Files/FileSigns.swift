@@ -39,7 +39,7 @@ package struct FileStamp: Hashable, Sendable {
 package struct FileSigns: Sendable {
     /// Nil if there is no such file.
     package var stamp: FileStamp?
-    /// What the kernel has reported since the last look.
+    /// What the kernel has reported since the last scan.
     package var activity = FileActivity()
     /// Whether the kernel reports exactly this machine's changes, as on a network share.
     package var tellsLocalChanges = false
@@ -50,7 +50,7 @@ package struct FileSigns: Sendable {
     package var conflictFiles: [ConflictFile] = []
     /// If there are conflict files, the revisions that this editor has saved.
     package var ownRevisions: Set<String> = []
-    /// If there are conflict files, the revisions that she has merged.
+    /// If there are conflict files, the revisions that have been resolved.
     package var mergedRevisions: [String] = []
 
     package init(_ stamp: FileStamp?) { self.stamp = stamp }

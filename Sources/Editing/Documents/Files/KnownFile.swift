@@ -19,9 +19,9 @@ extension Document {
     mutating func see(_ signs: FileSigns?) { file.signs = signs }
 
     /// Reads the file at once if it has changed.
-    mutating func readIfChanged() -> Bool {
-        guard let signs = file.signs, signs.stamp != file.stamp else { return true }
+    mutating func readIfChanged() -> Progress {
+        guard let signs = file.signs, signs.stamp != file.stamp else { return .done }
         (file.stamp, file.content, file.written) = (signs.stamp, nil, now.monotonic)
-        return signs.stamp == nil || !isSafeToRead || ask(.content, .read(isIdle: false))
+        return signs.stamp == nil || !isSafeToRead ? .done : ask(.content, .read(isIdle: false))
     }
 }

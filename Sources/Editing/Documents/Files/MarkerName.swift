@@ -1,16 +1,5 @@
 /// The name of a file with which an editor program marks a document as open.
 package struct MarkerName: Hashable, Sendable {
-    /// The marker's format.
-    package enum Kind: Hashable, Sendable {
-        case libreOffice
-        /// The swap file of Vim, which nano imitates.
-        case swap
-        case emacs
-        case kate
-        case microsoftOffice
-        case inCopy
-    }
-
     package let kind: Kind
     /// The document's name. Microsoft Office and InCopy keep only a part of it.
     package let document: String
@@ -24,8 +13,8 @@ package struct MarkerName: Hashable, Sendable {
         guard name.utf8.first == UInt8(ascii: ".") || name.utf8.first == UInt8(ascii: "~") else {
             return nil
         }
-        for kind in [Kind.libreOffice, .kate, .emacs, .microsoftOffice, .inCopy] {
-            guard let document = name.between(kind.affixes.prefix, kind.affixes.suffix) else {
+        for kind in Kind.allCases where kind != .swap {
+            guard let document = name.between(kind.naming.prefix, kind.naming.suffix) else {
                 continue
             }
             self.init(kind, of: document)
@@ -38,7 +27,7 @@ package struct MarkerName: Hashable, Sendable {
         self.init(.swap, of: document)
     }
 
-    package var fileName: String { kind.affixes.prefix + document + kind.affixes.suffix }
+    package var fileName: String { kind.naming.prefix + document + kind.naming.suffix }
 
     /// Which of the files beside the marker it stands for.
     package func document(among names: @autoclosure () -> [String]) -> String? {
@@ -54,20 +43,7 @@ package struct MarkerName: Hashable, Sendable {
             let adobe = ["icml", "icma", "incx", "indd", "indt", "indb"]
             return names().filter { $0.lowercased().hasPrefix(stem) }.sorted()
                 .first { adobe.contains($0.fileExtension) }
-        case .libreOffice, .swap, .emacs, .kate: return document
-        }
-    }
-}
-
-extension MarkerName.Kind {
-    fileprivate var affixes: (prefix: String, suffix: String) {
-        switch self {
-        case .libreOffice: (".~lock.", "#")
-        case .swap: (".", ".swp")
-        case .emacs: (".#", "")
-        case .kate: (".", ".kate-swp")
-        case .microsoftOffice: ("~$", "")
-        case .inCopy: ("~", ".idlk")
+        default: return document
         }
     }
 }

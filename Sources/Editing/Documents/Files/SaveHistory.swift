@@ -31,8 +31,8 @@ extension Document {
     }
 
     /// Asks the daemon, unless that has been done since the last news.
-    mutating func lookUp() -> Bool {
-        guard !history.isCurrent else { return true }
+    mutating func lookUp() -> Progress {
+        guard !history.isCurrent else { return .done }
         // News that arrives before the answer clears this again.
         history.isCurrent = true
         return send(.lookUp)

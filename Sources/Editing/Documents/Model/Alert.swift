@@ -7,7 +7,7 @@ package enum Alert: Hashable, Sendable {
         case thisMachine, anotherMachine, unknown
         /// Not the program in which the editor has the file open.
         case outside(String)
-        /// A colleague's own machine knows that she made it.
+        /// A colleague's own machine knows that the colleague made it.
         case colleague(Holder)
         /// A colleague's file has changed, by whatever program.
         case copy(Holder)
@@ -19,9 +19,9 @@ package enum Alert: Hashable, Sendable {
     case note(HandoverReport)
     case stale(Revision)
     case arrived(Revision)
-    /// The file has a text that her program may not have loaded. Nil if its save is unknown.
+    /// The file has a text that the editor's program may not have loaded. Nil if its save is unknown.
     case outdated(Revision?)
-    /// She has saved over such a text.
+    /// The editor has saved over such a text.
     case savedOverNewer(Revision?)
     /// A colleague has saved over this editor's revision, from an older text.
     case replaced(revision: String, by: Holder)

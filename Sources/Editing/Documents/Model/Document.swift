@@ -28,7 +28,7 @@ package struct Document: Sendable {
     package struct Setup: Sendable {
         package var role: Role
         package var access: Access
-        /// Whether every editor has a file of her own. Only the watcher knows.
+        /// Whether every editor has a separate copy of the file. Only the watcher knows.
         package var isCopy = true
         /// Whether every write by a sync tool is recognized as a download or a checkout.
         package var recognizesArrivals = false
@@ -48,12 +48,12 @@ package struct Document: Sendable {
     package internal(set) var newsroom = ArticleView()
     package internal(set) var claim = SessionClaim()
     package internal(set) var buffer: Buffer?
-    /// How soon the next look is needed.
+    /// How soon the next scan is needed.
     package internal(set) var pause = DocumentLimits.idlePause
     var now = ClockReading(monotonic: .zero, wall: .zero)
     var file = KnownFile()
     var history = SaveHistory()
-    var watch = Watch()
+    var watch: Watch
     var writer = Writer()
     var question: Question?
     /// The request whose answer is outstanding.
@@ -62,9 +62,7 @@ package struct Document: Sendable {
 
     /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
     package init(_ article: String, _ setup: Setup, isNew: Bool = false) {
-        (self.article, self.setup, watch.phase) = (
-            article, setup, isNew ? .watching : .awaitingFile
-        )
+        (self.article, self.setup, watch) = (article, setup, Watch(isNew: isNew))
     }
 
     package mutating func reduce(_ observation: Observation, at time: ClockReading) -> [Effect] {
@@ -82,14 +80,14 @@ package struct Document: Sendable {
 
     private mutating func apply(_ observation: Observation) {
         switch observation {
-        case .look(let look):
+        case .scan(let scan):
             // A lock may show a save before the event that announces it.
-            if look.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
-            (newsroom, pause) = (look.newsroom, DocumentLimits.idlePause)
-            if look.hasNews { history.isCurrent = false }
-            see(look.file)
+            if scan.newsroom.lock?.lastRevision != lock?.lastRevision { history.isCurrent = false }
+            (newsroom, pause) = (scan.newsroom, DocumentLimits.idlePause)
+            if scan.hasNews { history.isCurrent = false }
+            see(scan.file)
             noteLock()
-            if setup.role == .watcher { noteLook(look) }
+            if setup.role == .watcher { watch.note(scan, quietTime: setup.quietTime, at: now) }
         case .buffer(let event, let text, let signs):
             see(signs)
             noteBuffer(event, text)
@@ -98,18 +96,18 @@ package struct Document: Sendable {
             noteWriter(event)
         case .session(let event): noteSession(event)
         case .chose(let choice): noteChoice(choice)
-        case .readerFound: watch.told.due.insert(.holder)
+        case .readerFound: watch.notices.schedule(.holder)
         case .reported(let notice, let by): noteReport(notice, by: by)
         case .received(let transfer): receive(transfer)
         case .recalled(let save): recall(save)
-        case .unwatched: watch.phase = .abandoned
+        case .unwatched: watch.abandon()
         case .read(let content): noteRead(content)
         case .foundName(let name):
             question = nil
-            watch.writes.change?.newName = .some(name)
+            watch.writes.noteChange(newName: name)
         case .askedGit(let isCommitted):
             question = nil
-            watch.writes.change?.isCheckout = isCommitted
+            watch.writes.noteChange(isCheckout: isCommitted)
         case .lookedUp(let records):
             request = nil
             noteRecords(records)
@@ -142,19 +140,19 @@ package struct Document: Sendable {
 
     mutating func alert(_ alert: Alert) { emit(.alert(alert)) }
 
-    mutating func lookAgain(within limit: Duration) { pause = min(pause, limit) }
+    mutating func scanAgain(within limit: Duration) { pause = min(pause, limit) }
 
-    /// Emits an effect that must be answered. Every step of the model returns false to say so.
-    mutating func ask(_ question: Question, _ effect: Effect) -> Bool {
+    /// Emits an effect that must be answered.
+    mutating func ask(_ question: Question, _ effect: Effect) -> Progress {
         self.question = question
         emit(effect)
-        return false
+        return .waiting
     }
 
-    mutating func send(_ request: Request) -> Bool {
+    mutating func send(_ request: Request) -> Progress {
         self.request = request
         emit(.send(request))
-        return false
+        return .waiting
     }
 
     /// Keeps a version, and returns whether there is a copy of it.
@@ -164,6 +162,13 @@ package struct Document: Sendable {
         emit(.keep(.content(content), reason))
         return content.problem == nil
     }
+}
+
+/// How far a step of the model has come.
+enum Progress {
+    case done
+    /// It has emitted an effect that must be answered, and runs again after the answer.
+    case waiting
 }
 
 /// The time of an observation.

@@ -1,6 +1,6 @@
 package import BylineClient
 
-/// What the model asks a shell to do. None of these changes a document.
+/// What the model asks a shell to do. Only ``yield(saves:)`` can change a document.
 package enum Effect: Hashable, Sendable {
     /// Answered by ``Observation/read(_:)``. See ``Document/Access/whenIdle`` for `isIdle`.
     case read(isIdle: Bool)

@@ -19,13 +19,13 @@ extension Lock {
     /// Whether an ordinary claim by somebody else would be refused.
     package var keepsOthersOut: Bool { state != .orphaned || changes?.state.isUnsaved == true }
 
-    /// Whether the editor of this machine holds it, and not a colleague or one of her agents.
+    /// Whether the editor of this machine holds it, and not a colleague or a local agent.
     package var isEditorsOwn: Bool { holder.isSelf && holder.agent == nil }
 
     var isInferred: Bool { field("hashes") != nil }
     var isReportedOn: Bool { field("reports") == .bool(true) }
 
-    /// Whether the holder's saves have no revision, because her machine cannot read the file.
+    /// Whether the holder's saves have no revision, because that machine cannot read the file.
     var savesWithoutRevision: Bool {
         field("hashes") == .bool(false) || changes?.state == .saved && changes?.revision == nil
     }

@@ -2,7 +2,7 @@ package import BylineClient
 
 /// What a shell tells the model.
 package enum Observation: Sendable {
-    case look(Look)
+    case scan(Scan)
     /// A program reports on its text. The file is nil while its folder is unavailable.
     case buffer(Buffer.Event, BufferText, FileSigns?)
     case writer(WriterEvent, FileSigns?)
@@ -34,11 +34,11 @@ package enum Observation: Sendable {
 }
 
 /// The newsroom, the file and its programs at one moment.
-package struct Look: Sendable {
+package struct Scan: Sendable {
     package var newsroom: ArticleView
     /// Nil while the folder is unavailable.
     package var file: FileSigns?
-    /// Whether the recorded saves may have changed since the last look.
+    /// Whether the recorded saves may have changed since the last scan.
     package var hasNews = true
     package var programs: [ProgramSigns] = []
     /// Whether this machine holds ``Document/formerArticle``.
@@ -56,7 +56,7 @@ package struct ArticleView: Sendable {
     package var absence: Duration? = .zero
     package var isConnected = false
     package var isHolderHere = false
-    /// Whether the holder runs a watcher on this folder, which records her saves.
+    /// Whether the holder runs a watcher on this folder, which records saves.
     package var isHolderWatching = false
     /// On a share, the ids of the colleagues who have it open.
     package var viewers: Set<String> = []
@@ -65,7 +65,7 @@ package struct ArticleView: Sendable {
 
     package var isLive: Bool { absence == nil }
 
-    /// The lock that keeps this editor out: a colleague's, or that of an agent on her machine.
+    /// The lock that keeps this editor out: a colleague's, or that of a local agent.
     package var obstacle: Lock? {
         lock.flatMap { !$0.isEditorsOwn && $0.keepsOthersOut ? $0 : nil }
     }
@@ -92,7 +92,7 @@ package struct Records: Sendable {
     package let arrived: String?
     /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
     package var checkout: FileStamp?
-    /// The file's stamp, if git has checked it out over her own last save, which is in no commit.
+    /// The file's stamp, if git has checked it out over this editor's last save, which is in no commit.
     package var revert: FileStamp?
 
     package init(lock: Lock?, revisions: RevisionList, arrived: String?) {
@@ -126,11 +126,13 @@ package enum SessionEvent: Hashable, Sendable {
 
 /// An editor's explicit action on the lock.
 package enum Choice: Sendable {
-    /// She is about to take, ask or wait, which needs the session.
+    /// The editor is about to take, ask or wait, which needs the session.
     case session
     /// The daemon's answer to that.
     case answer(LockAnswer)
-    /// She wants her read-only window to be editable.
+    /// The daemon's answer to a take-over of this claim.
+    case takeOver(LockAnswer, of: String?)
+    /// The editor wants a read-only window to be editable.
     case edit
     case leaveLine
     case release

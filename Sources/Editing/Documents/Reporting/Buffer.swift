@@ -94,7 +94,7 @@ extension Document {
     }
 
     mutating func advanceBuffer() {
-        guard buffer != nil, readIfChanged() else { return }
+        guard buffer != nil, readIfChanged() == .done else { return }
         switch buffer?.due.take() {
         case .opened?: openBuffer()
         case .changed?: changeBuffer()
@@ -111,9 +111,9 @@ extension Document {
         }
         advanceWindow()
         secureBase()
-        guard request == nil, placeSave() else { return }
+        guard request == nil, placeSave() == .done else { return }
         guard let closed = buffer?.closed, age(of: closed.at) >= DocumentLimits.reload else {
-            if hold(demand), newsroom.isLive { _ = lookUp() }
+            if hold(demand) == .done, newsroom.isLive { _ = lookUp() }
             return
         }
         endBuffer(closedAt: closed.at, isDiscarded: closed.isDiscarded)
@@ -138,7 +138,7 @@ extension Document {
         } else if buffer?.isDirty == true, buffer?.text.revision != nil {
             confirmUnreadSave()
         }
-        // She may be closing it because she cannot save, or the terminal may have gone.
+        // It may be closing because it cannot be saved, or the terminal may have gone.
         keepUnsavedText()
     }
 
@@ -150,11 +150,12 @@ extension Document {
         if claim.save != nil, newsroom.obstacle == nil,
             age(of: time) < DocumentLimits.lastSave
         {
-            lookAgain(within: DocumentLimits.busyPause)
+            scanAgain(within: DocumentLimits.busyPause)
             _ = hold(demand)
             return
         }
-        guard report(demand.changes), claim.session == .none || endSession() else { return }
+        guard report(demand.changes) == .done, claim.session == .none || endSession() == .done
+        else { return }
         leaveSave()
         if buffer?.hasEnded == false, !isWindow { emit(.storeBase(nil)) }
         buffer = nil
@@ -192,7 +193,8 @@ extension Document {
             (new.base, new.isBaseGuessed) = (text.storedBase ?? new.base, text.storedBase == nil)
             new.isDirty = text.id != new.base.text
         }
-        (buffer, file.written, claim.isLost, claim.isRequested) = (new, nil, false, new.isDirty)
+        (buffer, file.written, claim.isRequested) = (new, nil, new.isDirty)
+        claim.end(.lost)
     }
 
     /// Stores the base, and keeps a text that the next save would replace without a trace.
@@ -228,14 +230,14 @@ extension Document {
             buffer?.endangered = nil
         }
         if !isDirty, before.isDirty || before.base.revision != buffer?.base.revision {
-            claim.isLost = false
+            claim.end(.lost)
         }
     }
 
     private mutating func followFile() {
         followListing()
         guard matchesFile, isBehindFile || buffer?.isDirty == true else { return }
-        // The file has come to hold her changed text, so she has saved it.
+        // The file has come to hold the changed text, so that was saved.
         if buffer?.isDirty == true { confirmSave() } else { adoptFile() }
     }
 

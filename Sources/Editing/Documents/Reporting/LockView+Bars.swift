@@ -35,7 +35,7 @@ extension LockView {
         return bar
     }
 
-    /// Why her changes cannot go into the file.
+    /// Why the changes cannot go into the file.
     private var dangerBar: Message? {
         let advice = "Save a copy to keep your changes."
         var bar: Message
@@ -69,7 +69,7 @@ extension LockView {
         guard let lock = document.newsroom.obstacle else { return nil }
         let (holder, since) = (subject(lock.holder), lock.since.minute(now: now))
         let hasSaved = document.window?.savedForTenure == lock.since && !isDirty
-        let isUnreachable = lock.claim == unreachableClaim
+        let isUnreachable = document.claim.mayTakeOffline(lock.claim)
         let beginning =
             hasSaved
             ? "\(holder) took over at \(since)" : "\(holder) has had this document since \(since)"
@@ -99,7 +99,7 @@ extension LockView {
         return bar
     }
 
-    /// Why she should not edit a document that no colleague holds.
+    /// Why not to edit a document that no colleague holds.
     private var waitingBar: Message? {
         let reason = document.readOnlyReason
         var bar: Message
@@ -132,7 +132,7 @@ extension LockView {
         return "This document may be open in another window\(user), or was when that crashed."
     }
 
-    /// What is wrong with her own claim.
+    /// What is wrong with the editor's own claim.
     private var claimBar: Message? {
         guard document.newsroom.obstacle == nil else { return nil }
         let risk = "a colleague may be editing this document too."

@@ -15,7 +15,7 @@ package enum LockAction: String, CaseIterable, Sendable {
     case start = "byline.start"
 }
 
-/// What the editor of a reporting program sees of a document's lock, and what she can do.
+/// What the editor of a reporting program sees of a document's lock, and the possible actions.
 package struct LockView {
     package enum Severity: Int, Encodable, Sendable {
         case error = 1
@@ -48,8 +48,6 @@ package struct LockView {
     package var loss = ""
     /// The last holder's note.
     package var note: String?
-    /// The claim whose take-over was refused because its holder cannot be reached.
-    package var unreachableClaim: String?
     /// The messages of colleagues' requests, by member id.
     package var messages: [String: String] = [:]
     /// The names of the editors who are at more than one machine.
@@ -173,10 +171,10 @@ package struct LockView {
                 ]
             } + [(.release, "Release \(article)\(unsaved)", nil)]
         }
-        let risk = lock.claim == unreachableClaim ? ", who may still be editing" : ""
+        let risk = document.claim.mayTakeOffline(lock.claim) ? ", who may still be editing" : ""
         let title = "Take over from \(lock.holder)\(risk)"
         let take = (LockAction.take, title, lock.holder.member as String?)
-        // An editor does not queue behind her own agent.
+        // An editor does not queue behind a local agent.
         guard !lock.holder.isSelf else { return [take] }
         return [
             (.ask, "Ask \(lock.holder) for \(article)", nil),

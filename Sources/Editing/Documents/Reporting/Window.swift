@@ -8,7 +8,7 @@ package enum WindowEvent: Sendable {
         case base(Base)
     }
 
-    /// - Parameter isViewOnly: the editor herself has opened it read-only.
+    /// - Parameter isViewOnly: the editor, and not Byline, has opened it read-only.
     case willLoad(isViewOnly: Bool)
     case loaded(Source, isReadOnly: Bool, isModified: Bool, isViewOnly: Bool)
     /// The window has closed the file and removed its marker, without a reload.
@@ -53,8 +53,8 @@ struct Window: Sendable {
     var saving = Saving.idle
     var yield = Yield.none
     var isViewOnly = false
-    /// Whether she wants to edit in spite of a marker or a missing version.
-    var insists = false
+    /// Whether the editor wants to edit in spite of a marker or a missing version.
+    var ignoresWarnings = false
     /// The colleagues who had the document open first; nil until the daemon has answered.
     var earlierViewers: Set<String>?
     /// Since when only another's marker keeps the window read-only.
@@ -112,14 +112,14 @@ extension Document {
             {
                 return .yielded
             }
-            if missingSave != nil, !window.insists { return .missingSave }
+            if missingSave != nil, !window.ignoresWarnings { return .missingSave }
             // On a share only one window can have the marker, and the newest one gets it.
             if !isMine, window.earlierViewers?.isSuperset(of: newsroom.viewers) == false {
                 return .laterViewer
             }
         }
         let isMarked = window.mode != .editable && file.signs?.hasWindowMarker == true
-        return isMarked && !window.insists ? .marker : nil
+        return isMarked && !window.ignoresWarnings ? .marker : nil
     }
 
     mutating func noteWindow(_ event: WindowEvent) {
@@ -166,10 +166,10 @@ extension Document {
     private mutating func modify(_ isModified: Bool) {
         if isModified {
             if buffer?.isDirty == false { claim.isExplicit = true }
-            // A copy lacks what she types now.
+            // A copy lacks what is typed now.
             if case .answered? = window?.yield, claim.isHeld { window?.yield = .none }
         } else {
-            claim.isLost = false
+            claim.end(.lost)
             if case .answered(let result, _)? = window?.yield, result != .saved {
                 window?.yield = .none
             }
@@ -204,7 +204,9 @@ extension Document {
     }
 
     mutating func chooseToEdit() {
-        if readOnlyReason == .missingSave || readOnlyReason == .marker { window?.insists = true }
+        if readOnlyReason == .missingSave || readOnlyReason == .marker {
+            window?.ignoresWarnings = true
+        }
         claim.request()
     }
 
@@ -215,7 +217,7 @@ extension Document {
                 window.earlierViewers ?? newsroom.viewers)
         }
         if let lock = newsroom.obstacle {
-            window.insists = false
+            window.ignoresWarnings = false
             if case .answered(.saved, _) = window.yield {
                 (window.yield, window.savedForTenure) = (.none, lock.since)
             }

@@ -46,16 +46,16 @@ extension Document {
     }
 
     mutating func advanceWriter() {
-        guard let event = writer.due, read(for: event), lookUp() else { return }
+        guard let event = writer.due, read(for: event) == .done, lookUp() == .done else { return }
         switch event {
         case .claimed:
             takeCopy()
             emit(.permit(obstacleToWriting ?? .granted))
         case .asksToWrite(let claim, let revision):
-            guard answer(under: claim, revision: revision) else { return }
+            guard answer(under: claim, revision: revision) == .done else { return }
         case .hookAsks(let claim):
             takeCopy()
-            guard answer(under: claim, revision: nil) else { return }
+            guard answer(under: claim, revision: nil) == .done else { return }
             emit(.storeBase(writer.copy))
         case .inherits(let base): writer.copy = writer.copy ?? base
         case .saved:
@@ -70,16 +70,16 @@ extension Document {
         writer.due = nil
     }
 
-    private mutating func answer(under claim: String, revision: String?) -> Bool {
+    private mutating func answer(under claim: String, revision: String?) -> Progress {
         guard let check = writer.check else {
             return send(.check(claim: claim, revision: revision))
         }
         emit(.permit(permission(after: check)))
-        return true
+        return .done
     }
 
-    private mutating func read(for event: WriterEvent) -> Bool {
-        guard !exchange(&writer.hasRead, with: true) else { return true }
+    private mutating func read(for event: WriterEvent) -> Progress {
+        guard !exchange(&writer.hasRead, with: true) else { return .done }
         (file.stamp, file.content) = (file.signs?.stamp, nil)
         let isIdle =
             switch event {
@@ -87,7 +87,7 @@ extension Document {
             case .saved(let isIdle), .commandStarts(let isIdle), .commandEnded(let isIdle): isIdle
             }
         guard file.stamp != nil, isSafeToRead || isIdle && setup.access == .whenIdle else {
-            return true
+            return .done
         }
         return ask(.content, .read(isIdle: isIdle))
     }

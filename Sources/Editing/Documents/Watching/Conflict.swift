@@ -44,20 +44,18 @@ package struct Conflict: Hashable, Sendable {
 }
 
 extension Document {
-    /// Tells the editor of each conflict that involves her text, or a file that she has open.
-    mutating func reportConflicts() -> Bool {
+    /// Tells the editor of each conflict that involves this editor's text or an open file.
+    mutating func reportConflicts() -> Progress {
         let files = file.signs?.conflictFiles ?? []
-        watch.told.forgetConflictFiles(except: files.map(\.name))
+        watch.notices.forgetConflictFiles(except: files.map(\.name))
         guard !files.isEmpty else {
-            watch.writes.conflicts = []
-            return true
+            watch.writes.replaceConflicts(with: [])
+            return .done
         }
-        guard watch.writes.change == nil, newsroom.isLive else { return true }
-        guard lookUp() else { return false }
-        let earlier = watch.writes.conflicts
-        watch.writes.conflicts = files.filter {
-            file.stamp != nil && ($0.revision ?? "") != revision
-        }.map(conflict)
+        guard watch.writes.change == nil, newsroom.isLive else { return .done }
+        guard lookUp() == .done else { return .waiting }
+        let competing = files.filter { file.stamp != nil && ($0.revision ?? "") != revision }
+        let earlier = watch.writes.replaceConflicts(with: competing.map(conflict))
         for conflict in watch.writes.conflicts where !earlier.contains(conflict) {
             emit(.storeConflict(conflict.texts))
         }
@@ -67,11 +65,11 @@ extension Document {
         {
             let isMerged =
                 file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
-            if !isMerged, watch.told.note(.conflictFile(conflict.file.name)) {
+            if !isMerged, watch.notices.note(.conflictFile(conflict.file.name)) {
                 alert(.conflict(conflict))
             }
         }
-        return true
+        return .done
     }
 
     private func conflict(with other: ConflictFile) -> Conflict {

@@ -3,17 +3,69 @@ internal import BylineClient
 /// What has happened to the file on the disk.
 struct FileWrites: Sendable {
     /// The file before any program was found, unless that has turned out to be a save.
-    var firstStamp: FileStamp?
-    var change: PendingChange?
+    private(set) var firstStamp: FileStamp?
+    private(set) var change: PendingChange?
     /// What the kernel has reported since the last verdict.
-    var activity = FileActivity()
+    private(set) var activity = FileActivity()
     /// Where the file cannot be read: since when a new time alone is no change.
-    var lastTouched = Duration.zero
+    private(set) var lastTouched = Duration.zero
     /// Where the file cannot be read: whether this editor made the last save.
-    var isOwnText = false
+    private(set) var isOwnText = false
     /// Where the holder has moved the file, and its stamp at that time.
-    var movedTo: (article: String, stamp: FileStamp?)?
-    var conflicts: [Conflict] = []
+    private var movedTo: (article: String, stamp: FileStamp?)?
+    private(set) var conflicts: [Conflict] = []
+
+    mutating func begin(with stamp: FileStamp?, at now: Duration) {
+        (firstStamp, lastTouched, activity) = (stamp, now, FileActivity())
+    }
+
+    /// Takes a text that has arrived while no program had the file open.
+    mutating func restart(with stamp: FileStamp?) { firstStamp = stamp }
+
+    /// The first text has turned out to be a save.
+    mutating func judgeFirstText() { (firstStamp, activity) = (nil, .written) }
+
+    mutating func add(_ report: FileActivity, at now: Duration) {
+        activity.add(report)
+        if report.wasChanged { lastTouched = now }
+    }
+
+    /// The kernel has reported a save while nothing watched this name.
+    mutating func noteMissedReport(canRead: Bool) {
+        if canRead { activity.hasGap = true } else { activity.add(.written) }
+    }
+
+    mutating func touch(at now: Duration) { lastTouched = now }
+
+    mutating func noteText(isOwn: Bool) { isOwnText = isOwn }
+
+    mutating func noteMove(to article: String, _ stamp: FileStamp?) { movedTo = (article, stamp) }
+
+    @discardableResult
+    mutating func takeMove() -> (article: String, stamp: FileStamp?)? { movedTo.take() }
+
+    /// Returns the earlier ones.
+    @discardableResult
+    mutating func replaceConflicts(with new: [Conflict]) -> [Conflict] {
+        exchange(&conflicts, with: new)
+    }
+
+    // MARK: The pending change
+
+    mutating func beginChange(_ new: PendingChange) { change = new }
+
+    mutating func noteChange(isMoving: Bool) { change?.isMoving = isMoving }
+
+    mutating func noteChange(content: FileContent) { change?.content = content }
+
+    mutating func noteChange(isByOwnProgram: Bool) { change?.isByOwnProgram = isByOwnProgram }
+
+    mutating func noteChange(isCheckout: Bool) { change?.isCheckout = isCheckout }
+
+    mutating func noteChange(newName: NewName?) { change?.newName = .some(newName) }
+
+    /// Accepts a change without a verdict.
+    mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }
 
     /// Forgets the signs that have had their verdict.
     mutating func conclude() { (change, activity) = (nil, FileActivity()) }
@@ -31,7 +83,7 @@ struct PendingChange: Sendable {
     /// When the first of the texts was written that have replaced each other without a verdict.
     var unexplainedSince: Duration?
     var content: FileContent?
-    /// Whether a read since the last look has found the file changing again.
+    /// Whether a read since the last scan has found the file changing again.
     var isMoving = false
     var isByOwnProgram: Bool?
     /// The answers to ``Effect/askGit`` and ``Effect/findName(_:)``, once there are any.

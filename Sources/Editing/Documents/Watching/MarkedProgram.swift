@@ -1,16 +1,5 @@
 internal import BylineClient
 
-/// A program whose markers are known.
-package enum EditorProgram: String, Hashable, Sendable {
-    case libreOffice = "LibreOffice"
-    case vim = "Vim"
-    case nano
-    case emacs = "Emacs"
-    case kate = "Kate"
-    case microsoftOffice = "Microsoft Office"
-    case inCopy = "InCopy or InDesign"
-}
-
 /// What the marker and the process of one of this editor's programs show.
 package struct ProgramSigns: Hashable, Sendable {
     /// What is at the marker's path.
@@ -57,28 +46,28 @@ package struct MarkedProgram: Hashable, Sendable {
     package var id: Int { signs.id }
     private(set) var signs: ProgramSigns
     /// The revision that its text was made from; nil until the file has been read.
-    var base: String?
-    var storedBase: String?
+    private(set) var base: String?
+    private var storedBase: String?
     /// Whether it was opened after a change of the file that has not been judged yet.
-    var hasLoadedChange = false
+    private var hasLoadedChange = false
     /// Where the file cannot be read: whether another machine has written it since it was loaded.
-    var hasMissedWrite = false
-    /// The file of which the editor has been told that it is newer than her text.
-    var announcedFile: FileStamp?
+    private(set) var hasMissedWrite = false
+    /// The file of which the editor has been told that it is newer than the program's text.
+    private(set) var announcedFile: FileStamp?
     /// Whether the model has reacted to its opening.
-    var isKnown = false
+    private var isKnown = false
     /// Since when it seems closed. It may be open again a moment later.
     private(set) var closed: Duration?
     /// Whether it has ended and left its marker behind.
     private(set) var hasCrashed = false
-    /// Whether the editor has done something, and whether she began to type. The model clears both.
-    var wasUsed = true
-    var becameDirty = false
+    /// Whether the editor has done something, and has begun to type.
+    private var wasUsed = true
+    private var becameDirty = false
 
     private var isDirty = false
     private var hasSaved = false
     /// Whether the next change of the file is the save with which it was opened.
-    var isSavingAs: Bool
+    private var isSavingAs: Bool
     /// When it last lost its unsaved changes, since 1970.
     private var becameClean: Duration?
     /// When the marker last changed, unless that has been taken as the sign of a save.
@@ -86,7 +75,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// The time of the document that Vim has read or written since its last known base.
     private var newDocumentTime: UInt32?
     private var lastSeenOpen: Duration
-    /// The process's output at the last two looks that found the file unchanged.
+    /// The process's output at the last two scans that found the file unchanged.
     private var olderOutput: Int64?
     private var newerOutput: Int64?
 
@@ -99,8 +88,9 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     var program: EditorProgram { signs.program }
+    var rules: EditorProgram.Rules { program.rules }
     /// LibreOffice deletes its marker before it closes the file.
-    var isClosing: Bool { closed != nil || program == .libreOffice && signs.marker == nil }
+    var isClosing: Bool { closed != nil || rules.opensDocument && signs.marker == nil }
     var isBlocked: Bool { if case .replaced = signs.marker { true } else { false } }
     var hasOwnMarker: Bool { if case .own = signs.marker { true } else { false } }
 
@@ -110,15 +100,19 @@ package struct MarkedProgram: Hashable, Sendable {
         if let closed, !hasCrashed, signs.marker == nil, now - closed > DocumentLimits.busyPause {
             return .unchanged
         }
-        // LibreOffice shows nothing, and nano's flag stays set after a save.
-        if program == .libreOffice || program == .nano && hasSaved { return .possiblyUnsaved }
-        if !signs.readsMarker, program == .vim || program == .nano { return .possiblyUnsaved }
-        return isDirty ? .unsaved : .unchanged
+        let isUnknown =
+            switch rules.changes {
+            case .hidden: true
+            case .flag: !signs.readsMarker
+            case .stickyFlag: !signs.readsMarker || hasSaved
+            case .presence: false
+            }
+        return isUnknown ? .possiblyUnsaved : isDirty ? .unsaved : .unchanged
     }
 
     /// Whether it is closed for good.
     func hasEnded(at now: Duration) -> Bool {
-        // The kernel's report of the last write may come a look after the end of the process.
+        // The kernel's report of the last write may come a scan after the end of the process.
         let isCertain = !signs.isRunning && signs.readsMarker
         return closed.map {
             now - $0 >= (isCertain ? DocumentLimits.busyPause : DocumentLimits.flicker)
@@ -140,8 +134,7 @@ package struct MarkedProgram: Hashable, Sendable {
             newDocumentTime = time
         }
         signs = new
-        // Nano recreates its marker at the first change.
-        if hasOwnMarker || new.marker == nil && program != .nano {
+        if hasOwnMarker || new.marker == nil && rules.changes != .stickyFlag {
             let isDirtyNow = if case .own(true, _) = new.marker { true } else { false }
             becameDirty = becameDirty || isDirtyNow && !isDirty
             if isDirty, !isDirtyNow { becameClean = wall }
@@ -158,26 +151,69 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     private mutating func isOpen(at now: Duration, _ quietTime: Duration) -> Bool {
-        switch program {
-        case .libreOffice:
+        switch (rules.process, rules.changes) {
+        case (.opensDocument, _):
             if signs.hasFileOpen { lastSeenOpen = now }
             let patience =
                 hasOwnMarker
                 ? DocumentLimits.abandonedMarker
                 : signs.marker == nil ? DocumentLimits.busyPause : DocumentLimits.reopening
             return now - lastSeenOpen < patience
-        case .vim: return hasOwnMarker && signs.readsMarker || signs.hasFileOpen
-        case .emacs, .kate:
-            // Their markers go at each save, and nothing shows that the document is closed.
+        case (_, .presence):
+            // The marker goes at each save, and nothing shows that the document is closed.
             if hasOwnMarker { lastSeenOpen = now }
             return hasOwnMarker || now - lastSeenOpen < quietTime
-        case .nano, .microsoftOffice, .inCopy: return signs.marker != nil
+        case (.opensMarker, _): return hasOwnMarker && signs.readsMarker || signs.hasFileOpen
+        default: return signs.marker != nil
         }
     }
 
+    // MARK: What the model reacts to once
+
+    mutating func takeOpening() -> Bool { !exchange(&isKnown, with: true) }
+
+    mutating func reopen() { isKnown = false }
+
+    mutating func takeFirstChange() -> Bool { exchange(&becameDirty, with: false) }
+
+    mutating func takeUse() -> Bool { exchange(&wasUsed, with: false) }
+
+    mutating func noteAnnouncement(of file: FileStamp?) { announcedFile = file }
+
+    // MARK: The base
+
+    /// - Parameters:
+    ///   - stamp: that of the file now.
+    ///   - known: the file as the model last accepted it.
+    mutating func findBase(at stamp: FileStamp?, _ known: KnownFile) {
+        guard base == nil else { return }
+        if let stored = signs.storedBase, stamp.map(seemsToHaveRead) != true {
+            base = stored
+        } else {
+            base = known.content?.revision
+            hasLoadedChange = stamp != known.stamp && stamp.map(isMarked) == true
+        }
+    }
+
+    /// Returns whether the base to store has changed, and which one it is.
+    mutating func updateStoredBase() -> (isNew: Bool, base: String?) {
+        // A marker that shows only changes begins with a change of the current text.
+        let hasNone =
+            rules.changes == .presence && !hasOwnMarker
+            || closed != nil && rules.changes != .stickyFlag
+        let new = hasNone ? nil : base
+        return (exchange(&storedBase, with: new) != new, new)
+    }
+
+    mutating func beginSaveAs() { (base, isSavingAs) = (nil, true) }
+
+    mutating func noteSave(of revision: String) { base = revision }
+
+    mutating func noteUnreadWrite(isMissed: Bool) { hasMissedWrite = isMissed && !hasLoadedChange }
+
     // MARK: Saves
 
-    /// Takes a look that found the file unchanged.
+    /// Takes a scan that found the file unchanged.
     mutating func noteUnchanged(_ file: FileStamp?, revision: String?, at now: Duration) {
         (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
         (hasLoadedChange, isSavingAs) = (false, false)
@@ -187,23 +223,23 @@ package struct MarkedProgram: Hashable, Sendable {
 
     private func hasReloaded(_ file: FileStamp, at now: Duration) -> Bool {
         // Emacs and Kate reload without a sign, and ask before they change an outdated text.
-        if program == .emacs || program == .kate, signs.marker == nil { return true }
+        if rules.changes == .presence, signs.marker == nil { return true }
         if newDocumentTime == file.vimTime {
             return true
         }
         guard let markerChanged, seemsToHaveRead(file) else { return false }
         // LibreOffice also renews its marker just before it saves.
-        return program == .vim || now - markerChanged > DocumentLimits.reopening
+        return rules.saves == .documentTime || now - markerChanged > DocumentLimits.reopening
     }
 
     /// Whether its marker was written after the file, and not because of typing.
     func seemsToHaveRead(_ file: FileStamp) -> Bool {
-        if case .own(_, let time?) = signs.marker, program == .vim,
+        if case .own(_, let time?) = signs.marker, rules.saves == .documentTime,
             time != file.vimTime
         {
             return false
         }
-        return !isDirty && program != .nano && isMarked(after: file)
+        return !isDirty && rules.changes != .stickyFlag && isMarked(after: file)
     }
 
     func isMarked(after file: FileStamp) -> Bool {
@@ -214,17 +250,17 @@ package struct MarkedProgram: Hashable, Sendable {
     func mayHaveSaved(_ file: FileStamp, at now: Duration) -> Bool {
         if isSavingAs { return true }
         // A large document takes LibreOffice a while, after it has renewed its marker.
-        let window = Duration.seconds(program == .libreOffice ? 60 : 5)
+        let window = Duration.seconds(rules.saves == .renewedMarker ? 60 : 5)
         let isMarked = markerChanged.map { now - $0 < window } ?? false
-        switch program {
-        case .libreOffice: return isMarked
-        case .vim:
+        switch rules.saves {
+        case .renewedMarker: return isMarked
+        case .documentTime:
             // Vim writes its swap file after the document, or deletes it on exit.
             // It also writes it while the editor types, but then with the old time in it.
             let time = file.vimTime
             return isMarked && signs.markerStamp?.changed ?? file.changed >= file.changed
                 && (!isDirty || signs.marker == .own(isDirty: true, documentTime: time))
-        case .emacs, .kate, .nano, .microsoftOffice, .inCopy:
+        case .output:
             // Polling can miss a marker that lives only from one keystroke to the save.
             return hasWrittenEnough(for: file)
         }
@@ -233,7 +269,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// Whether its process may have written as many bytes as a changed file has. LibreOffice
     /// writes them long before the file changes.
     func hasWrittenEnough(for file: FileStamp) -> Bool {
-        guard program != .libreOffice, let olderOutput, let output = signs.bytesWritten else {
+        guard rules.saves != .renewedMarker, let olderOutput, let output = signs.bytesWritten else {
             return true
         }
         return output - olderOutput >= file.size

@@ -4,7 +4,7 @@ internal import BylineClient
 struct Notices: Sendable {
     /// What is told once, for as long as it lasts.
     enum Topic: Hashable {
-        /// The daemon has told her who has her article now.
+        /// The daemon has named the new holder.
         case loss
         case failingClaim, blockedSave
         case conflictFile(String)
@@ -16,22 +16,22 @@ struct Notices: Sendable {
     enum Check { case holder, staleCopy }
 
     private var topics: Set<Topic> = []
-    var due: Set<Check> = []
+    private(set) var due: Set<Check> = []
     private var lastHolderWarning: Duration?
     /// The outcome of the last change that this watcher has reported without knowing its author.
-    var unattributedChange: String?
+    private var unattributedChange: String?
     /// The colleague's save that this copy lacks, and since when the editor knows.
-    var awaitedSave: (save: Revision, since: Duration)?
-    /// The reports of stale saves that have not been compared with her own saves.
-    var staleSaves: [(ChangeNotice, by: Holder)] = []
+    private(set) var awaitedSave: (save: Revision, since: Duration)?
+    /// The reports of stale saves that have not been compared with this editor's saves.
+    private(set) var staleSaves: [(ChangeNotice, by: Holder)] = []
 
     func has(_ topic: Topic) -> Bool { topics.contains(topic) }
 
-    /// Records that she is told, and returns whether it is news.
+    /// Records a notice, and returns whether it is news.
     @discardableResult
     mutating func note(_ topic: Topic) -> Bool { topics.insert(topic).inserted }
 
-    /// Makes a topic news again, and returns whether she had been told.
+    /// Makes a topic news again, and returns whether it had been reported.
     @discardableResult
     mutating func forget(_ topic: Topic) -> Bool { topics.remove(topic) != nil }
 
@@ -45,9 +45,29 @@ struct Notices: Sendable {
         }
     }
 
+    mutating func schedule(_ checks: Check...) { due.formUnion(checks) }
+
+    mutating func finish(_ check: Check) { due.remove(check) }
+
+    mutating func noteUnattributed(_ outcome: String) { unattributedChange = outcome }
+
+    mutating func takeUnattributed() -> String? { unattributedChange.take() }
+
+    mutating func expect(_ save: Revision, since now: Duration) { awaitedSave = (save, now) }
+
+    mutating func stopExpecting() { awaitedSave = nil }
+
+    mutating func addStaleSave(_ notice: ChangeNotice, by sender: Holder) {
+        staleSaves.append((notice, sender))
+    }
+
+    mutating func takeStaleSaves() -> [(ChangeNotice, by: Holder)] {
+        exchange(&staleSaves, with: [])
+    }
+
     mutating func forgetHolder() { lastHolderWarning = nil }
 
-    /// Returns whether to name the holder now. She is not told again right away.
+    /// Returns whether to name the holder now. The warning is not repeated right away.
     mutating func warnsOfHolder(at now: Duration) -> Bool {
         due.remove(.holder)
         guard lastHolderWarning.map({ now - $0 > DocumentLimits.heldAlertPause }) ?? true else {

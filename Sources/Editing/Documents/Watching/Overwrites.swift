@@ -7,7 +7,7 @@ extension Document {
         _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
     ) {
-        guard let lock, watch.told.note(.change(notice.outcome)) else { return }
+        guard let lock, watch.notices.note(.change(notice.outcome)) else { return }
         if lock.holder.isSelf { noteAnnouncement() }
         // On a share of unknown origin, every watcher sees the change and none can claim it.
         let isHere = origin == .local || setup.isCopy && origin != .remote
@@ -16,7 +16,7 @@ extension Document {
             notice.byEditor = origin == .local
             emit(.broadcast(notice))
         } else {
-            watch.told.unattributedChange = notice.outcome
+            watch.notices.noteUnattributed(notice.outcome)
         }
         let program =
             watch.own.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
@@ -30,10 +30,10 @@ extension Document {
     }
 
     mutating func noteReport(_ notice: ChangeNotice, by sender: Holder) {
-        guard notice.replaced == nil else { return watch.told.staleSaves.append((notice, sender)) }
-        let isNew = watch.told.note(.change(notice.outcome))
+        guard notice.replaced == nil else { return watch.notices.addStaleSave(notice, by: sender) }
+        let isNew = watch.notices.note(.change(notice.outcome))
         // A fast sync may have brought the change first.
-        guard let lock, lock.holder.isSelf, watch.told.unattributedChange.take() != notice.outcome,
+        guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome,
             isNew || notice.kind != .written
         else { return }
         let isKept = keep(file.content, because: .replaced)
@@ -46,17 +46,17 @@ extension Document {
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
-    /// Tells the editor of the stale saves that have replaced a text of hers.
-    mutating func reportReplacements() -> Bool {
-        guard !watch.told.staleSaves.isEmpty else { return true }
-        guard lookUp() else { return false }
-        for (notice, sender) in exchange(&watch.told.staleSaves, with: []) {
+    /// Tells the editor of the stale saves that have replaced a text of this editor.
+    mutating func reportReplacements() -> Progress {
+        guard !watch.notices.staleSaves.isEmpty else { return .done }
+        guard lookUp() == .done else { return .waiting }
+        for (notice, sender) in watch.notices.takeStaleSaves() {
             let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
             guard let own else { continue }
             noteConflict(
                 text(own.revision), text(notice.revision, by: "\(sender)", from: notice.base))
             alert(.replaced(revision: own.revision, by: sender))
         }
-        return true
+        return .done
     }
 }

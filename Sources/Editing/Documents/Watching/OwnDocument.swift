@@ -4,54 +4,79 @@ internal import BylineClient
 struct OwnDocument: Sendable {
     enum State {
         case open
-        /// Her program's last write may still be reported.
+        /// The program's last write may still be reported.
         case closing
         case closed
-        /// Another program on this machine has written the file since she closed it.
+        /// Another program on this machine has written the file since it was closed.
         case rewritten
     }
 
-    /// What the daemon knows of her work, each with the time of the last report.
+    /// What the daemon knows of the editor's work, each with the time of the last report.
     private enum Work { case reported(Duration?), unreported(Duration?) }
 
-    var programs: [MarkedProgram] = []
+    private(set) var programs: [MarkedProgram] = []
     private(set) var state = State.open
     private var work = Work.reported(nil)
     /// Whether the language server knows when their document is closed.
     private(set) var wasReportedOn = false
     /// Whether a blocked save may be allowed again, once the editor holds the article.
-    var mayResume = false
+    private(set) var mayResume = false
     /// The article whose lock this one mirrors, because another program holds the old name.
-    var formerArticle: String?
+    private(set) var formerArticle: String?
+
+    subscript(index: Int) -> MarkedProgram {
+        get { programs[index] }
+        set { programs[index] = newValue }
+    }
+
+    mutating func updatePrograms(_ update: (inout MarkedProgram) -> Void) {
+        for index in programs.indices { update(&programs[index]) }
+    }
+
+    mutating func removePrograms(where isGone: (MarkedProgram) -> Bool = { _ in true }) {
+        programs.removeAll(where: isGone)
+    }
+
+    /// Takes over the programs of a file that has been renamed.
+    mutating func adopt(_ others: [MarkedProgram]) {
+        for var program in others {
+            program.reopen()
+            programs.append(program)
+        }
+    }
+
+    mutating func allowResuming(_ isAllowed: Bool) { mayResume = isAllowed }
+
+    mutating func mirror(_ article: String) { formerArticle = article }
+
+    mutating func takeFormerArticle() -> String? { formerArticle.take() }
 
     func hasUnsavedChanges(at now: Duration) -> Bool {
         programs.contains { $0.changes(at: now).isUnsaved }
     }
 
-    mutating func note(_ look: Look, quietTime: Duration, at now: ClockReading) {
-        wasReportedOn = look.newsroom.hasReporter || wasReportedOn && !programs.isEmpty
-        if !look.holdsFormerArticle { formerArticle = nil }
-        for signs in look.programs {
+    mutating func note(_ scan: Scan, quietTime: Duration, at now: ClockReading) {
+        wasReportedOn = scan.newsroom.hasReporter || wasReportedOn && !programs.isEmpty
+        if !scan.holdsFormerArticle { formerArticle = nil }
+        for signs in scan.programs {
             guard let index = programs.firstIndex(where: { $0.id == signs.id }) else {
                 programs.append(MarkedProgram(signs, at: now.monotonic))
                 continue
             }
-            if look.file == nil {
+            if scan.file == nil {
                 programs[index].updateWithoutFolder(isRunning: signs.isRunning, at: now.monotonic)
             } else {
                 programs[index].update(signs, at: now, quietTime: wasReportedOn ? .zero : quietTime)
             }
         }
-        if look.file?.activity.wasDownloaded != nil, state == .closed { state = .rewritten }
+        if scan.file?.activity.wasDownloaded != nil, state == .closed { state = .rewritten }
     }
 
-    /// Moves on by one look.
+    /// Moves on by one scan.
     mutating func advance() {
-        // LibreOffice shows no typing, so any report would soon call its editor idle.
+        // If a program shows no typing, any report would soon call its editor idle.
         for index in programs.indices
-        where exchange(&programs[index].wasUsed, with: false)
-            && programs[index].program != .libreOffice
-        {
+        where programs[index].takeUse() && programs[index].rules.changes != .hidden {
             if case .reported(let last) = work { work = .unreported(last) }
         }
         guard !programs.isEmpty else { return }
@@ -63,7 +88,7 @@ struct OwnDocument: Sendable {
         }
     }
 
-    /// Returns whether to tell the daemon now that she is at work.
+    /// Returns whether to tell the daemon now that the editor is at work.
     mutating func reportsWork(at now: Duration) -> Bool {
         guard case .unreported(let last) = work,
             last.map({ now - $0 > DocumentLimits.activity }) ?? true

@@ -24,7 +24,7 @@ package struct Transfer: Hashable, Sendable {
 
 /// Follows renames and deletions.
 extension Document {
-    mutating func judgeDisappearance(_ change: PendingChange) -> Bool {
+    mutating func judgeDisappearance(_ change: PendingChange) -> Progress {
         if case .none = change.newName, let stamp = file.stamp {
             return ask(.newName, .findName(stamp))
         }
@@ -37,26 +37,26 @@ extension Document {
         if !isHeld, lock != nil, isSuspect, setup.isCopy, change.isCheckout == nil {
             return ask(.git, .askGit)
         }
-        guard found == nil || lookUp() else { return false }
+        guard found == nil || lookUp() == .done else { return .waiting }
         accept(nil)
         let isKept = lock != nil && found == nil && keep(old, because: .replaced)
         if let found { follow(to: found, stamp: stamp) }
-        // Syncthing gives a name its normal form. The article stays, but her program's file has
+        // Syncthing gives a name its normal form. The article stays, but the program's file has
         // gone.
         guard found?.article != article else {
-            watch.writes.movedTo = (article, stamp)
-            return true
+            watch.writes.noteMove(to: article, stamp)
+            return .done
         }
-        guard lock != nil else { return true }
+        guard lock != nil else { return .done }
         let notice = ChangeNotice(
             article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         if isHeld, let found, origin == .local || setup.isCopy || found.isRespelled {
-            // Her own rename: the others only need to know that it is no accident.
-            if watch.told.note(.change(notice.outcome)) { emit(.broadcast(notice)) }
+            // A rename by the holder is announced, and raises no alarm.
+            if watch.notices.note(.change(notice.outcome)) { emit(.broadcast(notice)) }
         } else if isHeld || isSuspect && change.isCheckout != true {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }
-        return true
+        return .done
     }
 
     /// Moves this editor's programs and lock to the file's new name.
@@ -71,11 +71,11 @@ extension Document {
                 emit(.moveClaim(lock, to: name.article))
             } else if watch.own.programs.isEmpty {
                 // Another program's session holds the old name, and decides when both end.
-                transfer.formerArticle = watch.own.formerArticle.take() ?? article
-                watch.writes.movedTo = (name.article, stamp)
+                transfer.formerArticle = watch.own.takeFormerArticle() ?? article
+                watch.writes.noteMove(to: name.article, stamp)
             }
         }
-        watch.own.programs.removeAll { $0.closed == nil }
+        watch.own.removePrograms { $0.closed == nil }
         emit(.transfer(transfer))
     }
 
@@ -87,7 +87,7 @@ extension Document {
             }
             // The file may also have been renamed back.
             let isRenamedBack = stamp.hasSizeAndTime(of: file.stamp)
-            watch.own.programs.removeAll { $0.id == program.id }
+            watch.own.removePrograms { $0.id == program.id }
             emit(
                 .transfer(
                     Transfer(
@@ -97,28 +97,20 @@ extension Document {
     }
 
     mutating func receive(_ transfer: Transfer) {
-        for var program in transfer.programs {
-            program.isKnown = false
-            watch.own.programs.append(program)
-        }
-        watch.writes.isOwnText = watch.writes.isOwnText || transfer.isOwnText
+        watch.own.adopt(transfer.programs)
+        watch.writes.noteText(isOwn: watch.writes.isOwnText || transfer.isOwnText)
         if let article = transfer.leftBehind {
-            watch.writes.movedTo = (article, nil)
-            // The kernel's report of that save came while nothing watched this name.
-            if isSafeToRead {
-                watch.writes.activity.hasGap = true
-            } else {
-                watch.writes.activity.add(.written)
-            }
+            watch.writes.noteMove(to: article, nil)
+            watch.writes.noteMissedReport(canRead: isSafeToRead)
         }
         guard let former = transfer.formerArticle, former != article else { return }
-        watch.own.formerArticle = former
+        watch.own.mirror(former)
         claim.request()
     }
 
-    /// Tells the editor if the file that is back under this name is her own later save.
+    /// Tells the editor if the file that is back under this name is a later save on this machine.
     mutating func noteReturn(isOwnSave: Bool) {
-        guard let moved = watch.writes.movedTo.take(), isOwnSave,
+        guard let moved = watch.writes.takeMove(), isOwnSave,
             file.stamp?.hasSizeAndTime(of: moved.stamp) == false
         else {
             return

@@ -6,14 +6,14 @@ extension Document {
     /// Whether the kernel has reported a write since the last verdict.
     var wasWrittenHere: Bool { watch.writes.activity.wasDownloaded != nil }
 
-    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Bool {
-        guard age(of: watch.writes.lastTouched) > DocumentLimits.settle else { return true }
+    mutating func judgeUnreadWrite(_ change: PendingChange, _ stamp: FileStamp) -> Progress {
+        guard age(of: watch.writes.lastTouched) > DocumentLimits.settle else { return .done }
         if !wasWrittenHere, stamp.size == file.stamp?.size,
             stamp.modified == file.stamp?.modified
                 || age(of: watch.writes.lastTouched) < DocumentLimits.lateTime
         {
             accept(nil)
-            return true
+            return .done
         }
         let notice = ChangeNotice(article: article, kind: .written, bytes: stamp.size)
         let (origin, age) = (origin, age(of: change.at))
@@ -23,7 +23,7 @@ extension Document {
             holder: wasMine ? .me : newsroom.obstacle == nil ? .nobody : .colleague, origin: origin,
             isByOwnProgram: origin == .local && !watch.own.programs.isEmpty
                 && !isHeldByAgent && (wasMine || newsroom.obstacle == nil) ? true : nil,
-            isReported: origin != .local && watch.told.has(.change(notice.outcome)),
+            isReported: origin != .local && watch.notices.has(.change(notice.outcome)),
             holderRecordsSaves: false)
         if wasMine, origin == .local, newsroom.hasReporter || change.newsroom.hasReporter {
             // A program that reports its saves has made this one, unless it is still as unsaved
@@ -35,23 +35,23 @@ extension Document {
                 || before.map { $0.since.since1970 > now.wall - age - DocumentLimits.flicker }
                     == true
         }
-        // The writer's own watcher may name her, or her program may report the save.
+        // The writer's own watcher may name the writer, or a program may report the save.
         let patience =
             facts.hasReporter
             ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
-        guard facts.verdict != .overwrite || age >= patience else { return true }
+        guard facts.verdict != .overwrite || age >= patience else { return .done }
         let wasOutdated = watch.own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
         }
         noteUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
         accept(nil)
         if facts.isReported, isMine { noteAnnouncement() }
-        watch.writes.isOwnText = facts.verdict == .ownSave
+        watch.writes.noteText(isOwn: facts.verdict == .ownSave)
         noteReturn(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)
         switch facts.verdict {
         case .expected: break
         case .ownSave:
-            watch.writes.lastTouched = now.monotonic
+            watch.writes.touch(at: now.monotonic)
             if wasOutdated { reportStaleSave(over: nil, from: nil) }
             noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
@@ -59,38 +59,35 @@ extension Document {
                 notice, under: lock, from: origin == .local ? .local : .remote, isKept: false,
                 hasReporter: facts.hasReporter)
         }
-        return true
+        return .done
     }
 
-    /// Takes the file as this editor finds it when she gets the lock. No revision shows that a
+    /// Takes the file as this editor finds it on getting the lock. No revision shows that a
     /// change was the last holder's save.
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
         if signs.stamp?.size != file.stamp?.size { noteUnreadWrite(isMissed: true) }
-        (file.stamp, watch.writes.change, watch.writes.lastTouched) = (
-            signs.stamp, nil, now.monotonic
-        )
+        file.stamp = signs.stamp
+        watch.writes.skipChange(at: now.monotonic)
     }
 
     private mutating func noteUnreadWrite(isMissed: Bool) {
-        for (index, program) in watch.own.programs.enumerated() {
-            watch.own.programs[index].hasMissedWrite = isMissed && !program.hasLoadedChange
-        }
+        watch.own.updatePrograms { $0.noteUnreadWrite(isMissed: isMissed) }
     }
 
-    /// Keeps and names this editor's last save, between the end of her program and the release.
-    mutating func keepLastSave() -> Bool {
+    /// Keeps and names this editor's last save, between the end of the program and the release.
+    mutating func keepLastSave() -> Progress {
         guard setup.access == .whenIdle, file.signs != nil, file.stamp != nil,
             watch.writes.isOwnText,
             !watch.own.programs.isEmpty
-        else { return true }
-        guard lookUp() else { return false }
-        watch.writes.isOwnText = false
+        else { return .done }
+        guard lookUp() == .done else { return .waiting }
+        watch.writes.noteText(isOwn: false)
         guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
             let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
             // A claim by hand stands for a program that the watcher cannot see.
             lock.lasting != true || watch.lock.isFromColleague
-        else { return true }
+        else { return .done }
         return ask(.lastSave, .read(isIdle: true))
     }
 

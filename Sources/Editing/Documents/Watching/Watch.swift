@@ -4,13 +4,34 @@ package import BylineClient
 struct Watch: Sendable {
     enum Phase { case awaitingFile, watching, abandoned }
 
-    var phase = Phase.awaitingFile
-    /// Whether the last look has not been compared with the one before.
-    var isLookNew = false
+    private(set) var phase = Phase.awaitingFile
+    /// Whether the last scan has not been compared with the one before.
+    private var isScanNew = false
     var own = OwnDocument()
     var lock = WatchedLock()
-    var told = Notices()
+    var notices = Notices()
     var writes = FileWrites()
+
+    /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
+    init(isNew: Bool) { if isNew { phase = .watching } }
+
+    mutating func note(_ scan: Scan, quietTime: Duration, at now: ClockReading) {
+        isScanNew = true
+        own.note(scan, quietTime: quietTime, at: now)
+        if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
+    }
+
+    mutating func takeScan() -> Bool { exchange(&isScanNew, with: false) }
+
+    /// Returns whether these are the first signs of the file.
+    mutating func begin(with signs: FileSigns?, at now: Duration) -> Bool {
+        guard let signs, phase == .awaitingFile else { return false }
+        phase = .watching
+        writes.begin(with: signs.stamp, at: now)
+        return true
+    }
+
+    mutating func abandon() { phase = .abandoned }
 }
 
 /// What the watcher's shell reads from the model.
@@ -18,7 +39,7 @@ extension Document {
     /// Whether it no longer needs watching.
     package var isFinished: Bool {
         lock == nil && watch.own.programs.isEmpty && claim.session == .none && claim.save == nil
-            && watch.lock.shown.lock == nil && watch.told.awaitedSave == nil
+            && watch.lock.shown.lock == nil && watch.notices.awaitedSave == nil
             && watch.writes.change == nil
             && watch.own.formerArticle == nil && file.signs?.conflictFiles.isEmpty != false
     }
@@ -45,12 +66,12 @@ extension Document {
 
     /// What the folder's report must say about this file, a sentence each.
     package var warnings: [String] {
-        let failure = watch.told.has(.failingClaim) ? claim.problem.map(Alert.unprotected) : nil
+        let failure = watch.notices.has(.failingClaim) ? claim.problem.map(Alert.unprotected) : nil
         return [failure].compactMap(\.self)
             .map { $0.text(about: article, now: Timestamp(since1970: now.wall)) }
     }
 
-    /// Whether the next look must not use a cached listing of the directory.
+    /// Whether the next scan must not use a cached listing of the directory.
     package func needsFreshListing(for lock: Lock?) -> Bool {
         watch.writes.change != nil || lock?.holder.member != watch.lock.tenure.member
             || watch.own.programs.contains { $0.closed != nil }
@@ -59,57 +80,48 @@ extension Document {
 
 /// A document whose programs are known only by their markers.
 extension Document {
-    mutating func noteLook(_ look: Look) {
-        watch.isLookNew = true
-        watch.own.note(look, quietTime: setup.quietTime, at: now)
-        guard let activity = look.file?.activity else { return }
-        watch.writes.activity.add(activity)
-        if activity.wasChanged { watch.writes.lastTouched = now.monotonic }
-    }
-
     /// The steps run again after each answer, so each one does only what is still undone.
     mutating func advanceWatcher() {
         guard watch.phase != .abandoned else { return abandon() }
-        if file.signs != nil, exchange(&watch.phase, with: .watching) == .awaitingFile {
-            (watch.writes.lastTouched, watch.writes.activity) = (now.monotonic, FileActivity())
-            watch.writes.firstStamp = file.signs?.stamp
-            guard readIfChanged() else { return }
-        }
-        if exchange(&watch.isLookNew, with: false) {
+        if watch.begin(with: file.signs, at: now.monotonic), readIfChanged() == .waiting { return }
+        if watch.takeScan() {
             returnToOldNames()
             noteSaveAs()
             takePrograms()
             takeHolder()
-            if file.signs != nil { compareWithLastLook() }
+            if file.signs != nil { compareWithLastScan() }
         }
-        guard file.signs == nil || judgeChange() else { return }
+        guard file.signs == nil || judgeChange() == .done else { return }
         storeBases()
-        guard placeSave(), updateClaim(), reportReplacements() else { return }
-        watch.lock.lastOwnClaim = isMine ? lock?.claim : nil
+        guard placeSave() == .done, updateClaim() == .done, reportReplacements() == .done else {
+            return
+        }
+        watch.lock.noteOwnClaim(isMine ? lock?.claim : nil)
         guard file.signs != nil else { return }
         warnOfHolder()
-        _ =
-            warnOfStaleCopy() && updateShownLock() && guardSaves() && warnOfOutdatedText()
-            && reportConflicts() && recordRevert()
+        guard warnOfStaleCopy() == .done, updateShownLock() == .done, guardSaves() == .done,
+            warnOfOutdatedText() == .done, reportConflicts() == .done
+        else { return }
+        _ = recordRevert()
     }
 
     private mutating func takePrograms() {
         for index in watch.own.programs.indices {
-            if exchange(&watch.own.programs[index].becameDirty, with: false) {
+            if watch.own[index].takeFirstChange() {
                 claim.request()
-                if newsroom.obstacle != nil { watch.told.due.insert(.holder) }
+                if newsroom.obstacle != nil { watch.notices.schedule(.holder) }
             }
-            guard !exchange(&watch.own.programs[index].isKnown, with: true) else { continue }
-            findBase(ofProgramAt: index)
+            guard watch.own[index].takeOpening() else { continue }
+            watch.own[index].findBase(at: file.signs?.stamp, file)
             keep(file.content, because: .opened)
             claim.request()
-            watch.told.due = [.holder, .staleCopy]
+            watch.notices.schedule(.holder, .staleCopy)
         }
         watch.own.advance()
         guard !watch.own.programs.isEmpty else { return }
-        lookAgain(within: DocumentLimits.pollPause)
+        scanAgain(within: DocumentLimits.pollPause)
         if watch.own.programs.contains(where: \.isClosing) {
-            lookAgain(within: DocumentLimits.busyPause)
+            scanAgain(within: DocumentLimits.busyPause)
         }
     }
 
@@ -119,20 +131,20 @@ extension Document {
         if earlier == .unknown { recoverMissedSave() }
         guard earlier.member != lock?.holder.member else { return }
         // A pending change is still judged under the lock that it began with.
-        if watch.writes.change == nil { watch.told.forgetChanges() }
-        watch.told.forgetHolder()
-        if earlier.member != nil { watch.writes.movedTo = nil }
-        // After a release by hand, her open text is as much at risk as after a loss.
-        if lock != nil, !isMine, !claim.isHeld, !watch.told.forget(.loss),
+        if watch.writes.change == nil { watch.notices.forgetChanges() }
+        watch.notices.forgetHolder()
+        if earlier.member != nil { watch.writes.takeMove() }
+        // After a release by hand, the open text is as much at risk as after a loss.
+        if lock != nil, !isMine, !claim.isHeld, !watch.notices.forget(.loss),
             watch.own.hasUnsavedChanges(at: now.monotonic)
         {
-            watch.told.due.insert(.holder)
+            watch.notices.schedule(.holder)
         }
         guard isMine else { return }
-        watch.told.forget(.loss)
+        watch.notices.forget(.loss)
         acceptPredecessorsSave()
         keep(file.content, because: .opened)
-        watch.told.due.insert(.staleCopy)
+        watch.notices.schedule(.staleCopy)
     }
 
     /// Records what the editor has saved while the watcher was restarting.
@@ -142,7 +154,7 @@ extension Document {
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
         let isKept = keep(file.content, because: .saved)
-        for index in watch.own.programs.indices { watch.own.programs[index].base = revision }
+        watch.own.updatePrograms { $0.noteSave(of: revision) }
         noteSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
     }
 }

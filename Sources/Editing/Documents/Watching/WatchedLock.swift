@@ -2,11 +2,11 @@ internal import BylineClient
 
 /// The article's lock as the watcher has seen it move, and this editor's wait for it.
 struct WatchedLock: Sendable {
-    /// Who held the article at the last look while the daemon answered.
+    /// Who held the article at the last scan while the daemon answered.
     enum Tenure: Equatable {
         case unknown, free
         case colleague(member: String)
-        /// She has claimed a free article.
+        /// The editor has claimed a free article.
         case claimed(member: String)
         /// The lock has come from a colleague, as by a take-over.
         case received(member: String)
@@ -35,9 +35,9 @@ struct WatchedLock: Sendable {
     }
 
     private(set) var tenure = Tenure.unknown
-    var shown = Shown.nothing
-    /// This editor's claim at the last look.
-    var lastOwnClaim: String?
+    private(set) var shown = Shown.nothing
+    /// This editor's claim at the last scan.
+    private(set) var lastOwnClaim: String?
     private var wasInLine = false
     private var wasOpenWithoutLock = false
     /// Until when the session serves the buttons of a notification, or a place in line.
@@ -47,7 +47,7 @@ struct WatchedLock: Sendable {
 
     var isFromColleague: Bool { if case .received = tenure { true } else { false } }
 
-    /// Whether she got the lock for her open document, unlike a free article claimed by hand.
+    /// Whether the lock came for an open document, unlike a free article claimed by hand.
     var endsWithDocument: Bool { wasOpenWithoutLock || isFromColleague }
 
     /// Takes the current lock, and returns the previous tenure.
@@ -61,6 +61,10 @@ struct WatchedLock: Sendable {
         return exchange(
             &tenure, with: isReceived ? .received(member: member) : .claimed(member: member))
     }
+
+    mutating func show(_ lock: Shown) { shown = lock }
+
+    mutating func noteOwnClaim(_ claim: String?) { lastOwnClaim = claim }
 
     mutating func noteOpenWithoutLock() { wasOpenWithoutLock = true }
 

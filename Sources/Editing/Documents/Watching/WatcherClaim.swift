@@ -2,23 +2,23 @@ internal import BylineClient
 
 /// Holds the article for as long as a program has its file open.
 extension Document {
-    mutating func updateClaim() -> Bool {
+    mutating func updateClaim() -> Progress {
         let time = now.monotonic
         let isSettled = watch.writes.change == nil || file.signs == nil
         let hasOpenProgram = watch.own.programs.contains { !$0.hasEnded(at: time) }
         let isOpen =
             hasOpenProgram || !isSettled && !watch.own.programs.isEmpty
             || watch.own.formerArticle != nil
-        if hasOpenProgram, isSettled { watch.own.programs.removeAll { $0.hasEnded(at: time) } }
+        if hasOpenProgram, isSettled { watch.own.removePrograms { $0.hasEnded(at: time) } }
         if isOpen || claim.save != nil && newsroom.obstacle == nil {
             return holdForPrograms(isOpen: isOpen, isSettled: isSettled)
         }
-        guard keepLastSave(), letGo() else { return false }
-        watch.own.programs = []
-        return true
+        guard keepLastSave() == .done, endIdleSession() == .done else { return .waiting }
+        watch.own.removePrograms()
+        return .done
     }
 
-    private mutating func holdForPrograms(isOpen: Bool, isSettled: Bool) -> Bool {
+    private mutating func holdForPrograms(isOpen: Bool, isSettled: Bool) -> Progress {
         let states = watch.own.programs.map { $0.changes(at: now.monotonic) }
         var demand = SessionClaim.Demand(
             changes: [.unsaved, .possiblyUnsaved].first(where: states.contains) ?? .unchanged,
@@ -39,38 +39,38 @@ extension Document {
             if demand.changes != .unsaved { claim.isRequested = false }
         }
         watch.lock.restartReservation()
-        guard hold(demand) else { return false }
-        // She may have got the lock by other means since the refusal.
+        guard hold(demand) == .done else { return .waiting }
+        // The editor may have got the lock by other means since the refusal.
         let isProtected = lock?.isEditorsOwn == true && lock?.state == .held
         if let failure = claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,
-                watch.told.note(.failingClaim)
+                watch.notices.note(.failingClaim)
             {
                 alert(.unprotected(cause: failure.cause))
             }
         } else {
-            watch.told.forget(.failingClaim)
+            watch.notices.forget(.failingClaim)
         }
         if claim.isHeld, watch.own.reportsWork(at: now.monotonic) { emit(.reportActivity) }
-        return true
+        return .done
     }
 
     /// Ends the session once no program, place in line or button needs it.
-    private mutating func letGo() -> Bool {
+    private mutating func endIdleSession() -> Progress {
         (claim.isRequested, claim.failure) = (false, nil)
-        watch.told.forget(.failingClaim)
+        watch.notices.forget(.failingClaim)
         guard claim.session != .none,
             claim.isHeld
                 || !watch.lock.keepsSession(
                     under: lock, endedTenure: claim.endedTenure, at: now.monotonic)
-        else { return true }
+        else { return .done }
         var releases = false
         if claim.isHeld, newsroom.isLive {
-            if !watch.own.programs.contains(where: \.hasCrashed), !report(.unchanged) {
-                return false
+            if !watch.own.programs.contains(where: \.hasCrashed), report(.unchanged) == .waiting {
+                return .waiting
             }
             if watch.lock.endsWithDocument {
-                guard lookUp() else { return false }
+                guard lookUp() == .done else { return .waiting }
                 releases = history.records?.lock?.lasting == true
             }
         }

@@ -35,9 +35,9 @@ struct WriteFacts: Hashable, Sendable {
     var predatesHandover = false
     /// A colleague's watcher has reported this content as an overwrite.
     var isReported = false
-    /// Whether the holder's machine records her saves. If not, they look like overwrites.
+    /// Whether the holder's machine records saves. If not, they look like overwrites.
     var holderRecordsSaves = true
-    /// No sync tool wrote it, and a colleague held the article when she was last heard.
+    /// No sync tool wrote it, and a colleague held the article at the last contact.
     var bypassesLastKnownLock = false
 
     var verdict: Verdict {
@@ -48,7 +48,7 @@ struct WriteFacts: Hashable, Sendable {
         case .nobody: return bypassesLastKnownLock && !isFromElsewhere ? .ownSave : .expected
         case .me:
             if isLateArrival { return .expected }
-            // With the document open, her program has older text, which she must learn.
+            // With the document open, the program has older text, and the editor must be warned.
             if predatesHandover, origin != .local, isByOwnProgram == nil, !hasReporter {
                 return .expected
             }

@@ -2,49 +2,50 @@ internal import BylineClient
 
 /// Judges what happens to the file: a save, the arrival of one, or a change in spite of the lock.
 extension Document {
-    mutating func compareWithLastLook() {
+    mutating func compareWithLastScan() {
         let stamp = file.signs?.stamp
         // Without a hash, the kernel's report may be the only sign of a save.
         guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
             watch.writes.conclude()
-            for index in watch.own.programs.indices {
-                watch.own.programs[index].noteUnchanged(
+            watch.own.updatePrograms { [revision, now] in
+                $0.noteUnchanged(
                     stamp, revision: revision, at: now.monotonic)
             }
             return
         }
-        lookAgain(within: DocumentLimits.busyPause)
-        watch.writes.change?.isMoving = false
+        scanAgain(within: DocumentLimits.busyPause)
+        watch.writes.noteChange(isMoving: false)
         let earlier = watch.writes.change
         guard earlier == nil || earlier?.stamp != stamp else { return }
         // What was still waiting for its verdict is gone from the disk now.
         keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
-        watch.writes.change = PendingChange(
+        let change = PendingChange(
             stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
             ownClaim: isMine ? lock?.claim : watch.lock.lastOwnClaim,
             unexplainedSince: earlier.flatMap {
                 $0.unexplainedSince ?? ($0.content == nil ? nil : $0.at)
             })
+        watch.writes.beginChange(change)
     }
 
     /// Judges a change once it has settled.
-    mutating func judgeChange() -> Bool {
-        guard let change = watch.writes.change, !change.isMoving else { return true }
+    mutating func judgeChange() -> Progress {
+        guard let change = watch.writes.change, !change.isMoving else { return .done }
         guard let stamp = change.stamp else {
-            return age(of: change.at) < DocumentLimits.flicker || judgeDisappearance(change)
+            return age(of: change.at) < DocumentLimits.flicker ? .done : judgeDisappearance(change)
         }
-        guard age(of: change.at) >= DocumentLimits.settle else { return true }
+        guard age(of: change.at) >= DocumentLimits.settle else { return .done }
         guard isSafeToRead else { return judgeUnreadWrite(change, stamp) }
         guard let new = change.content else { return ask(.change, .read(isIdle: false)) }
-        return lookUp() && judgeWrite(of: new, change, stamp)
+        return lookUp() == .done ? judgeWrite(of: new, change, stamp) : .waiting
     }
 
     mutating func noteChangedContent(_ content: FileContent?) {
         guard let content else { return accept(nil) }
         if content.stamp != watch.writes.change?.stamp {
-            watch.writes.change?.isMoving = true
+            watch.writes.noteChange(isMoving: true)
         } else if content.digest != file.content?.digest {
-            watch.writes.change?.content = content
+            watch.writes.noteChange(content: content)
         } else {
             // Only its times have changed, possibly in the middle of a save.
             file.stamp = content.stamp
@@ -62,17 +63,17 @@ extension Document {
     }
 
     mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
-        for index in watch.own.programs.indices {
-            watch.own.programs[index].noteExamined(
+        watch.own.updatePrograms { [now] in
+            $0.noteExamined(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
         (file.stamp, file.content) = (watch.writes.change?.stamp, new)
         watch.writes.conclude()
         // A file that is back can go again.
-        if file.stamp != nil { watch.told.forget(.change(ChangeNotice.nothing)) }
+        if file.stamp != nil { watch.notices.forget(.change(ChangeNotice.nothing)) }
     }
 
-    /// Notes whether one of her programs can have written the file.
+    /// Notes whether one of the editor's programs can have written the file.
     private mutating func attribute(_ stamp: FileStamp) {
         guard !watch.own.programs.isEmpty else { return }
         let time = now.monotonic
@@ -81,12 +82,12 @@ extension Document {
         let isByOwnProgram = watch.own.programs.contains {
             $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
         }
-        watch.writes.change?.isByOwnProgram = isByOwnProgram
+        watch.writes.noteChange(isByOwnProgram: isByOwnProgram)
     }
 
     private mutating func judgeWrite(
         of new: FileContent, _ change: PendingChange, _ stamp: FileStamp
-    ) -> Bool {
+    ) -> Progress {
         if change.isByOwnProgram != true { attribute(stamp) }
         let facts = facts(about: new, stamp)
         // The record of the save, or the sign of a save here, may be on its way.
@@ -100,7 +101,7 @@ extension Document {
         let since =
             (hasNoRecord || setup.isCopy && !isMine ? change.unexplainedSince : nil) ?? change.at
         guard facts.verdict == .expected || isCertain || age(of: since) >= patience else {
-            return true
+            return .done
         }
         if facts.verdict == .overwrite && facts.holder == .colleague || facts.bypassesLastKnownLock,
             setup.isCopy,
@@ -114,7 +115,7 @@ extension Document {
         let hasMissedText = watch.own.programs.contains { $0.base != old?.revision }
         accept(new, isOwnSave: isByProgram)
         // After a save by the holder, the same overwrite would be news again.
-        if facts.isLastRevision { watch.told.forgetChanges() }
+        if facts.isLastRevision { watch.notices.forgetChanges() }
         noteReturn(
             isOwnSave: facts.verdict == .ownSave
                 || facts.isLastRevision && lastSave?.by.isSelf == true)
@@ -148,16 +149,16 @@ extension Document {
                 hasReporter: facts.hasReporter)
         }
         compareWithHistory()
-        return true
+        return .done
     }
 
     mutating func noteOwnSave(
         from base: String?, _ change: PendingChange, isByProgram: Bool, isKept: Bool
     ) {
-        // Her program has no part in her agent's claim.
+        // The editor's program has no part in an agent's claim.
         let ownClaim = isByProgram && isHeldByAgent ? nil : isMine ? lock?.claim : change.ownClaim
         if ownClaim != nil {
-            watch.told.forgetChanges()
+            watch.notices.forgetChanges()
             watch.lock.restartReservation()
         }
         noteSave(
@@ -166,7 +167,7 @@ extension Document {
 
     private mutating func noteExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
         if watch.own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
-            watch.writes.firstStamp = file.stamp
+            watch.writes.restart(with: file.stamp)
         }
         if facts.isReported || !facts.holderRecordsSaves || !watch.writes.conflicts.isEmpty {
             keep(old, because: .replaced)
@@ -179,11 +180,11 @@ extension Document {
             keep(file.content, because: .conflicting)
         }
         compareWithHistory()
-        guard let awaited = watch.told.awaitedSave?.save, revisions != nil, missingSave == nil
+        guard let awaited = watch.notices.awaitedSave?.save, revisions != nil, missingSave == nil
         else {
             return
         }
-        watch.told.awaitedSave = nil
+        watch.notices.stopExpecting()
         guard facts.isLastRevision || facts.origin == .remote, !newsroom.hasReporter else { return }
         alert(.arrived(awaited))
         noteAnnouncement()
@@ -196,9 +197,9 @@ extension Document {
         var facts = WriteFacts(
             holder: wasMine ? .me : newsroom.colleaguesLock == nil ? .nobody : .colleague)
         (facts.origin, facts.isByOwnProgram) = (origin, change?.isByOwnProgram)
-        // Her agent writes without a marker.
+        // An agent writes without a marker.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
-        facts.isReported = watch.told.has(.change(new.revision))
+        facts.isReported = watch.notices.has(.change(new.revision))
         facts.isLastRevision = lastSave?.revision == new.revision
         let isKnown = revisions?.known.contains(new.revision) == true
         guard !wasMine, let lock = newsroom.colleaguesLock else {
@@ -206,11 +207,11 @@ extension Document {
                 !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown
                 && watch.writes.activity.wasDownloaded == false && !watch.writes.activity.hasGap
                 && change?.isCheckout != true
-            // Over a saved buffer, another program of hers destroys nothing: it may be a formatter.
+            // Over a saved buffer, another local program destroys nothing: it may be a formatter.
             facts.hasReporter = newsroom.hasReporter && lock?.changes?.state.isUnsaved == true
             // Without the daemon, a program's record of its save cannot be seen.
             facts.isLateArrival =
-                isKnown && watch.told.awaitedSave != nil || facts.hasReporter && revisions == nil
+                isKnown && watch.notices.awaitedSave != nil || facts.hasReporter && revisions == nil
             if !setup.isCopy, watch.lock.isFromColleague, let lock {
                 facts.predatesHandover =
                     change?.ownClaim == nil || stamp.changed < lock.since.since1970

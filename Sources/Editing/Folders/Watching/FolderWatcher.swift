@@ -258,7 +258,7 @@ public final class FolderWatcher {
     private func report(in session: SessionLink) async {
         let connection = session.connection
         guard nextReport <= .now || connection ?? sent?.connection != sent?.connection else {
-            return context.lookAgain(within: DocumentLimits.flicker)
+            return context.scanAgain(within: DocumentLimits.flicker)
         }
         nextReport = .now + DocumentLimits.pollPause
         var request = FoldersRequest(session: session.id, folders: entries.map(report))

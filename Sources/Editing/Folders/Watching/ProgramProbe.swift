@@ -26,7 +26,7 @@ final class ProgramProbe {
         )
         (originalPath, readsMarker) = (document, marker.wasRead)
         bypassesWatch = process.misspells(Path.split(document).directory, in: folder)
-        if program == .libreOffice {
+        if program.rules.opensDocument {
             openFile = process.openFile(movedFrom: folder.absolute(document))
         }
     }
@@ -38,7 +38,7 @@ final class ProgramProbe {
             watched.context.services.notes.base(
                 of: folder.article(of: originalPath), in: process.key)?.revision
         wasSaving =
-            program == .libreOffice
+            program.rules.saves == .renewedMarker
             && process.hasTemporaryFile(in: Path.split(folder.absolute(originalPath)).directory)
     }
 
@@ -50,17 +50,19 @@ final class ProgramProbe {
         (signs.wasSaving, signs.storedBase) = (wasSaving, storedBase)
         // After a crash, the marker is older than the process.
         signs.hasWritten =
-            [.libreOffice, .vim].contains(program) && path == originalPath
+            program.rules.saves != .output && path == originalPath
             && watched.tree?.writes[markerPath].map { $0 > process.started } == true
         guard watched.isAvailable else { return signs }
         // The marker of a program that has just ended may have gone since the kernel's last report.
         if !signs.isRunning { watched.table.refresh(own: markerPath) }
         let (folder, seen) = (watched.folder, watched.table.markers[markerPath])
         (signs.marker, signs.markerStamp) = (seen.map { kind(of: $0.marker) }, seen?.stamp)
-        if program == .libreOffice {
+        if program.rules.opensDocument {
             signs.hasFileOpen = process.hasOpen(
                 path, in: folder, forWriting: !readsMarker, known: &openFile)
-        } else if program == .vim, !readsMarker || seen?.marker?.pid != process.pid {
+        } else if program.rules.process == .opensMarker,
+            !readsMarker || seen?.marker?.pid != process.pid
+        {
             signs.hasFileOpen = process.hasOpen(markerPath, in: folder)
         }
         guard path != originalPath else { return signs }
@@ -89,29 +91,26 @@ final class ProgramProbe {
         guard marker.wasRead else {
             return process(marker.program, editing: document, markerPath, in: folder)
         }
-        switch marker.program {
-        case .libreOffice:
+        switch marker.program.rules.process {
+        case .opensDocument(let name):
             guard marker.author != .editor || marker.login == user.login ?? marker.login else {
                 return nil
             }
             return LocalProcess.all.first {
-                $0.executable.hasPrefix("soffice")
+                $0.executable.hasPrefix(name)
                     && ($0.hasOpen(document, in: folder) || $0.openFile(movedFrom: document) != nil)
             }
-        case .vim:
-            return marker.pid.flatMap(LocalProcess.init).flatMap {
-                $0.hasOpen(markerPath, in: folder) ? $0 : nil
-            }
-        case .nano, .emacs:
+        case .opensMarker:
+            let candidates = marker.pid.map { [LocalProcess(pid: $0)].compactMap(\.self) }
+            return (candidates ?? LocalProcess.all).first { $0.hasOpen(markerPath, in: folder) }
+        case .hasPID(let name):
             // After a restart of the machine, another program may have that pid. The margin is for
             // the clock of a file server.
             return marker.pid.flatMap(LocalProcess.init).flatMap {
-                $0.executable.contains(marker.program.rawValue.lowercased())
+                $0.executable.contains(name)
                     && $0.started < seen.stamp.changed + .seconds(300) ? $0 : nil
             }
-        case .kate:
-            return LocalProcess.all.first { $0.hasOpen(markerPath, in: folder) }
-        case .microsoftOffice, .inCopy: return nil
+        case .none: return nil
         }
     }
 
@@ -120,15 +119,15 @@ final class ProgramProbe {
         _ program: EditorProgram, editing document: String, _ markerPath: String, in folder: Folder
     ) -> LocalProcess? {
         LocalProcess.all.first { process in
-            switch program {
-            case .libreOffice:
-                process.executable.hasPrefix("soffice")
+            switch program.rules.process {
+            case .opensDocument(let name):
+                process.executable.hasPrefix(name)
                     && process.hasOpen(document, in: folder, forWriting: true)
-            case .vim, .kate: process.hasOpen(markerPath, in: folder, forWriting: true)
-            case .nano, .emacs:
-                process.executable.contains(program.rawValue.lowercased())
+            case .opensMarker: process.hasOpen(markerPath, in: folder, forWriting: true)
+            case .hasPID(let name):
+                process.executable.contains(name)
                     && process.wasStarted(with: document, in: folder)
-            case .microsoftOffice, .inCopy: false
+            case .none: false
             }
         }
     }

@@ -48,5 +48,5 @@ final class WatchContext {
         (self.newsroom, pause) = (newsroom, DocumentLimits.idlePause)
     }
 
-    func lookAgain(within limit: Duration) { pause = min(pause, limit) }
+    func scanAgain(within limit: Duration) { pause = min(pause, limit) }
 }

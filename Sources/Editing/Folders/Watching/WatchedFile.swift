@@ -46,7 +46,7 @@ final class WatchedFile {
         runner.receiveEvents()
         await runner.flush()
         for report in reports { runner.observe(.reported(report.notice, by: report.by)) }
-        runner.observe(.look(look()))
+        runner.observe(.scan(scan()))
         await runner.flush()
         searchForReaders()
         await runner.flush()
@@ -55,18 +55,18 @@ final class WatchedFile {
             if !probes.contains(where: { $0.process == probe.process }) { store(nil, of: probe) }
         }
         if !wasShown, document.shownLock != nil { folder.reportOpens(of: path) }
-        context.lookAgain(within: readers.isPending ? DocumentLimits.busyPause : document.pause)
+        context.scanAgain(within: readers.isPending ? DocumentLimits.busyPause : document.pause)
     }
 
-    private func look() -> Look {
+    private func scan() -> Scan {
         let newsroom = folder.context.newsroom
-        var look = Look(newsroom.view(of: document.article, in: folder.folder), nil)
+        var scan = Scan(newsroom.view(of: document.article, in: folder.folder), nil)
         // A process's output must be counted before its file is looked at.
-        look.programs = probes.map { $0.signs(at: path, in: folder) }
-        look.holdsFormerArticle =
+        scan.programs = probes.map { $0.signs(at: path, in: folder) }
+        scan.holdsFormerArticle =
             document.formerArticle.flatMap(newsroom.lock)?.holder.isSelf == true
-        guard folder.isAvailable else { return look }
-        if document.needsFreshListing(for: look.newsroom.lock) {
+        guard folder.isAvailable else { return scan }
+        if document.needsFreshListing(for: scan.newsroom.lock) {
             folder.listings.invalidate(Path.split(absolutePath).directory)
         }
         var signs = FileSigns(
@@ -81,8 +81,8 @@ final class WatchedFile {
                 runner.services.conflicts.conflict(of: document.article)?.endedTexts ?? []
             signs.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
         }
-        look.file = signs
-        return look
+        scan.file = signs
+        return scan
     }
 
     private func searchForReaders() {

@@ -116,7 +116,7 @@ final class WatchedFolder {
         }
         guard let tree else { return }
         let (markers, reported) = tree.update()
-        if tree.isPolled { context.lookAgain(within: DocumentLimits.pollPause) }
+        if tree.isPolled { context.scanAgain(within: DocumentLimits.pollPause) }
         // Polling sees no write into an existing marker, and a server's directory times are cached.
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
         table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
@@ -155,7 +155,7 @@ final class WatchedFolder {
             if mayBeReused(seen, opened: opened) { lastOpening[path] = .now }
             let isNew = seen.isNew || lastOpening[path] != nil
             let last = lastSearch[path].flatMap { $0 >= seen.seen ? $0 : nil }
-            if isNew { context.lookAgain(within: DocumentLimits.pollPause) }
+            if isNew { context.scanAgain(within: DocumentLimits.pollPause) }
             guard last.map({ isNew && $0.duration(to: .now) > DocumentLimits.settle }) ?? true
             else { continue }
             (lastSearch[path], probeCount) = (.now, probeCount + 1)

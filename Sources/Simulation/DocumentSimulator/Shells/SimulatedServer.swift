@@ -25,7 +25,7 @@ final class SimulatedServer {
 
     func wake(hasNews: Bool) {
         self.hasNews = self.hasNews || hasNews
-        machine.later(machine.office.latency()) { [self] in look() }
+        machine.later(machine.office.latency()) { [self] in scan() }
     }
 
     func report(_ event: Buffer.Event) {
@@ -44,21 +44,21 @@ final class SimulatedServer {
 
     private func poll() {
         guard client.isRunning, document.buffer != nil || client.isBusy else { return client.end() }
-        look()
+        scan()
         machine.later(.milliseconds(document.buffer?.isClosed == false ? 400 : 10)) { [self] in
             poll()
         }
     }
 
-    private func look() {
+    private func scan() {
         guard client.isRunning, !client.isBusy else { return }
-        var look = Look(client.view(), signs())
-        look.hasNews = exchange(&hasNews, with: false)
+        var scan = Scan(client.view(), signs())
+        scan.hasNews = exchange(&hasNews, with: false)
         let viewers = machine.office.machines.filter {
             $0 !== machine && $0.isReachable && $0.program?.server != nil
         }
-        if !machine.storage.isCopy { look.newsroom.viewers = Set(viewers.map(\.member)) }
-        client.observe(.look(look))
+        if !machine.storage.isCopy { scan.newsroom.viewers = Set(viewers.map(\.member)) }
+        client.observe(.scan(scan))
         if !client.isBusy, document.shouldReload, program?.server === self { program?.loadWindow() }
     }
 

@@ -72,7 +72,7 @@ final class SimulatedWatcher {
             for report in reports where report.notice.article == name {
                 file.observe(.reported(report.notice, by: report.by))
             }
-            file.observe(.look(look(at: file)))
+            file.observe(.scan(scan(at: file)))
             pause = min(pause, file.isBusy ? DocumentLimits.busyPause : file.document.pause)
         }
         (activity, reports, hadFolder) = ([:], [], machine.hasFolder)
@@ -136,21 +136,21 @@ final class SimulatedWatcher {
             }
     }
 
-    private func look(at file: SimulatedClient) -> Look {
-        var look = Look(file.view(), file.signs())
-        look.file?.activity = activity[file.name] ?? FileActivity()
-        look.file?.activity.hasGap = !hadFolder
-        look.file?.tellsLocalChanges = !machine.storage.isCopy
-        look.file?.conflictFiles = conflictFiles(of: file.name)
-        look.file?.ownRevisions = Set(
+    private func scan(at file: SimulatedClient) -> Scan {
+        var scan = Scan(file.view(), file.signs())
+        scan.file?.activity = activity[file.name] ?? FileActivity()
+        scan.file?.activity.hasGap = !hadFolder
+        scan.file?.tellsLocalChanges = !machine.storage.isCopy
+        scan.file?.conflictFiles = conflictFiles(of: file.name)
+        scan.file?.ownRevisions = Set(
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
                 Texts.revision))
-        look.programs = programs.filter { $0.name == file.name }.map {
+        scan.programs = programs.filter { $0.name == file.name }.map {
             signs(of: $0.program, at: $0.name)
         }
-        look.holdsFormerArticle =
+        scan.holdsFormerArticle =
             file.document.formerArticle.flatMap(machine.lock)?.holder.isSelf == true
-        return look
+        return scan
     }
 
     private func signs(of program: SimulatedProgram, at name: String) -> ProgramSigns {

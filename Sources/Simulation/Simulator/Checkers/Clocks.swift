@@ -5,7 +5,8 @@ internal import Replication
 /// Clocks"). Otherwise its next claim would lose to a claim that it already knows.
 final class Clocks: Checker {
     func observe(_ observation: Observation, in simulation: Simulation) {
-        guard case .reduced(let host, let action, _) = observation, let process = host.process else {
+        guard case .reduced(let host, let action, _) = observation, let process = host.process
+        else {
             return
         }
         for entry in action.entries where entry.member != host.member {

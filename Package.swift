@@ -95,7 +95,8 @@ let daemon: [Target] = [
             .product(name: "NIOTLS", package: "swift-nio"),
         ]),
     module(
-        "Daemon/Storage", on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
+        "Daemon/Storage",
+        on: ["NewsroomValues", "PrivateFiles", "Replication", "Wire", crypto, grdb]),
     module(
         "Daemon/LocalAPI",
         on: nio + ["BylineClient", "PrivateFiles", "Web", logging, crypto, http, lifecycle],
@@ -209,20 +210,11 @@ let testTargets: [Target] = [
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
     tests(
-        "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents"],
-        exclude: ["file-events.txt"]),
-    tests(
         "FoldersTests",
         on: ["Agents", "BylineClient", "DocumentIO", "Documents", "Folders", "TestSupport"]),
     tests("LanguageServerTests", on: ["Documents", "JSONRPC", "LanguageServer", "Newsroom"]),
     tests("LogindTests", on: ["Logind", "TestSupport", logging]),
     tests("DoctorTests", on: ["BylineClient", "Doctor", "Newsroom", "Transport"]),
-    tests(
-        "SimulatorTests",
-        on: [
-            "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
-            "simulate",
-        ], exclude: ["Regressions"]),
     tests(
         "BylinedTests",
         on: [
@@ -233,10 +225,24 @@ let testTargets: [Target] = [
         "ReleaseTests",
         on: ["Newsroom", "Redux", "Replication", "Storage", "TestSupport", "Wire", grdb, protobuf]),
     tests("TidyTests"),
+]
+
+/// The lab and the simulations, which take hours in a debug build. `scripts/test` asks for them.
+let slowTests: [Target] = [
+    tests(
+        "DocumentsTests", on: ["BylineClient", "DocumentSimulator", "Documents"],
+        exclude: ["file-events.txt"]),
+    tests(
+        "SimulatorTests",
+        on: [
+            "Newsroom", "Redux", "Replication", "Simulator", "Storage", "TestSupport", "Wire",
+            "simulate",
+        ], exclude: ["Regressions"]),
     tests(
         "LabTests", on: ["TestSupport"],
         exclude: ["cms", "editors", "firefox.py", "integrations", "node", "redux", "rogue"]),
 ]
+let wantsSlowTests = Context.environment["BYLINE_SLOW_TESTS"] != nil
 
 let package = Package(
     name: "byline",
@@ -261,4 +267,5 @@ let package = Package(
         .package(url: "https://github.com/swiftlang/swift-subprocess", from: "1.0.2"),
     ],
     targets: Array([core, daemon, clients, editing, simulation, support, testTargets].joined())
+        + (wantsSlowTests ? slowTests : [])
 )

@@ -94,7 +94,7 @@ build_tested() {
     # SwiftPM looks for them beside the compiler.
     mkdir -p "$toolchain/bin" && cp -u "$root/scripts/"{swiftc,clang} "$toolchain/bin" || return
     ln -sfn "$libraries" "$toolchain/lib" || return
-    GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
+    BYLINE_SLOW_TESTS=1 GLIBC_TUNABLES=$quick_malloc SWIFT_EXEC=$toolchain/bin/swiftc CC=$toolchain/bin/clang \
         swift build "${release[@]}" -debug-info-format none \
         --explicit-target-dependency-import-check error "$@"
 }

@@ -127,7 +127,8 @@ import Testing
     /// Expects that the page's EXIT STATUS section lists exactly the statuses in the source.
     private func expectExitStatuses() throws {
         let source = try String(
-            contentsOf: Self.root.appendingPathComponent("Sources/Client/byline/Daemon/Failure.swift"),
+            contentsOf: Self.root.appendingPathComponent(
+                "Sources/Client/byline/Daemon/Failure.swift"),
             encoding: .utf8)
         let codes = source.components(separatedBy: "\n")
             .filter { $0.hasPrefix("    case ") && $0.contains(" = ") }

@@ -44,7 +44,8 @@ import Wire
         }
     }
 
-    private func hello(from sender: Identity, to receiver: MemberID, proof: InviteProof?) -> Action {
+    private func hello(from sender: Identity, to receiver: MemberID, proof: InviteProof?) -> Action
+    {
         .message(
             link,
             .hello(

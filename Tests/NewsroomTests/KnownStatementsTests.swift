@@ -29,7 +29,9 @@ import Wire
         _ = dispatch(.message(link, .hello(hello)))
     }
 
-    private func dispatch(_ action: Action) -> [Effect] { store.dispatch(TimedAction(at: time, action)) }
+    private func dispatch(_ action: Action) -> [Effect] {
+        store.dispatch(TimedAction(at: time, action))
+    }
 
     private func signer(_ index: Int) -> Signer {
         Signer(identity: founding.identities[index], newsroom: founding.newsroom)

@@ -3,13 +3,15 @@ import Testing
 
 @Suite struct TickScheduleTests {
     private var schedule = TickSchedule(at: Moment(milliseconds: 0))
-    private let beacon = Action.datagram(.beacons([]), from: Endpoint(host: "10.0.0.2", port: 7_947))
+    private let beacon = Action.datagram(
+        .beacons([]), from: Endpoint(host: "10.0.0.2", port: 7_947))
     private let claim = Action.datagram(.entries([]), from: Endpoint(host: "10.0.0.2", port: 7_947))
 
     private mutating func step(
         _ action: Action, at time: Int64, effects: [Effect] = [], beaconDue: Int64 = 99_000
     ) -> TickSchedule.Step? {
-        let action = TimedAction(at: Time(monotonic: Moment(milliseconds: time), wall: .unknown), action)
+        let action = TimedAction(
+            at: Time(monotonic: Moment(milliseconds: time), wall: .unknown), action)
         return schedule.note(action, effects, beaconDue: Moment(milliseconds: beaconDue))
     }
 

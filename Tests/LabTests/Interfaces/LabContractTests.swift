@@ -84,7 +84,8 @@ extension LabSuite {
                     "scripts/lab", "exec", "\(host.number)",
                     // Schemathesis writes its findings to the working directory.
                     "env", "--chdir", host.directory.path, "\(root)/\(schemathesis)", "run",
-                    "\(root)/Sources/Daemon/LocalAPI/openapi.yaml", "--url", "http://127.0.0.1:\(port)",
+                    "\(root)/Sources/Daemon/LocalAPI/openapi.yaml", "--url",
+                    "http://127.0.0.1:\(port)",
                     "--phases", "examples,coverage,fuzzing", "--max-examples", "40",
                     "--generation-codec", "ascii", "--seed", "1", "--continue-on-failure",
                 ] + options,

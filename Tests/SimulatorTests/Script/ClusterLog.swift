@@ -23,7 +23,9 @@ final class ClusterLog: Checker {
 
     func announcements(of index: Int) -> [Announcement] { announcements[index] ?? [] }
 
-    func recorded(by index: Int) -> [RecordLine<TimedAction, KeyUse>] { records[index]?.lines ?? [] }
+    func recorded(by index: Int) -> [RecordLine<TimedAction, KeyUse>] {
+        records[index]?.lines ?? []
+    }
 
     /// Starts recording a machine's next run.
     func recorder(of host: Host) -> Recorder<TimedAction, KeyUse> {

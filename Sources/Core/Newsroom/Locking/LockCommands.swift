@@ -46,7 +46,8 @@ extension LockLayer {
         }
     }
 
-    package mutating func report(_ activity: ActivityReport, of id: SessionID, _ out: inout Outbox) {
+    package mutating func report(_ activity: ActivityReport, of id: SessionID, _ out: inout Outbox)
+    {
         out.answer(sessionTable.applyReport(activity, of: id, at: moment) ? .noted : .noSession)
     }
 

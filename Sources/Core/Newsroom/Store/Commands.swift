@@ -57,7 +57,8 @@ extension NewsroomState {
         case .claimAll(let articles, let details, let offline):
             locking.claimAll(articles, attributed(details), offline: offline, &out)
         case .releaseAll(let articles, let note): locking.releaseAll(articles, note: note, &out)
-        case .reportChanges(let article, let report): locking.reportChanges(of: article, report, &out)
+        case .reportChanges(let article, let report):
+            locking.reportChanges(of: article, report, &out)
         case .setAway(let note):
             locking.setAway(note, &out)
             out.answer(.noted)
@@ -68,7 +69,8 @@ extension NewsroomState {
         case .wait(let article, let details, let isLasting):
             locking.wait(for: article, attributed(details), isLasting: isLasting, &out)
         case .unwait(let article): locking.unwait(article, &out)
-        case .give(let article, let heir, let note): locking.give(article, to: heir, note: note, &out)
+        case .give(let article, let heir, let note):
+            locking.give(article, to: heir, note: note, &out)
         case .ask(let article, let question): locking.ask(article, question, &out)
         case .answer(let article, let asker, let word, let message):
             locking.answer(article, to: asker, word, message, &out)

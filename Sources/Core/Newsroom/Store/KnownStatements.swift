@@ -1,3 +1,5 @@
+internal import Replication
+
 extension NewsroomState {
     /// Returns whether a statement is already known, stale or useless, and so need not be verified.
     /// A claim that arrives by multicast and again over four links then costs one verification.

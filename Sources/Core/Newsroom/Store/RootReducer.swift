@@ -1,7 +1,6 @@
 public import Redux
 internal import Replication
 
-
 /// The root reducer, which every node runs, in the daemon and in the simulator.
 public struct NewsroomReducer: Reducer {
     private let signing: any Signing

@@ -1,4 +1,4 @@
-package import Replication
+internal import Replication
 
 extension LockLayer {
     package mutating func claim(
@@ -63,8 +63,9 @@ extension LockLayer {
         }
     }
 
-    package mutating func release(_ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox)
-    {
+    package mutating func release(
+        _ article: ArticleID, _ revision: Text?, note: Text?, _ out: inout Outbox
+    ) {
         guard let lock = ownPending(article) ?? lockTable.lock(of: article) else {
             return out.answer(.free)
         }

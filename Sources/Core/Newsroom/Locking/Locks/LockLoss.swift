@@ -1,4 +1,4 @@
-package import Replication
+internal import Replication
 
 /// Notices of lost locks and of answers. They are kept until the editor marks them as seen.
 extension LockLayer {

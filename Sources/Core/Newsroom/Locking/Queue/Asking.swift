@@ -3,7 +3,8 @@ public import Replication
 /// Asks and answers. An ask is part of the asker's wait request, and an answer is an entry in the
 /// holder's namespace. A gift is a release that names the next holder.
 extension LockLayer {
-    package mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox) {
+    package mutating func ask(_ article: ArticleID, _ question: AskParameters, _ out: inout Outbox)
+    {
         if let mine = ownPending(article) { return out.answer(.pending(mine)) }
         if let rival = pendingRival(of: article) {
             return out.answer(.refused(rival, .pendingOther))

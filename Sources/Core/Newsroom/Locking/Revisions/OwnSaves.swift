@@ -1,11 +1,13 @@
-package import Replication
+internal import Replication
 
 extension LockLayer {
     /// Records a save in this member's claim.
     ///
     /// A report that names its claim counts even if that claim has just ended: the text has been
     /// stored, so the next holder must learn that its copy is outdated.
-    package mutating func recordSave(of article: ArticleID, _ report: SaveReport, _ out: inout Outbox) {
+    package mutating func recordSave(
+        of article: ArticleID, _ report: SaveReport, _ out: inout Outbox
+    ) {
         if let pending = ownPending(article) { return out.answer(.pending(pending)) }
         guard var mine = lockTable.claim(of: article, by: member),
             mine.isHeld || mine.id == report.claim

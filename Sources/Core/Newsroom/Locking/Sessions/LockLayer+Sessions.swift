@@ -1,4 +1,4 @@
-package import Replication
+internal import Replication
 
 /// Opens and closes sessions, and releases their claims when they end.
 extension LockLayer {

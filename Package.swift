@@ -55,10 +55,10 @@ func layer(_ name: String, on lower: Target.Dependency) -> Target {
     module("Core/Newsroom/" + name, named: "Newsroom" + name, on: [lower, "Replication"])
 }
 
-func systemLibrary(_ name: String, _ pkgConfig: String, from packages: String...) -> Target {
+func systemLibrary(_ name: String, _ pkgConfig: String, from package: String) -> Target {
     .systemLibrary(
         name: name, path: "Sources/Support/" + name, pkgConfig: pkgConfig,
-        providers: [.apt(packages)])
+        providers: [.apt([package])])
 }
 
 /// Tests run once: optimising them would take longer.
@@ -180,7 +180,8 @@ let support: [Target] = [
     module("Support/StandardStreams"),
     module("Support/PrivateFiles"),
     module("Support/QRCodes", on: ["CQREncode"]),
-    systemLibrary("CAvahi", "avahi-client", from: "libavahi-client-dev", "libavahi-core-dev"),
+    // SwiftPM warns of a flag in Avahi's pkg-config files, so the header names the packages.
+    .systemLibrary(name: "CAvahi", path: "Sources/Support/CAvahi"),
     systemLibrary("CDBus", "dbus-1", from: "libdbus-1-dev"),
     systemLibrary("CQREncode", "libqrencode", from: "libqrencode-dev"),
     .systemLibrary(name: "CSpawn", path: "Sources/Support/CSpawn"),

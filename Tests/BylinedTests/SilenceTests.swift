@@ -17,7 +17,7 @@ import Testing
         let (asker, holder) = (simulation.hosts[0], simulation.hosts[1])
         simulation.ask(.claim(article, ClaimDetails(), offline: false), holder)
         // A claim counts as activity for a while.
-        simulation.run(NewsroomLimits.activeFor + .seconds(1))
+        simulation.run(.seconds(600))
         let ask = AskParameters(message: nil, within: .seconds(30), session: nil)
         simulation.ask(.ask(article, ask), asker)
         simulation.run(.seconds(40))

@@ -1,5 +1,8 @@
 /* One module over both libraries: they share avahi-common's headers, and Clang gives a declaration
    that two modules include to either of them, differently from build to build. */
+#if !__has_include(<avahi-client/client.h>) || !__has_include(<avahi-core/core.h>)
+#error "Avahi's headers are missing: install libavahi-client-dev and libavahi-core-dev"
+#endif
 #include <avahi-client/client.h>
 #include <avahi-client/lookup.h>
 #include <avahi-client/publish.h>

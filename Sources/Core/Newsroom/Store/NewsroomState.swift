@@ -3,7 +3,7 @@ public import Replication
 /// A node's complete state, as a stack of layers. See Architecture.md, The core.
 ///
 /// Each layer contains the one below, and cannot name those above. This type has no state of its
-/// own: it passes each event to the layers, and their results upwards.
+/// own: it passes each action to the layers, and their results upwards.
 public struct NewsroomState: Hashable, Sendable {
     /// Locks, lines, sessions, hand-overs and revisions.
     public internal(set) var locking: LockLayer

@@ -73,18 +73,3 @@ extension OpenConflict {
             }
     }
 }
-
-/// One machine's message to the others that a person has resolved a text of a conflict. It travels
-/// as an application's action.
-package struct Resolution: Codable, Hashable, Sendable {
-    package static let actionType = "byline-folder/resolved"
-
-    package let article: String
-    /// The text that was merged or discarded, and those that only it was made from.
-    package let ended: [String]
-    /// The file's text at that time, and those that it was made from.
-    package let continued: [String]
-    /// The revision that the file has afterwards.
-    package let result: String?
-    package let at: Timestamp
-}

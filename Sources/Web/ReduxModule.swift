@@ -1,8 +1,8 @@
 /// The module `byline-redux.js`, joined from its source files so that a page can copy or import
 /// it as one file.
 ///
-/// This works because the files follow three rules: they import only each other, without a cycle; they
-/// export only declarations; and no two of them declare the same name.
+/// This works because the files follow three rules: they import only each other, without a cycle;
+/// they export only declarations; and no two of them declare the same name.
 enum ReduxModule {
     private static let entry = "byline-redux.js"
 

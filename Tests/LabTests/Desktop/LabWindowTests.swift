@@ -40,6 +40,10 @@ extension LabSuite {
             try await Lab.play(scenario, of: "office_safety")
         }
 
+        @Test func `a merge waits for her changes, and her window gets the result`() async throws {
+            try await Lab.play("merge_beside_window", of: "office_safety")
+        }
+
         @Test(arguments: ["other_program", "dialogs", "changed_while_detached"])
         func `a take-over finishes without the holder's window`(scenario: String) async throws {
             try await Lab.play(scenario, of: "office_keyboard")

@@ -1,10 +1,12 @@
 """A save or a reload by Byline destroys nothing, in any format."""
 
+import os
+import shutil
 import zipfile
 
 from harness import main, steadily
 from office_desktop import desktops, wait
-from office_folders import share
+from office_folders import share, watch
 from office_windows import DRAFT, HALF, REST, begin, take_over
 
 INPUT_LINE = (700, 141)
@@ -69,6 +71,32 @@ def own_save(*machines):
         machines[1].byline("take", ada.article, "--yes")
         ada.sees(HALF, editable=False)
         assert "Source" in kept_content(ada, ".odt")
+
+
+def merge_beside_window(*machines):
+    """A merge waits for the changes in her window, and an unchanged window gets the result."""
+    files = [machine.folder / "brief.txt" for machine in machines]
+    for machine, file in zip(machines, files, strict=True):
+        file.write_text("One.\n\nTwo.\n")
+        os.utime(file, (1e9, 1e9))
+        watch(machine, "--copy", "--markers-excluded")
+    for machine, edit in zip(machines, ("s/One/Ada/", "s/Two/Grace/"), strict=True):
+        assert machine.run("edit", "brief.txt", "--", "sed", "-i", edit, "brief.txt").returncode == 0
+    shutil.copy(files[1], files[0].with_name("brief.sync-conflict-20270115-091200-ABCDEFG.txt"))
+    wait("Ada knows", lambda: "conflictFile" in str(machines[0].byline("conflicts")))
+    with desktops(machines[0]) as (ada,):
+        ada.open("brief.txt")
+        ada.sees("Ada.", editable=True)
+        ada.append("!")
+        ada.sees_holder("Ada", "unsaved")
+        refusal = ada.machine.run("merge", "brief.txt", "--yes")
+        assert refusal.returncode == 1 and "save and close it first" in refusal.stderr, refusal
+        ada.shortcuts("ctrl+z")
+        ada.sees(modified=False)
+        wait("it is merged", lambda: ada.machine.run("merge", "brief.txt", "--yes").returncode == 0)
+        ada.sees("Grace.", editable=True, modified=False)
+        assert ada.file.read_text() == "Ada.\n\nGrace.\n"
+        steadily("no alarm", lambda: "overwritten" not in ada.machine.run("folder", "list").stdout, 3)
 
 
 def detached_csv(*machines):
@@ -140,5 +168,6 @@ def microsoft_copy(*machines):
 
 
 if __name__ == "__main__":
-    scenarios = (second_sheet, own_save, detached_csv, new_password, input_line, microsoft_copy)
+    scenarios = (
+        second_sheet, own_save, merge_beside_window, detached_csv, new_password, input_line, microsoft_copy)
     main({one.__name__: one for one in scenarios})

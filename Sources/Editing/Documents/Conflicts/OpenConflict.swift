@@ -78,8 +78,8 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         }
     }
 
-    /// Whether one text continues the other. An author continues the earlier text, unless the lineage
-    /// shows another start.
+    /// Whether one text continues the other. An author continues the earlier text, unless the
+    /// lineage shows another start.
     private func areOneLine(_ one: ConflictText, _ other: ConflictText) -> Bool {
         guard one.author ?? one.name == other.author ?? other.name else { return false }
         let (first, last) = isEarlier(other, than: one) ? (other, one) : (one, other)

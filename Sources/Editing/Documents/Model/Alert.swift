@@ -19,7 +19,7 @@ package enum Alert: Hashable, Sendable {
     case note(HandoverReport)
     case stale(Revision)
     case arrived(Revision)
-    /// The file has a text that the editor's program may not have loaded. Nil if its save is unknown.
+    /// The file has a text that the program may not have loaded. Nil if its save is unknown.
     case outdated(Revision?)
     /// The editor has saved over such a text.
     case savedOverNewer(Revision?)

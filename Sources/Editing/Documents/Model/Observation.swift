@@ -92,7 +92,7 @@ package struct Records: Sendable {
     package let arrived: String?
     /// The file's stamp, if git has checked it out since a colleague's save that has not arrived.
     package var checkout: FileStamp?
-    /// The file's stamp, if git has checked it out over this editor's last save, which is in no commit.
+    /// The file's stamp, if git has checked it out over this editor's last, uncommitted save.
     package var revert: FileStamp?
 
     package init(lock: Lock?, revisions: RevisionList, arrived: String?) {

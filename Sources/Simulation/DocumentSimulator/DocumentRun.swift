@@ -36,7 +36,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noGhostLock: "a session is not ended with its document"
         case .oneWriter: "an agent's copy is not compared with the file"
         case .unsavedIsKept: "the language server asks again whether a text is unsaved"
-        case .conflictStays: "resolving one text ends the whole conflict"
+        case .conflictStays: "each notice of a conflict ends the earlier texts"
         }
     }
 }

@@ -7,6 +7,7 @@ internal import NewsroomAPI
 extension Office {
     func store(_ new: [ConflictText], on machine: Machine) {
         let listed = machine.conflict.texts
+        if bug == .conflictStays { machine.conflict.close() }
         machine.conflict.add(new)
         check(listed, on: machine, wereSeenIn: [])
     }
@@ -23,7 +24,6 @@ extension Office {
                 for other in machines {
                     let listed = other.conflict.texts
                     other.conflict.apply(resolution, by: rivalry.current.author ?? "")
-                    if bug == .conflictStays { other.conflict.close() }
                     check(listed, on: other, wereSeenIn: [rival, rivalry.current])
                 }
                 record.resolved.append(Texts.text(of: rival.revision) ?? 0)

@@ -93,7 +93,14 @@ class Screen:
             timeout=2 * PATIENCE_SECONDS)
 
     def windows(self, title):
-        return self.run("xdotool", "search", "--onlyvisible", "--name", title).stdout.split()
+        def search():
+            result = self.run("xdotool", "search", "--onlyvisible", "--name", title)
+            # xdotool aborts if any window is destroyed while it searches, with the status for "no match".
+            return "BadWindow" not in result.stderr and result
+
+        result = patiently(f"the search for {title} completes", search)
+        assert result.returncode in (0, 1) and not result.stderr, result
+        return result.stdout.split()
 
     def sees_window(self, title):
         return patiently(f"a window is titled {title}", lambda: self.windows(title))[0]

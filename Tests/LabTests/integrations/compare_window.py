@@ -38,9 +38,13 @@ def find_button(screen, window):
     return None
 
 
+def has_bar(screen, window, colour):
+    return any(colour * BAR_PIXELS in row for row in rows_of(screen, window))
+
+
 def has_warning(screen, title=TITLE):
     """Whether the window has a yellow bar, as it does after a refusal."""
-    return any(WARNING * BAR_PIXELS in row for row in rows_of(screen, screen.sees_window(title)))
+    return has_bar(screen, screen.sees_window(title), WARNING)
 
 
 def activate(screen, title):

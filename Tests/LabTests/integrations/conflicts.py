@@ -1,5 +1,6 @@
 """Real Syncthing conflicts of two ODT files, from Ada's notifications to one text each."""
 
+import contextlib
 import hashlib
 import io
 import os
@@ -56,6 +57,13 @@ def words_of(path):
         return " ".join(re.sub("<.*?>", "", archive.read("content.xml").decode(), flags=re.DOTALL).split())
 
 
+def has_arrived(path, word):
+    # Syncthing removes the old file before it renames the new one.
+    with contextlib.suppress(FileNotFoundError):
+        return word in words_of(path)
+    return False
+
+
 def start_syncthing(screen, machines):
     devices = ""
     for machine in machines:
@@ -82,7 +90,7 @@ def watch(machine):
         os.utime(machine.folder / name, (1e9, 1e9))
     output(machine, "folder", "add", ".", "--copy", "--write-ignores")
     machine.start("folder", "watch", stdout=subprocess.DEVNULL)
-    patiently("it watches", lambda: machine.byline("folder", "list")["folders"][0]["files"])
+    patiently("it watches", lambda: folder_report(machine)["files"])
 
 
 def output(machine, *arguments):
@@ -119,6 +127,10 @@ def sees_conflict(machine, file_author, other_author):
     return pathlib.Path(texts["conflictFile"]["path"])
 
 
+def folder_report(machine):
+    return machine.byline("folder", "list")["folders"][0]
+
+
 def is_warned(machine, conflict_file):
     return any(conflict_file.name in warning for warning in machine.byline("status")["warnings"])
 
@@ -149,7 +161,9 @@ def only_looks(screen, ada, grace):
     assert re.search("(?s)Accept keeps .*Grace.*Reject keeps .*you.*only look.*Grace", result.stdout), result
     compare_window.close_list(screen)
     screen.photograph("conflict-held")
-    assert not compare_window.find_button(screen, compare_window.activate(screen, compare_window.TITLE))
+    window = compare_window.activate(screen, compare_window.TITLE)
+    patiently("the bar is drawn", lambda: compare_window.has_bar(screen, window, compare_window.INFO))
+    assert not compare_window.find_button(screen, window)
     screen.run("xdotool", "key", "ctrl+w")
     compare_window.activate(screen, "Save Document")
     screen.run("xdotool", "key", "alt+n")
@@ -165,6 +179,7 @@ def compare_from_notification(screen, grace, notifications):
     assert list(notification.keys_by_label) == ["Compare"], notification
     notifications.press(notification, "Compare")
     notifications.sees("the comparison is open", lambda one: "Mark as resolved" in one.keys_by_label)
+    patiently("Grace knows", lambda: grace.lock(ARTICLE))
     assert grace.run("claim", NAME).returncode == 3
     screen.photograph("conflict")
     compare_window.reject_all(screen)
@@ -194,13 +209,17 @@ def syncthing(ada, grace):
         diff_by_command(ada, conflict_file)
         only_looks(screen, ada, grace)
         compare_from_notification(screen, grace, notifications)
-        assert "approves" in words_of(ada.folder / NAME) and not conflict_file.exists()
+        assert "approves" in words_of(ada.folder / NAME)
+        assert not conflict_file.exists()
         assert all(revision(verb) in output(ada, "versions", NAME) for verb in ("approves", "rejects"))
         for machine in (ada, grace):
             patiently("the conflicts end", lambda one=machine: one.byline("conflicts") == [])
-            patiently("the files arrive", lambda one=machine: "approves" in words_of(one.folder / NAME))
+            patiently("the files arrive", lambda one=machine: has_arrived(one.folder / NAME, "approves"))
             patiently("the warning ends", lambda one=machine: not is_warned(one, conflict_file))
-        assert not ada.lock(ARTICLE) and not grace.byline("folder", "list")["folders"][0]["warnings"]
+        # The program behind the window outlives it until the resolver has released the article.
+        patiently("the comparison ends", lambda: "python3" not in screen.processes().values())
+        assert not ada.lock(ARTICLE)
+        patiently("Grace's folder has no warnings", lambda: not folder_report(grace)["warnings"])
 
 
 if __name__ == "__main__":

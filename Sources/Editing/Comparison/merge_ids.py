@@ -1,4 +1,4 @@
-"""Takes the identifiers out of an ODT's body, because Writer makes them up anew whenever it saves.
+"""Takes the identifiers out of an ODT's body, because Writer makes them up again whenever it saves.
 
 During the merge, a reference names its target by the target's words, and the mark of a tracked change
 contains its record. Afterwards the identifiers are put back.

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from merge_xml import PARAGRAPHS, WRAPPERS, Node
 
-# Writer computes these anew, so two saves of one text differ in them.
+# Writer computes these again, so two saves of one text differ in them.
 COMPUTED = {
     f"text:{name}" for name in (
         "character-count", "date", "editing-cycles", "editing-duration", "file-name", "modification-date",

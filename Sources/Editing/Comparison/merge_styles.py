@@ -1,4 +1,4 @@
-"""Names an ODT's automatic styles by their content. Writer numbers them anew whenever it saves."""
+"""Names an ODT's automatic styles by their content. Writer numbers them again whenever it saves."""
 
 from collections import defaultdict
 

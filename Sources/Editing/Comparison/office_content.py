@@ -66,7 +66,7 @@ class Content:
             self.parts[BODY].pop()
 
     def style(self, name: str | None) -> Style:
-        """Resolves a style, because automatic ones are numbered anew in each document."""
+        """Resolves a style, because automatic ones are numbered again in each document."""
         if name not in self.styles:
             return {}
         found = self.style(attributes(self.styles[name]).get("parent-style-name"))

@@ -201,7 +201,7 @@ class Member:
             return self.package.digest(value)
         if tag == "w:numId":
             return self.list_digest(value)
-        # Writer rounds lengths anew, and writes them in the unit of its locale.
+        # Writer rounds lengths again, and writes them in the unit of its locale.
         if tag in ("w:gridCol", "w:tcW") and key == "w:w" and value.isdecimal():
             return str(round(int(value[:9]) / TWIPS_PER_MILLIMETER))
         if key.startswith("svg:") or tag.startswith(("style:", "loext:graphic-properties")):

@@ -29,6 +29,19 @@ import Testing
                 && result.windows[1]?.text == (storage == .smb ? 0 : 1))
     }
 
+    @Test(arguments: storages)
+    func `a save that a busy window reports late is no overwrite`(storage: Scenario.Storage) {
+        var scenario = Scenario(storage, [.window, .window], ada(.open, .type, .save))
+        scenario.windowReportDelay = .seconds(8)
+        let result = DocumentRun(scenario).result
+        #expect(result.alerts == [[], []] && result.holder == 0 && !result.isUnsaved)
+    }
+
+    @Test func `a write over a changed window is still reported`() {
+        let result = play(.nfs, [.window, .window], ada(.open, .type, .sed))
+        #expect(result.texts(of: 0).contains { $0.contains("overwritten") })
+    }
+
     @Test func `a changed window that has lost the lock neither saves nor reloads`() {
         let result = play(
             .syncthing, [.window, .window, .vim], ada(.open, .type, .lid), grace(.take, .open),

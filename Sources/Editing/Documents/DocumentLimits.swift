@@ -38,6 +38,8 @@ package enum DocumentLimits {
     static let failingClaim = Duration.seconds(5)
     /// How long a save may take to be recorded after its file has changed.
     static let revisionDelay = Duration.seconds(2)
+    /// The same for a window, which on a busy machine reports its save seconds after the write.
+    static let windowRevisionDelay = Duration.seconds(15)
     /// A daemon has a returning colleague's news within this time.
     static let catchUp = Duration.seconds(3)
     /// A planted marker stays this long after a release, unless the last revision arrives.

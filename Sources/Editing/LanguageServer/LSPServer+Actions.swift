@@ -46,7 +46,7 @@ extension LSPServer {
         case .take:
             // The action's title named the holder, so choosing it is the confirmation.
             (request.confirmed, request.from, request.context) = (
-                true, member, Lock.reporterContext
+                true, member, file.document.reporterContext
             )
             let claim = mirror.view.lock(of: article)?.claim
             request.offline = file.document.claim.mayTakeOffline(claim)

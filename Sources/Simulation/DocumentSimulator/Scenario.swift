@@ -59,6 +59,8 @@ package struct Scenario: Hashable, Sendable {
     package var isQuorum = false
     /// Selects the delays of packets, file operations and the sync tool.
     package var timing: UInt64 = 1
+    /// How long a window takes to report a save that it has written.
+    package var windowReportDelay: Duration?
 
     package init(_ storage: Storage, _ programs: [Program], _ steps: [Step]) {
         (self.storage, self.programs, self.steps) = (storage, programs, steps)

@@ -282,7 +282,10 @@ class Desktop:
         wait(f"host {self.machine.number} shows the window {title}", lambda: title in self.title())
 
     def activate(self, title):
-        self._xdotool("search", "--onlyvisible", "--name", title, "windowactivate")
+        # xdotool aborts its search if any window is destroyed meanwhile.
+        search = ("search", "--onlyvisible", "--name", title)
+        windows = wait(f"a window is titled {title}", lambda: self._xdotool(*search, check=False).split())
+        self._xdotool("windowactivate", windows[0])
         self.sees_title(title)
 
     def switch_to(self, name):

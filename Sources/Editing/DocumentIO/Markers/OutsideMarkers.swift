@@ -7,7 +7,7 @@ extension SeenMarker {
     package func openOutside(in folder: Folder, user: LocalUser) -> FolderReport.OpenOutside? {
         guard let marker, marker.author == .editor, let document else { return nil }
         let isOwn =
-            marker.wasRead && stamp.owner == geteuid() && marker.program == .kate
+            marker.wasRead && stamp.owner == geteuid() && !marker.program.rules.namesUser
             || marker.host.map(user.isOn) == true && marker.login ?? marker.user == user.login
         guard !isOwn else { return nil }
         return FolderReport.OpenOutside(

@@ -108,7 +108,7 @@ extension Document {
         (notice.bytes, notice.byEditor, notice.base) = (save.bytes, true, base)
         watch.notices.note(.change(notice.outcome))
         emit(.broadcast(notice))
-        claim.isRequested = false
+        claim.setNeeded(false)
         return forgetSave()
     }
 

@@ -6,6 +6,8 @@ package struct SessionClaim: Sendable {
 
     enum Hold: Sendable {
         case none
+        /// The session has joined the line.
+        case waiting
         /// The claim waits for a majority.
         case pending(Lock)
         case held(Lock)
@@ -18,6 +20,15 @@ package struct SessionClaim: Sendable {
         case lapsed
         /// It lasts until the editor has the lock again, or the colleague's text.
         case lost
+    }
+
+    /// Whether to claim the article when it is free.
+    enum Intent: Sendable {
+        /// After a loss or a release, only new work ends this.
+        case none
+        case automatic
+        /// The editor has just begun to work, which verifies a lock while no colleague is here.
+        case explicit
     }
 
     /// What the open programs ask for.
@@ -36,13 +47,7 @@ package struct SessionClaim: Sendable {
     fileprivate var interruption = Interruption.none
     /// When the last tenure that has ended began. The newsroom's events may still show it.
     var endedTenure: Timestamp?
-    /// Whether to claim the article when it is free. After a loss or a release, only new work sets
-    /// this again.
-    package internal(set) var isRequested = false
-    /// Whether the editor has just begun to work, which verifies a lock while no colleague is here.
-    var isExplicit = false
-    /// Whether the session has joined the line.
-    var isWaiting = false
+    fileprivate(set) var intent = Intent.none
     /// Whether a local agent keeps the session out.
     var isExcluded = false
     /// The state of the text that the daemon knows.
@@ -62,26 +67,41 @@ package struct SessionClaim: Sendable {
     /// The session's lock or pending claim, as the daemon first showed it.
     package var held: Lock? {
         switch hold {
-        case .none: nil
+        case .none, .waiting: nil
         case .pending(let lock), .held(let lock): lock
         }
     }
 
     package var isHeld: Bool { held != nil }
     package var isPending: Bool { if case .pending = hold { true } else { false } }
+    var isWaiting: Bool { if case .waiting = hold { true } else { false } }
+    var isRequested: Bool { intent != .none }
     package var isLost: Bool { interruption == .lost }
     /// Why the last claim failed.
     package var problem: String? { failure?.cause }
 
     /// The editor has opened the file, or begun to type.
-    mutating func request() { (isRequested, isExplicit) = (true, true) }
+    mutating func request() { intent = .explicit }
+
+    /// Follows the programs' need of the lock. An explicit request stays so while it is needed.
+    mutating func setNeeded(_ isNeeded: Bool) {
+        intent = !isNeeded ? .none : intent == .explicit ? .explicit : .automatic
+    }
+
+    /// An explicit request counts for one claim.
+    fileprivate mutating func spendRequest() { if intent == .explicit { intent = .automatic } }
+
+    fileprivate mutating func leaveLine() { if isWaiting { hold = .none } }
 
     /// Whether to take a lock over without its holder: the editor has chosen that twice.
     package func mayTakeOffline(_ claim: String?) -> Bool {
         claim != nil && claim == unreachableClaim
     }
 
-    mutating func drop() { (hold, reported, owesYieldAnswer) = (.none, nil, false) }
+    mutating func drop() {
+        if isHeld { hold = .none }
+        (reported, owesYieldAnswer) = (nil, false)
+    }
 
     mutating func end(_ ended: Interruption) { if interruption == ended { interruption = .none } }
 }
@@ -96,7 +116,7 @@ extension Document {
     mutating func endSession(releases: Bool = false) -> Progress {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
-        (claim.session, claim.isWaiting) = (.none, false)
+        (claim.session, claim.hold) = (.none, .none)
         claim.end(.lapsed)
         return send(.endSession(releases: releases))
     }
@@ -108,11 +128,11 @@ extension Document {
             openSession()
             scanAgain(within: DocumentLimits.retry)
             if claim.session == .open, claim.nextClaim <= now.monotonic {
-                return send(.claim(context: demand.context, isExplicit: claim.isExplicit))
+                return send(.claim(context: demand.context, isExplicit: claim.intent == .explicit))
             }
         } else {
             claim.failure = nil
-            if claim.isHeld { (claim.isRequested, claim.isExplicit) = (false, false) }
+            if claim.isHeld { claim.intent = .none }
         }
         return report(demand.changes)
     }
@@ -122,7 +142,8 @@ extension Document {
             // The watcher may have claimed at the same moment, and must learn of this program.
             let isUnknown =
                 buffer != nil && lock?.claim == claim.held?.claim && lock?.isInferred == true
-            return claim.isPending || isUnknown || claim.isExplicit && lock?.state == .unverified
+            return claim.isPending || isUnknown
+                || claim.intent == .explicit && lock?.state == .unverified
         }
         // A save that names its claim needs no new one.
         let isWanted =
@@ -159,11 +180,11 @@ extension Document {
             // The editor has got it back by other means, such as `byline undo`.
             if lock.since != claim.endedTenure, claim.isLost {
                 claim.end(.lost)
-                claim.isRequested = true
+                claim.setNeeded(true)
             }
         }
         guard newsroom.obstacle != nil else { return claim.isExcluded = false }
-        if !claim.isHeld { claim.isExplicit = false }
+        if !claim.isHeld { claim.spendRequest() }
         if claim.interruption == .lapsed {
             watch.notices.schedule(.holder)
             lose(because: "it ended while the daemon was not running")
@@ -176,9 +197,12 @@ extension Document {
             (claim.session, claim.reported) = (.open, nil)
             guard !hasArticle else { return }
             // The session has expired, which was not the editor's wish.
-            if claim.isHeld { (claim.isRequested, claim.interruption) = (true, .lapsed) }
+            if claim.isHeld {
+                claim.setNeeded(true)
+                claim.interruption = .lapsed
+            }
             claim.drop()
-            claim.isWaiting = false
+            claim.leaveLine()
         case .disconnected: claim.session = .connecting
         case .yield(let heir):
             guard !isWindow else { return yieldWindow() }
@@ -204,7 +228,7 @@ extension Document {
     private mutating func endTenure() {
         claim.endedTenure = claim.held?.since ?? claim.endedTenure
         claim.drop()
-        (claim.isRequested, claim.isExplicit) = (false, false)
+        claim.intent = .none
         claim.end(.lapsed)
     }
 
@@ -228,13 +252,15 @@ extension Document {
         switch choice {
         case .session: openSession()
         case .answer(let answer):
-            if !noteHeld(answer), answer.outcome == .waiting { claim.isWaiting = true }
+            if !noteHeld(answer), answer.outcome == .waiting, !claim.isHeld {
+                claim.hold = .waiting
+            }
         case .takeOver(let answer, let rival):
             claim.unreachableClaim = answer.refusal == .cutOff ? rival : nil
             noteChoice(.answer(answer))
         case .edit: chooseToEdit()
-        case .leaveLine: claim.isWaiting = false
-        case .release: claim.isRequested = false
+        case .leaveLine: claim.leaveLine()
+        case .release: claim.intent = .none
         }
     }
 
@@ -277,7 +303,8 @@ extension Document {
             [.held, .pending].contains(answer.outcome)
         else { return false }
         claim.hold = answer.outcome == .pending ? .pending(lock) : .held(lock)
-        (claim.isWaiting, claim.interruption, claim.isExplicit) = (false, .none, false)
+        claim.interruption = .none
+        claim.spendRequest()
         if !claim.isPending { (newsroom.lock, claim.failure) = (lock, nil) }
         return true
     }

@@ -23,7 +23,8 @@ package enum EditorProgram: String, CaseIterable, Sendable {
             Rules(
                 marker: .emacs, process: .hasPID("emacs"), changes: .presence,
                 ignoresLeftover: true)
-        case .kate: Rules(marker: .kate, process: .opensMarker, changes: .presence)
+        case .kate:
+            Rules(marker: .kate, process: .opensMarker, changes: .presence, namesUser: false)
         case .microsoftOffice: Rules(marker: .microsoftOffice, process: .none, changes: .hidden)
         case .inCopy: Rules(marker: .inCopy, process: .none, changes: .hidden)
         }
@@ -66,6 +67,8 @@ package enum EditorProgram: String, CaseIterable, Sendable {
         package var saves = Saves.output
         /// Whether it reuses or deletes the marker of its own crash without a question.
         package var ignoresLeftover = false
+        /// False if only the marker's owner tells whose it is.
+        package var namesUser = true
 
         package var opensDocument: Bool { if case .opensDocument = process { true } else { false } }
     }

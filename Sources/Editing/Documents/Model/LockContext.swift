@@ -3,8 +3,13 @@ package import BylineClient
 /// What documents say about themselves in the context of their claims, and read from locks.
 extension Lock {
     /// The context of a claim by a program that reports its text.
-    package static let reporterContext = JSONValue.object([
+    static let reporterContext = JSONValue.object([
         "program": .string("byline lsp"), "reports": .bool(true),
+    ])
+
+    /// The context of a claim by a program that reports a window.
+    static let windowContext = JSONValue.object([
+        "program": .string("byline lsp"), "reports": .bool(true), "window": .bool(true),
     ])
 
     /// The context of a watcher's claim.
@@ -24,6 +29,9 @@ extension Lock {
 
     var isInferred: Bool { field("hashes") != nil }
     var isReportedOn: Bool { field("reports") == .bool(true) }
+
+    /// Whether the holder's window may have written a save that it has not reported yet.
+    var mayBeSaving: Bool { field("window") == .bool(true) && changes?.state == .unsaved }
 
     /// Whether the holder's saves have no revision, because that machine cannot read the file.
     var savesWithoutRevision: Bool {

@@ -119,9 +119,12 @@ extension Document {
         endBuffer(closedAt: closed.at, isDiscarded: closed.isDiscarded)
     }
 
+    /// What colleagues see as the context of this buffer's lock.
+    package var reporterContext: JSONValue { isWindow ? Lock.windowContext : Lock.reporterContext }
+
     private var demand: SessionClaim.Demand {
         SessionClaim.Demand(
-            changes: buffer?.changes ?? .unchanged, context: Lock.reporterContext,
+            changes: buffer?.changes ?? .unchanged, context: reporterContext,
             joins: claim.isWaiting && lock?.isEditorsOwn == true)
     }
 
@@ -144,7 +147,7 @@ extension Document {
 
     /// Ends the session. The lock stays if another program has the article open.
     private mutating func endBuffer(closedAt time: Duration, isDiscarded: Bool) {
-        claim.isRequested = false
+        claim.setNeeded(false)
         if isDiscarded { buffer?.isDirty = false }
         // The editor may have saved and quit before the claim was made or acknowledged.
         if claim.save != nil, newsroom.obstacle == nil,
@@ -193,7 +196,8 @@ extension Document {
             (new.base, new.isBaseGuessed) = (text.storedBase ?? new.base, text.storedBase == nil)
             new.isDirty = text.id != new.base.text
         }
-        (buffer, file.written, claim.isRequested) = (new, nil, new.isDirty)
+        (buffer, file.written) = (new, nil)
+        claim.setNeeded(new.isDirty)
         claim.end(.lost)
     }
 
@@ -224,8 +228,8 @@ extension Document {
             buffer?.isDirty = before.text.id == nil || before.text.id != before.base.text
         }
         let isDirty = buffer?.isDirty == true
-        claim.isRequested = isDirty || claim.save != nil
-        if isDirty, !before.isDirty { claim.isExplicit = true }
+        claim.setNeeded(isDirty || claim.save != nil)
+        if isDirty, !before.isDirty { claim.request() }
         if !isDirty, buffer?.base.revision == revision, othersSave(of: revision) != nil {
             buffer?.endangered = nil
         }
@@ -273,7 +277,7 @@ extension Document {
         buffer?.unconfirmedSave = nil
         let isNew = base != content.revision && lastSave?.revision != content.revision
         guard isNew || claim.isHeld && isRecent(file.written) else {
-            return claim.isRequested = claim.save != nil
+            return claim.setNeeded(claim.save != nil)
         }
         if let replaced = othersSave(of: before.endangered),
             replaced.revision != base || before.isBaseGuessed

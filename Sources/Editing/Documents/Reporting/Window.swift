@@ -165,7 +165,7 @@ extension Document {
 
     private mutating func modify(_ isModified: Bool) {
         if isModified {
-            if buffer?.isDirty == false { claim.isExplicit = true }
+            if buffer?.isDirty == false { claim.request() }
             // A copy lacks what is typed now.
             if case .answered? = window?.yield, claim.isHeld { window?.yield = .none }
         } else {
@@ -175,7 +175,7 @@ extension Document {
             }
         }
         buffer?.isDirty = isModified
-        claim.isRequested = isModified || claim.save != nil
+        claim.setNeeded(isModified || claim.save != nil)
     }
 
     mutating func recordWindowSave(from base: String?) {

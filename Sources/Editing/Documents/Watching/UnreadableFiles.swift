@@ -38,7 +38,7 @@ extension Document {
         // The writer's own watcher may name the writer, or a program may report the save.
         let patience =
             facts.hasReporter
-            ? DocumentLimits.revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
+            ? revisionDelay : origin == .local ? .zero : DocumentLimits.flicker
         guard facts.verdict != .overwrite || age >= patience else { return .done }
         let wasOutdated = watch.own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)

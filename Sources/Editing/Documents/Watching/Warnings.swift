@@ -103,7 +103,7 @@ extension Document {
         }
         guard !isMine else { return emit(.unblockSave(program: program.id)) }
         // Nothing has changed, and the marker names a holder who has gone.
-        claim.isRequested = true
+        claim.setNeeded(true)
         scanAgain(within: DocumentLimits.busyPause)
     }
 

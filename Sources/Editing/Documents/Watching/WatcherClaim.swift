@@ -36,7 +36,7 @@ extension Document {
         if newsroom.colleaguesLock != nil, !claim.isHeld {
             watch.lock.noteOpenWithoutLock()
             // Reading is not editing.
-            if demand.changes != .unsaved { claim.isRequested = false }
+            if demand.changes != .unsaved { claim.setNeeded(false) }
         }
         watch.lock.restartReservation()
         guard hold(demand) == .done else { return .waiting }
@@ -57,7 +57,8 @@ extension Document {
 
     /// Ends the session once no program, place in line or button needs it.
     private mutating func endIdleSession() -> Progress {
-        (claim.isRequested, claim.failure) = (false, nil)
+        claim.setNeeded(false)
+        claim.failure = nil
         watch.notices.forget(.failingClaim)
         guard claim.session != .none,
             claim.isHeld

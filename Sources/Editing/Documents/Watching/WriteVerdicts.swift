@@ -53,6 +53,12 @@ extension Document {
         }
     }
 
+    /// How long the holder's save may take to be recorded.
+    var revisionDelay: Duration {
+        lock?.mayBeSaving == true
+            ? DocumentLimits.windowRevisionDelay : DocumentLimits.revisionDelay
+    }
+
     var origin: ChangeOrigin {
         if watch.writes.activity.wasDownloaded == true { return .remote }
         guard !watch.writes.activity.hasGap, file.signs?.tellsLocalChanges == true else {
@@ -93,7 +99,7 @@ extension Document {
         // The record of the save, or the sign of a save here, may be on its way.
         let patience =
             facts.holder == .colleague || facts.hasReporter
-            ? DocumentLimits.revisionDelay
+            ? revisionDelay
             : facts.verdict == .overwrite ? DocumentLimits.flicker : .zero
         let isCertain = facts.origin == .local && !facts.hasReporter
         // A program that keeps saving must not put the verdict off, unless it is the holder's.

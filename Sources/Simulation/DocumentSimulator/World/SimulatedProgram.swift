@@ -244,7 +244,11 @@ final class SimulatedProgram {
             isDirty && machine.hasFolder && machine.directory.text(of: name) ?? loaded == loaded
         switch effect {
         case .permitSave(nil) where canSave:
-            write { [self] in report(.window(.saved(isWritten: true))) }
+            let tell = { [self] in report(.window(.saved(isWritten: true))) }
+            write { [machine] in
+                guard let delay = machine.office.scenario.windowReportDelay else { return tell() }
+                machine.later(delay, tell)
+            }
         case .permitSave: report(.window(.saved(isWritten: false)))
         case .yield(true) where canSave:
             write { [self] in

@@ -8,7 +8,6 @@ struct ConflictEdit {
     private(set) var dispute: Dispute
     let rival: ConflictText
     private let replacement: Replacement
-    private let file: FolderFile
     private let versions: VersionStore
     private let session: String
     private let client: DaemonClient
@@ -16,7 +15,7 @@ struct ConflictEdit {
     /// A private copy of the text that the file had at the claim.
     var original: VersionStore.Version { replacement.original }
 
-    /// Claims the article, and keeps its text.
+    /// Claims the article, and keeps both texts.
     init(
         _ dispute: Dispute, rival: ConflictText, in session: String, home: HomeLocation,
         client: DaemonClient
@@ -26,7 +25,7 @@ struct ConflictEdit {
             throw Failure(
                 .other, "\(sides.file.path) has gone; `byline restore` can write its versions")
         }
-        (self.dispute, self.rival, self.file) = (dispute, rival, file)
+        (self.dispute, self.rival) = (dispute, rival)
         (self.session, self.client) = (session, client)
         versions = VersionStore(
             in: home.state, limits: try FolderSettings.load(from: home).versions)
@@ -40,6 +39,7 @@ struct ConflictEdit {
         default: break
         }
         replacement = try Replacement(of: file, keepingIn: versions)
+        try versions.keep(sides.other.path, of: dispute.article, because: .opened)
         self.dispute.follow(replacement.original.revision)
     }
 

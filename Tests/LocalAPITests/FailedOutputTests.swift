@@ -46,7 +46,9 @@ import Testing
         #expect(founded.status == 74)
         #expect(founded.errors.contains("remove \(home) and run `byline init` again"))
         try FileManager.default.removeItem(atPath: home)
-        let again = try await Command.run(founding, home: home)
+        // With discovery, it would ask this machine's network for other newsrooms.
+        let script = #"BYLINE_DISCOVERY=off exec "$0" "$@""#
+        let again = try await Command(founding, home: home, script: script).result()
         #expect(again.status == 0 && again.output.contains("recovery code"), "\(again)")
     }
 

@@ -69,7 +69,7 @@ struct Byline: AsyncParsableCommand {
                     JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
                     RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
                     StatusCommand.self, DoctorCommand.self, DaemonCommand.self, ConfigCommand.self,
-                    PeersCommand.self, NetworksCommand.self,
+                    PeersCommand.self, NetworksCommand.self, PageCommand.self,
                 ]),
         ])
 
@@ -112,6 +112,9 @@ struct Byline: AsyncParsableCommand {
         if code == .failure { end(Failure(.other, "\(error)")) }
         guard code.isSuccess else {
             Output.prompt(text + "\n")
+            if text.contains("nexpected argument"), let advice = NameOptions.quotingAdvice {
+                Output.error("byline: \(advice)")
+            }
             exit(withError: GuardCommand.isHook ? GuardCommand.blocked : code)
         }
         do {

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import DocumentIO
 
 /// The output of `byline` without a command: setup instructions, or who is here, the editor's
 /// locks, and pending requests and notices.
@@ -14,6 +15,8 @@ struct Overview {
                 "",
                 "    byline join --name YOUR-NAME\(location.option)",
                 "    byline init NEWSROOM --name YOUR-NAME\(location.option)",
+                "",
+                "Or choose Byline in the application menu, which does both in your browser.",
             ])
         }
         let lines = try await home.ask { client in
@@ -31,13 +34,22 @@ struct Overview {
                 (status.warnings.isEmpty ? [] : ["There are warnings: see `byline status`."])
                 + (status.needsDoctor ? ["Run `byline doctor` to find the cause."] : [])
             return try await [newsroom(status, members)] + articles(locks, notices, status)
-                + warning
+                + missingFolders(members, in: location) + warning
         }
         let names = ((try? await Dispute.all(in: location)) ?? []).map(\.article)
         let conflicts =
             names.isEmpty
             ? [] : ["Two texts compete in \(Phrases.list(names)): see `byline conflicts`."]
         try Output.lines(lines + conflicts + ["", "Run `byline help` to list all commands."])
+    }
+
+    private func missingFolders(_ members: [Presence], in location: HomeLocation) -> [String] {
+        guard !location.isAlwaysOn, let settings = try? FolderSettings.load(from: location) else {
+            return []
+        }
+        return FolderNaming.missing(among: members, settings).map {
+            "You lack the folder \($0.name), used by \($0.editors): add it with `byline folder add DIR`."
+        }
     }
 
     /// Waits until a newly started daemon has synced with its peers, or times out if it finds none.

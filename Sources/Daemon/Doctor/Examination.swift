@@ -62,6 +62,7 @@ package struct Examination: Sendable {
             LocalNetwork(subnet: "\($0.subnet)", gateway: "\($0.gateway)")
         }
         (seen.ownKeyHosts, seen.ownPort) = (census.ownKeyHosts, own.flatMap { probes[$0]?.tcp })
+        seen.otherNewsroomHosts = census.otherNewsroomHosts
         seen.silentPeers = silentPeers(seen.view?.peers, probes)
         (seen.firewall, seen.folders) = await (firewall, folders)
         return seen

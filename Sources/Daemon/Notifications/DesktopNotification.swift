@@ -24,14 +24,14 @@ struct DesktopNotification: Hashable, Sendable {
 
     init(_ text: String, about article: String?) {
         summary = Self.truncated(article ?? "Byline")
-        body = Self.truncated(text.asSentence)
+        body = Self.truncated(text.hasSuffix(".") ? text : text.asSentence)
     }
 
     /// Creates the notification for an event, or returns nil if the event needs no attention.
     init?(_ event: Event) {
         // The editor caused a move between sessions, and needs no notification of it.
         guard event.isPersonal, event.name != .moved else { return nil }
-        self.init(event.text, about: event.article)
+        self.init(event.editorText ?? event.text, about: event.article)
         buttons = NotificationButton.all(for: event)
         (isAlarm, cause) = (Self.alarms.contains(event.name), Cause(of: event))
         let article = event.article ?? ""

@@ -26,7 +26,8 @@ struct Bylined: AsyncParsableCommand {
         version: "bylined \(Version.current)",
         subcommands: [
             InitCommand.self, JoinCommand.self, ReplayCommand.self, SettingsCommand.self,
-            DoctorCommand.self,
+            DoctorCommand.self, SetupCommand.self, StandingCommand.self, SetAsideCommand.self,
+            NeighboursCommand.self,
         ])
 
     @Option(

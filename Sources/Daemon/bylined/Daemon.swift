@@ -67,13 +67,7 @@ struct Daemon {
         _ node: NodeActor, home: Home, boot: Boot, history: Result<Journal, StorageError>
     ) async throws {
         let (transport, port) = try await startTransport(node, as: home.identity)
-        var boot = boot
-        boot.port = port
-        boot.software = .software
-        boot.namedPeers = options.network.peers
-        boot.trustsKnownNetworks = options.alone
-        boot.entropy = .random(in: .min ... .max)
-        boot.hasJournal = (try? history.get()) != nil
+        let boot = completed(boot, port: port, hasJournal: (try? history.get()) != nil)
         let hub = EventHub()
         let notifier = options.noNotify ? nil : Notifier(logger: logger)
         let sinks = EventSinks(
@@ -81,6 +75,7 @@ struct Daemon {
             notifier: notifier, logger: logger)
         let events = EventPublisher(hub: hub, sinks: sinks, eventLoop: node.eventLoop)
         await node.start(boot, over: transport) { events.publish($0, in: $1) }
+        await node.read { events.noteMembers(of: $0) }
         await node.releaseInvalidIDs(in: boot)
         let discoveryService = DiscoveryService(
             node: node, newsroom: home.newsroom, member: home.identity.member, port: boot.port,
@@ -105,7 +100,8 @@ struct Daemon {
         defer { socketLink?.remove() }
         let server = LocalServer(
             socketPath: location.socket, board: board,
-            routes: newsroom.routes + [settings.route(at: location, of: node)],
+            routes: newsroom.routes + [settings.route(at: location, of: node)]
+                + PageRoutes(home: location).all,
             logger: logger, eventLoop: node.eventLoop,
             onListening: { settle.finish() })
         let reporter = ServiceManager().map {
@@ -120,7 +116,9 @@ struct Daemon {
         // Services stop in reverse order: first the API, then the node, which sends its goodbye,
         // and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom)
-        let buttons = notifier.map { ButtonService(notifier: $0, home: location) }
+        let buttons = notifier.map {
+            ButtonService(notifier: $0, home: location, newsroom: newsroom)
+        }
         let exporter = metrics.map { MetricsService(server: $0, newsroom: newsroom) }
         try await run(
             [
@@ -129,6 +127,18 @@ struct Daemon {
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
                 exporter, buttons, reporter,
             ], closing: sinks)
+    }
+
+    /// Adds the facts of this run to the stored state.
+    private func completed(_ stored: Boot, port: UInt16, hasJournal: Bool) -> Boot {
+        var boot = stored
+        boot.port = port
+        boot.software = .software
+        boot.namedPeers = options.network.peers
+        boot.trustsKnownNetworks = options.alone
+        boot.entropy = .random(in: .min ... .max)
+        boot.hasJournal = hasJournal
+        return boot
     }
 
     /// Runs the services that are not nil until SIGTERM or SIGINT.

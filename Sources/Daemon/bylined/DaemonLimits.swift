@@ -11,6 +11,10 @@ enum DaemonLimits {
     static let report = Duration.seconds(10)
     /// How long an operation may take before it prints a progress message.
     static let progressDelay = Duration.seconds(3)
+    /// How long the set-up page looks for a member before it offers an address field.
+    static let setupJoin = Duration.seconds(15)
+    /// The set-up's server ends after this time without a request. An open page sends some.
+    static let setupIdleSeconds = 15 * 60
     /// The maximum number of discovered services passed to the node per tick. A large newsroom is
     /// found within seconds, and a flood costs at most one or two dials per service.
     static let servicesAtOnce = 64

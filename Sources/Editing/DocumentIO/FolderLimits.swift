@@ -1,7 +1,7 @@
 /// The caps and times of folders, each with its reason.
 package enum FolderLimits {
     /// The directories in which `byline folder add` looks for a folder inside the new one.
-    static let searchedDirectories = 2_000
+    package static let searchedDirectories = 2_000
     /// Folders on one machine: what a member may announce.
     package static let folders = 16
     /// A folder's name, which leaves most of an article's id to the path.

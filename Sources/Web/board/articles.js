@@ -1,231 +1,152 @@
-// The table of articles: who has what, and what can be done about it.
+// Shows the list of articles.
 
-import { byID, make, reconcile, setText } from "./dom.js";
-import { FreeArticles } from "./free.js";
-import { History } from "./history.js";
+import { labels } from "./acts.js";
+import { button, element, openMenu } from "./controls.js";
+import { make, reconcile, setText } from "./dom.js";
+import { avatar } from "./people.js";
+import { isAimingAt } from "./pointer.js";
+import { selectRows } from "./rows.js";
 import * as words from "./words.js";
 
-/** Times such as "3 min ago" are written anew this often. */
-const agoFor = 10_000;
+/** @import { Acts } from "./acts.js" */
+/** @import { Row } from "./rows.js" */
+/** @import { Board } from "./state.js" */
+/** @typedef {{heading: string} | Row} Item */
 
-/** What a button says, and what it says of its article to whoever hears it instead. */
-const labels = {
-  release: ["Release", ""], withdraw: ["Withdraw", "your claim on "],
-  give: ["Give to…", "a colleague: "], ask: ["Ask…", "for "], wait: ["Wait", "in line for "],
-  unwait: ["Leave the line", "for "], take: ["Take over…", ""], claim: ["Claim", ""],
-};
+/** @type {Record<string, string>} */
+const headings = { yours: "Yours", used: "In use", free: "Free" };
 
-/** What an editor can do about a lock, the likeliest first. */
-function choices(lock, isCutOff, isAlone) {
-  const own = lock.holder.self;
-  const inLine = lock.line.some((waiter) => waiter.who.self);
-  if (lock.state === "pending") return own ? ["withdraw"] : ["take"];
-  if (own && isAlone && lock.state === "unverified") return ["claim", "release"];
-  if (own) return ["give", "release"];
-  const line = inLine ? "unwait" : "wait";
-  if (lock.state === "orphaned" && words.isUnsaved(lock)) return ["take", line];
-  if (lock.state === "orphaned") {
-    return ["claim", ...(inLine ? [line] : []), ...(isCutOff ? ["take"] : [])];
-  }
-  return ["ask", line, "take"];
-}
-
-/** Of one article there may be a lock, and beside it claims that wait for acks. */
-const keyOf = (lock) =>
-  lock.state === "pending" ? `${lock.article}\n${lock.claim}` : lock.article;
+/** @type {(item: Item) => string} */
+const keyOf = (item) => ("heading" in item ? `\n${item.heading}` : item.article);
 
 export class Articles {
-  #rows = new Map();
-  #free;
-  /** What all rows show something of, and how they ask the daemon. */
-  #shared;
+  #views = new Map();
+  /** @type {Item[]} */
+  #items = [];
+  #search = "";
+  #acts;
+  #field = /** @type {HTMLInputElement} */ (element("find"));
+  /** Whether rows are out of order, because the pointer is on one. */
+  isHeld = false;
+  /** Until when the order follows the editor's own act. */
+  #actedUntil = 0;
 
   /**
-   * @param onAction is called with a lock, a verb, the button that was pressed, and what was saved
-   * @param ask gives what the daemon answers to a GET
+   * @param {Acts} acts
+   * @param {(type: string, payload?: unknown) => void} dispatch
    */
-  constructor(onAction, ask) {
-    this.#shared = { board: null, onAction, ask };
-    this.#free = new FreeArticles(ask, (past, button) => onAction(past, "claim", button));
-    byID("find").addEventListener("input", () => this.render(this.#shared.board));
-    byID("desk").addEventListener("change", () => this.render(this.#shared.board));
-    byID("rows").addEventListener("click", (event) => this.#click(event));
+  constructor(acts, dispatch) {
+    this.#acts = acts;
+    this.#field.addEventListener("input", () => dispatch("board/searched", this.#field.value));
+    element("search").addEventListener("submit", (event) => {
+      event.preventDefault();
+      /** @type {HTMLElement} */ (document.querySelector("#rows .main") ?? element("reserve")).focus();
+    });
+    element("more").addEventListener("click", () => dispatch("board/extended"));
+    element("reserve").addEventListener("click", () => acts.reserve(this.#field.value.trim(), () => this.#find("")));
   }
 
-  /** Shows the locks. */
+  /** @param {Board} board */
   render(board) {
-    if (!board?.daemon) return;
-    this.#shared.board = board;
-    this.#renderDesks(board.locks);
-    const focus = this.#focusedRow();
-    reconcile(byID("rows"), this.#rows, board.locks, keyOf, (lock) => new Row(lock, this.#shared));
-    this.#refocus(focus);
-    const wanted = this.#filter();
-    this.#renderCount(this.#apply(wanted));
-    this.#free.find(wanted, new Set(board.locks.map((lock) => lock.article)));
-  }
-
-  /** Hides what is not looked for, and gives how many rows are left. */
-  #apply(wanted) {
-    let shown = 0;
-    for (const row of this.#rows.values()) {
-      const isHidden = wanted !== null && !wanted(row.lock);
-      if (row.element.hidden !== isHidden) row.element.hidden = isHidden;
-      if (!isHidden) shown += 1;
+    const { rows, hidden, mayReserve } = selectRows(board);
+    const search = `${board.limit} ${board.query}`;
+    const items = rows.flatMap((row, index) =>
+      /** @type {Item[]} */ (rows[index - 1]?.group === row.group ? [row] : [{ heading: row.group }, row]));
+    const keepsOrder = search === this.#search && Date.now() > this.#actedUntil && isAimingAt("#rows");
+    this.#items = keepsOrder ? this.#inOldOrder(items) : items;
+    this.isHeld = this.#items.map(keyOf).join() !== items.map(keyOf).join();
+    this.#search = search;
+    const focus = document.activeElement;
+    const hadFocus = element("rows").contains(focus);
+    reconcile(element("rows"), this.#views, this.#items, keyOf, (/** @type {Item} */ item) => ("heading" in item
+      ? { element: make("li", { class: "group" }, make("h2", { text: headings[item.heading] })), update() {} }
+      : this.#rowView(item.article)));
+    // An element loses the focus when it moves.
+    if (hadFocus && focus instanceof HTMLElement && focus !== document.activeElement) {
+      (focus.isConnected ? focus : element("articles")).focus({ preventScroll: true });
     }
-    return shown;
+    this.#renderEnd(board, rows.length, hidden, mayReserve);
   }
 
-  /** Whether an article is looked for; null where all are. */
-  #filter() {
-    const desk = byID("desk").value;
-    const text = byID("find").value.trim().toLowerCase();
-    if (desk === "" && text === "") return null;
-    return ({ article, title, desk: of, note, holder, line = [] }) => {
-      if (desk !== "" && of !== desk) return false;
-      const who = [holder, ...line.map((waiter) => waiter.who)].map(words.holder);
-      return [article, title, of, note, ...who].some((part) => part?.toLowerCase().includes(text));
+  /**
+   * Keeps every row in its place, and adds the new ones at the end.
+   * @param {Item[]} items
+   */
+  #inOldOrder(items) {
+    const current = new Map(items.map((item) => [keyOf(item), item]));
+    const old = new Set(this.#items.map(keyOf));
+    const stay = this.#items.map((item) =>
+      current.get(keyOf(item)) ?? ("heading" in item ? item : { ...item, state: "", person: null, verbs: ["history"] }));
+    const added = items.filter((item) => !old.has(keyOf(item)));
+    return [...stay, ...added];
+  }
+
+  /**
+   * @param {Board} board
+   * @param {number} shown
+   * @param {number} hidden
+   * @param {boolean} mayReserve
+   */
+  #renderEnd({ query, folders, documents }, shown, hidden, mayReserve) {
+    const name = words.quoted(query.trim());
+    const empty = folders?.length
+      ? "Your folder has no articles yet. Save a document there, and it appears here."
+      : "Your newsroom's articles appear here, each with the colleague who is working on it.";
+    element("none").hidden = shown > 0;
+    setText(element("none"), query.trim() ? documents ? `No article matches ${name}.` : "Searching…" : empty);
+    setText(element("count"), query.trim() ? `${shown + hidden} found` : "");
+    element("more").hidden = hidden === 0;
+    setText(element("more"), `Show more (${hidden.toLocaleString("en")})`);
+    element("reserve").hidden = !mayReserve;
+    setText(element("reserve"), `Reserve ${name} for a story without a file…`);
+  }
+
+  /** @param {string} text */
+  #find(text) {
+    this.#field.value = text;
+    this.#field.dispatchEvent(new Event("input"));
+  }
+
+  /** @param {string} article */
+  #rowView(article) {
+    /** @type {Row} */
+    let row;
+    const perform = (/** @type {string} */ verb) => {
+      if (["claim", "release"].includes(verb)) this.#actedUntil = Date.now() + 1000;
+      this.#acts.perform(verb, row);
     };
-  }
-
-  #renderDesks(locks) {
-    const desks = [...new Set(locks.map((lock) => lock.desk).filter((desk) => desk))].sort();
-    const select = byID("desk");
-    const chosen = select.value;
-    // The desk that is looked at stays, though its last article was released.
-    if (chosen !== "" && !desks.includes(chosen)) desks.push(chosen);
-    if (desks.join("\n") === select.dataset.desks) return;
-    select.dataset.desks = desks.join("\n");
-    const options = (list) => list.map((desk) => make("option", { value: desk, text: desk }));
-    select.replaceChildren(make("option", { value: "", text: "All desks" }), ...options(desks));
-    select.value = chosen;
-    byID("desks").replaceChildren(...options(desks));
-  }
-
-  #renderCount(shown) {
-    const all = this.#shared.board.locks.length;
-    setText(byID("count"), shown === all ? `${all} held` : `${shown} of ${all} held`);
-    byID("none").hidden = shown > 0;
-    setText(byID("none"), all === 0 ? "No article is held." : "No held article matches.");
-  }
-
-  #click(event) {
-    const button = event.target.closest("button");
-    const row = button && this.#rows.get(button.closest("tr").dataset.key);
-    if (!row) return;
-    const verb = button.dataset.verb;
-    if (verb === "history") row.history.toggle();
-    else this.#shared.onAction(row.lock, verb, button, row.revision);
-  }
-
-  /** Which row has the focus, and what in it: that may be rebuilt, or go. */
-  #focusedRow() {
-    const row = document.activeElement?.closest("#rows > tr");
-    if (!row) return null;
-    const place = [...row.parentElement.children].indexOf(row);
-    return { key: row.dataset.key, verb: document.activeElement.dataset.verb, place };
-  }
-
-  #refocus(focus) {
-    if (!focus || document.activeElement?.closest("#rows > tr")) return;
-    const rows = byID("rows").children;
-    const row = this.#rows.get(focus.key)?.element ?? rows[Math.min(focus.place, rows.length - 1)];
-    const button = row?.querySelector(`[data-verb="${focus.verb}"]`);
-    (button ?? row?.querySelector("button") ?? byID("articles")).focus();
-  }
-}
-
-/** One lock's row. */
-class Row {
-  #title = make("span", { class: "title", dir: "auto" });
-  #note = make("q", { class: "note", dir: "auto" });
-  #changes = make("span", { class: "changes" });
-  #handover = make("span", { class: "detail handover", dir: "auto" });
-  #desk = make("td", { role: "cell", class: "desk" });
-  #who = make("span", { class: "who" });
-  #state = make("span", { class: "state" });
-  #detail = make("span", { class: "faint" });
-  #since = make("time");
-  #seen = make("span", { class: "detail" });
-  #line = make("td", { role: "cell", class: "line" });
-  #buttons = make("span", { class: "buttons" });
-  #saved;
-  #outcome = make("p", { class: "outcome" });
-  #shared;
-  /** What the row shows now, and since when. */
-  #shown = { at: 0 };
-
-  constructor(lock, shared) {
-    this.#shared = shared;
-    this.history = new History(lock.article, shared.ask);
-    this.#saved = make("input", { class: "revision", maxlength: 128, placeholder: "Saved revision",
-      "aria-label": `Revision of ${words.clean(lock.article)} that you saved` });
-    const cell = (name, ...parts) => make("td", { role: "cell", class: name }, ...parts);
-    this.element = make("tr", { role: "row", "data-key": keyOf(lock) },
-      cell("article", this.history.button, this.#title, this.#note, this.#changes, this.#handover),
-      this.#desk,
-      cell("holder", this.#who, make("span", { class: "detail" }, this.#state, " ", this.#detail)),
-      cell("since", this.#since, this.#seen), this.#line,
-      cell("actions", this.#buttons, this.#saved, this.#outcome),
-      cell("history", this.history.element));
-  }
-
-  /** What the reader says was saved last; nothing where nothing was typed. */
-  get revision() { return this.#saved.value.trim() || undefined; }
-
-  update(lock) {
-    const { daemon: { cutOff, connectivity }, said: saids } = this.#shared.board;
-    const said = saids.get(lock.article);
-    const shown = this.#shown;
-    if (shown.lock === lock && shown.said === said && shown.cutOff === cutOff
-      && shown.connectivity === connectivity && Date.now() - shown.at < agoFor) return;
-    const facts = (one) => [one?.claim, one?.state, one?.changes?.state].join();
-    if (facts(shown.lock) !== facts(lock)) this.history.refresh();
-    this.#shown = { lock, said, cutOff, connectivity, at: Date.now() };
-    this.lock = lock;
-    setText(this.#title, words.clean(lock.title ?? ""));
-    setText(this.#note, words.clean(lock.note ?? ""));
-    this.#note.hidden = !lock.note;
-    setText(this.#changes, words.changes(lock));
-    this.#changes.dataset.unsaved = words.isUnsaved(lock);
-    const isNews = lock.holder.self && lock.handover && (lock.handover.note || lock.handover.state !== "unknown");
-    setText(this.#handover, isNews ? `${words.capital(lock.handover.text)}.` : "");
-    setText(this.#desk, words.clean(lock.desk ?? ""));
-    setText(this.#who, words.Holder(lock.holder));
-    setText(this.#state, lock.state);
-    this.#state.dataset.state = lock.state;
-    setText(this.#detail, this.#details(lock));
-    this.#updateSince(lock);
-    const isCounted = lock.seenBy && !lock.seenBy.lowerBound;
-    setText(this.#seen, isCounted ? `seen by ${lock.seenBy.count} of ${lock.seenBy.of}` : "");
-    setText(this.#line, words.names(lock.line));
-    this.#updateButtons(choices(lock, cutOff, connectivity === "alone"));
-    this.#saved.hidden = !lock.holder.self || lock.state === "pending";
-    setText(this.#outcome, said?.text ?? "");
-    this.#outcome.dataset.kind = said?.kind ?? "";
-    this.element.classList.toggle("own", lock.holder.self);
-  }
-
-  #details(lock) {
-    const idle = lock.holder.self ? "" : words.activity(lock);
-    return [words.away(lock) || idle, words.missing(lock)].filter((part) => part).join(" · ");
-  }
-
-  #updateSince(lock) {
-    setText(this.#since, words.ago(lock.since));
-    if (this.#since.dateTime === lock.since) return;
-    this.#since.dateTime = lock.since;
-    this.#since.title = new Date(lock.since).toLocaleString();
-  }
-
-  #updateButtons(verbs) {
-    if (this.#buttons.dataset.verbs === verbs.join()) return;
-    this.#buttons.dataset.verbs = verbs.join();
-    const article = words.clean(this.lock.article);
-    this.#buttons.replaceChildren(...verbs.map((verb) => {
-      const [text, link] = labels[verb];
-      const spoken = `${text} ${link}${article}`;
-      return make("button", { type: "button", "data-verb": verb, text, "aria-label": spoken });
-    }));
+    const [name, about] = [make("span", { class: "name", dir: "auto" }), make("span", { class: "about", dir: "auto" })];
+    const desk = button("", () => this.#find(row.desk), { class: "desk" });
+    const [face, state] = [make("span", { hidden: true }), make("span")];
+    const main = button("", () => perform(row.verbs[0]), { class: "main" });
+    const more = button("⋯", () => openMenu(more, row.name, row.verbs.slice(1)
+      .map((verb) => ({ verb, label: labels[verb], run: () => perform(verb) }))),
+    { class: "more quiet", "aria-haspopup": "dialog" });
+    const item = make("li", { class: "row", "data-key": article }, make("p", {}, name, desk, about),
+      make("p", { class: "state" }, face, state), main, more);
+    let shown = "";
+    return {
+      element: item,
+      /** @param {Row} now */
+      update(now) {
+        row = now;
+        const person = now.person && avatar(now.person.editor);
+        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], person?.outerHTML].join("\n");
+        if (look === shown) return;
+        shown = look;
+        for (const [part, text] of [[name, now.name], [about, now.about], [desk, now.desk], [state, now.state]]) setText(part, text);
+        desk.hidden = !now.desk;
+        desk.setAttribute("aria-label", `Show the desk ${now.desk}`);
+        face.replaceChildren(person ?? "");
+        face.hidden = !person;
+        const label = labels[now.verbs[0]].replace("…", "");
+        setText(main, label);
+        main.classList.toggle("primary", now.verbs[0] === "merge");
+        main.setAttribute("aria-label", `${label}: ${now.name}`);
+        more.setAttribute("aria-label", `More for ${now.name}`);
+        main.dataset.verb = now.verbs[0];
+        Object.assign(item.dataset, { group: now.group, tone: now.isWarning ? "warning" : "" });
+      },
+    };
   }
 }

@@ -1,130 +1,218 @@
-// What the reader must know first: warnings, notices not yet seen, questions that wait.
+// The strip of requests and notices: who, what, their words, and what to do.
 
-import { byID, make, reconcile, setText } from "./dom.js";
-import { version } from "./version.js";
+import { send } from "./acts.js";
+import { request } from "./api.js";
+import { version } from "./connection.js";
+import { Sheet, button, element, field, paragraph } from "./controls.js";
+import { make, reconcile, setText } from "./dom.js";
+import { avatar, openInvite } from "./people.js";
+import { isAimingAt } from "./pointer.js";
+import { conflictsOf } from "./state.js";
+import { attempt } from "./toast.js";
 import * as words from "./words.js";
 
-/** The answers to a question, and how long "later" is. */
-const answers = [
-  { answer: "give", label: "Give", style: "primary" },
-  { answer: "decline", label: "Decline" },
-  { answer: "later", label: "In 10 min", seconds: 600 },
-];
+/** @import { NewsroomEvent } from "../redux/byline-redux.js" */
+/** @import { Board } from "./state.js" */
+/** @typedef {{label: string, verb: string, style?: string, run: () => unknown}} Choice */
+/**
+ * @typedef {{key: string, kind: string, headline: string, advice?: string, editor?: string, article?: string,
+ *   choices: Choice[], ended?: string}} Card `ended` is what its place says once it has gone
+ */
+/** @typedef {(type: string, payload?: unknown) => void} Dispatch */
 
-export class Attention {
-  #notices = new Map();
-  #questions = new Map();
-  #warnings = new Map();
-  #handlers;
+/** Milliseconds for which a card keeps its place after it has ended, for a finger that is on its way. */
+const afterglow = 2500;
 
-  /** @param handlers `onSeen(ids)`, `onUndo(notice)` and `onAnswer(question, answer)` */
-  constructor(handlers) {
-    this.#handlers = handlers;
-    byID("see-all").addEventListener("click", () =>
-      handlers.onSeen([...this.#notices.keys()]));
+/** @type {(until: number) => number} */
+const secondsUntil = (until) => Math.max(0, Math.ceil((until - Date.now()) / 1000));
+
+/** @type {(article: string, member: string) => string} */
+const requestKey = (article, member) => `request\n${article}\n${member}`;
+
+/**
+ * @param {Board["questions"][number]} question
+ * @param {Board} board
+ * @returns {Card}
+ */
+function requestCard({ article = "", by, message, until, text }, { locks }) {
+  const [who, name] = [words.capital(words.holder(by)), words.shortName(article)];
+  const lock = locks.find((one) => one.article === article);
+  const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
+  const left = until === null ? 0 : secondsUntil(until);
+  const timed = `If you stay idle, it passes to ${who} in ${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}.`;
+  const reply = () => new Sheet(`Answer ${who}`, { article }).fill([field("Message", "message")], [
+    { label: "In 10 min", run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
+    { label: "Decline", run: (values) => answer({ answer: "decline", ...values }) },
+  ]);
+  return {
+    key: requestKey(article, by?.member ?? ""), kind: "request", editor: by?.editor, article,
+    headline: `${who} would like ${name}.${message ? ` ${words.quoted(message)}` : ""}`,
+    advice: lock && words.isUnsaved(lock) ? "Save first: you may have unsaved changes."
+      : left > 0 && text.endsWith("passes to them") ? timed : "It stays yours unless you give it.",
+    ended: `${who}'s request for ${name} has ended.`,
+    choices: [
+      { label: "Give", verb: "give", style: "primary", run: () => answer({ answer: "give" }) },
+      { label: "In 10 min", verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },
+      { label: "Decline", verb: "decline", run: () => answer({ answer: "decline" }) },
+      { label: "Reply…", verb: "reply", style: "quiet", run: reply },
+    ],
+  };
+}
+
+/**
+ * It takes the place of the request that led to it.
+ * @param {Board} board
+ * @returns {Card[]}
+ */
+const yieldCards = ({ yields, locks }) => [...yields]
+  .filter(([article, { until }]) => Date.now() < until + afterglow && locks.some((one) => one.article === article && one.holder.self))
+  .map(([article, { to, until }]) => ({
+    key: requestKey(article, to.member), kind: "yield", editor: to.editor, choices: [],
+    headline: `Save ${words.shortName(article)} now.`,
+    advice: `It goes to ${words.holder(to)} in ${secondsUntil(until)} s.`,
+    ended: `The time to save ${words.shortName(article)} is over.`,
+  }));
+
+/**
+ * @param {NewsroomEvent} event
+ * @param {string} key
+ * @param {Choice[]} choices
+ * @returns {Card}
+ */
+function eventCard({ event, article, editorText, text, by, at }, key, choices) {
+  const told = words.clean(editorText ?? words.plain(text, article));
+  const name = article && words.shortName(article);
+  return {
+    key, article, choices, editor: by?.editor, kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event) ? "note" : "alarm",
+    headline: name && !told.includes(name) ? `${name}: ${told}` : told,
+    advice: at && !/\d\d:\d\d/.test(told) ? words.capital(words.time(at)) : "",
+  };
+}
+
+/**
+ * A conflict has its row, and no card.
+ * @param {Board} board
+ * @param {Dispatch} dispatch
+ * @returns {Card[]}
+ */
+function noticeCards(board, dispatch) {
+  const listed = new Set([...conflictsOf(board).map(({ article }) => article), ...board.documents ?? []]);
+  const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) => conflict && (!board.folders || listed.has(article));
+  const notices = board.notices.filter((notice) => !isListed(notice)).map((notice) => {
+    const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
+    const undo = { label: "Take back", verb: "undo", run: () => send(notice.article ?? "", "take", { undo: true }).then(see) };
+    const choices = [...Date.parse(notice.undoUntil) > Date.now() ? [undo] : [], { label: "OK", verb: "seen", run: see }];
+    return eventCard(notice, `notice\n${notice.notice}`, choices);
+  });
+  const alerts = [...new Map(board.alerts.map((alert) => [alert.article, alert])).values()]
+    .filter((alert) => !isListed(alert) && !notices.some(({ article }) => article === alert.article))
+    .map((alert) => {
+      const key = `alert\n${alert.article}\n${alert.at}`;
+      return eventCard(alert, key, [{ label: "OK", verb: "seen", run: () => dispatch("board/dismissed", key) }]);
+    });
+  return [...notices, ...alerts.filter(({ key }) => !board.dismissed.includes(key))];
+}
+
+/**
+ * The last step of the first run.
+ * @param {Board} board
+ * @param {Dispatch} dispatch
+ * @returns {Card}
+ */
+function tourCard({ locks, members, self }, dispatch) {
+  const own = locks.find(({ holder }) => holder.self);
+  const others = [...new Set(members.filter((one) => !one.self).map(({ editor }) => words.clean(editor)))];
+  const done = { label: "Got it", verb: "seen", run: () => dispatch("board/toured", false) };
+  const card = { key: "tour", kind: "note", editor: self.editor, choices: [done] };
+  if (others.length === 0) {
+    return {
+      ...card, headline: "Your newsroom is ready.", advice: "Invite a colleague, and you see each other's work here.",
+      choices: [{ label: "Add a colleague", verb: "invite", style: "primary", run: openInvite }, done],
+    };
   }
+  if (!own) return { ...card, headline: "Try it: open any article.", advice: "It becomes yours when you begin to work on it." };
+  return {
+    ...card, headline: `${words.shortName(own.article)} is yours.`,
+    advice: `${others.length > 3 ? "Your colleagues" : words.list(others)} can see that. Close it when you have finished.`,
+  };
+}
 
-  /** Shows all of it. The focus goes on to what is next when the card that had it goes. */
+export class Strip {
+  #views = new Map();
+  /** @type {(Card & {endedAt?: number})[]} */
+  #cards = [];
+  #dispatch;
+  /** How many cards want the editor's attention. */
+  count = 0;
+
+  /** @param {Dispatch} dispatch */
+  constructor(dispatch) { this.#dispatch = dispatch; }
+
+  /** Whether it changes as time passes. */
+  get isTicking() { return this.#cards.some(({ kind }) => ["request", "yield", "ended"].includes(kind)); }
+
+  /** @param {Board} board */
   render(board) {
-    const hadFocus = byID("attention").contains(document.activeElement);
-    this.#renderLists(board);
-    if (!hadFocus || byID("attention").contains(document.activeElement)) return;
-    const next = byID("attention").querySelector(".cards button") ?? byID("articles");
-    next.focus();
+    const notices = noticeCards(board, this.#dispatch);
+    const seeAll = () => Promise.all(notices.map(({ choices }) => choices.at(-1)?.run()));
+    /** @type {Card[]} */
+    const cards = [...board.questions.map((question) => requestCard(question, board)), ...yieldCards(board), ...notices];
+    this.count = new Set(cards.map(({ key }) => key)).size;
+    if (notices.length > 2) {
+      const choices = [{ label: "Mark all as seen", verb: "seeAll", run: seeAll }];
+      cards.push({ key: "all", kind: "note", headline: `${notices.length} notices`, choices });
+    }
+    if (board.daemon.version !== version) {
+      const choices = [{ label: "Reload", verb: "reload", run: () => location.reload() }];
+      cards.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
+    }
+    if (board.isTouring) cards.push(tourCard(board, this.#dispatch));
+    this.#arrange(new Map(cards.map((card) => [card.key, card])));
+    const hadFocus = element("strip").contains(document.activeElement);
+    reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);
+    // The focus must not land on another request's button.
+    if (hadFocus && !element("strip").contains(document.activeElement)) element("articles").focus({ preventScroll: true });
   }
 
-  #renderLists(board) {
-    const warnings = warningsOf(board);
-    reconcile(byID("warnings"), this.#warnings, warnings, (text) => text, (text) => ({
-      element: make("li", { class: "banner", text: words.clean(text) + "." }),
-      update() {},
-    }));
-    reconcile(byID("notices"), this.#notices, board.notices, (notice) => notice.notice,
-      (notice) => this.#notice(notice));
-    reconcile(byID("questions"), this.#questions, board.questions,
-      ({ article, by }) => `${article}\n${by.member}`, (question) => this.#question(question));
-    byID("see-all").hidden = board.notices.length < 2;
-    byID("attention").hidden = board.notices.length + board.questions.length === 0;
-  }
-
-  /** How many things want the reader's attention. */
-  count(board) {
-    return warningsOf(board).length + board.notices.length + board.questions.length;
-  }
-
-  #notice(notice) {
-    const when = make("time", { class: "faint" });
-    const seen = make("button", { type: "button", text: "Mark as seen" });
-    seen.addEventListener("click", () => this.#handlers.onSeen([notice.notice]));
-    const undo = make("button", { type: "button", text: "Take back", "data-verb": "undo",
-      "aria-label": `Take back ${words.clean(notice.article)}` });
-    undo.addEventListener("click", async () => {
-      undo.disabled = true;
-      await this.#handlers.onUndo(notice);
-      undo.disabled = false;
+  /**
+   * Keeps each card in its place. One that has ended stays while the editor may be aiming at something below it.
+   * @param {Map<string, Card>} current
+   */
+  #arrange(current) {
+    const isAiming = isAimingAt("#work");
+    const old = this.#cards.map((card) => current.get(card.key) ?? {
+      ...card, kind: "ended", headline: card.ended ?? card.headline, advice: "", choices: [], endedAt: card.endedAt ?? Date.now(),
     });
-    const buttons = make("span", { class: "buttons" }, seen);
-    const text = make("p");
-    const kind = notice.event === "answered" ? "answer" : "loss";
-    return {
-      element: make("li", { class: kind }, text, when, buttons),
-      update(told) {
-        setText(text, told.text);
-        if (!(Date.parse(told.undoUntil) > Date.now())) undo.remove();
-        else if (!undo.isConnected) buttons.append(undo);
-        if (!told.at) return;
-        setText(when, words.since(told.at));
-        when.dateTime = told.at;
-      },
-    };
-  }
-
-  #question(question) {
-    const text = make("p");
-    const time = make("p", { class: "faint", role: "timer" });
-    const message = make("input", { "aria-label": `Message to ${words.holder(question.by)}`,
-      placeholder: "Message (optional)", maxlength: 256 });
-    const outcome = make("p", { class: "outcome", role: "alert" });
-    const buttons = answers.map(({ answer, label, seconds, style }) => {
-      const button = make("button", { type: "button", text: label, class: style,
-        "data-answer": answer, "aria-label": `${label}: ${words.clean(question.article)}` });
-      button.addEventListener("click", async () => {
-        const full = { answer, seconds, message: message.value.trim() || undefined };
-        setText(outcome, await this.#handlers.onAnswer(question, full));
-      });
-      return button;
-    });
-    const element = make("li", { class: "question" },
-      text, time, make("div", { class: "buttons" }, message, ...buttons), outcome);
-    return {
-      element,
-      update(asked) {
-        setText(text, asked.text);
-        setText(time, timeLeft(asked));
-      },
-    };
+    const known = new Set(old.map(({ key }) => key));
+    this.#cards = [
+      ...old.filter((card) => !("endedAt" in card) || isAiming || Date.now() - card.endedAt < afterglow),
+      ...[...current.values()].filter(({ key }) => !known.has(key)),
+    ];
   }
 }
 
-/** The daemon's warnings, that own locks are in doubt, and that this page is of an older daemon. */
-function warningsOf(board) {
-  const doubtful = board.locks.filter((lock) => lock.holder.self && lock.state === "unverified")
-    .map((lock) => words.clean(lock.article));
-  const advice = board.daemon?.connectivity === "alone"
-    ? "Check that you have the latest text, then claim again"
-    : "Do not save until the lock is verified";
-  const doubt = doubtful.length === 0 ? [] : [
-    `unverified: this machine cannot confirm that you still hold ${doubtful.join(", ")}. ${advice}`,
-  ];
-  const now = board.daemon?.version ?? version;
-  const upgrade = now === version ? [] : [`the daemon now runs version ${now}. Reload this page`];
-  return [...(board.daemon?.warnings ?? []), ...doubt, ...upgrade];
-}
-
-/** "1:35 left". */
-function timeLeft(question) {
-  if (question.until === null) return "";
-  const seconds = Math.max(0, Math.ceil((question.until - Date.now()) / 1000));
-  if (seconds === 0) return "Time is up";
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")} left`;
+function cardView() {
+  const [face, buttons] = [make("span"), make("div", { class: "buttons" })];
+  const [headline, advice] = [paragraph("", "headline"), paragraph("", "advice")];
+  const item = make("li", { class: "card" }, face, make("div", {}, headline, advice), buttons);
+  /** @type {Card} */
+  let shown;
+  return {
+    element: item,
+    /** @param {Card} card */
+    update(card) {
+      if (item.isConnected && card.kind !== shown.kind) item.style.height = card.choices.length ? "" : `${item.getBoundingClientRect().height}px`;
+      if (card.editor !== shown?.editor) face.replaceChildren(card.editor ? avatar(card.editor) : "");
+      setText(headline, card.headline);
+      setText(advice, card.advice ?? "");
+      item.dataset.kind = card.kind;
+      const verbs = (/** @type {Card | undefined} */ one) => one?.choices.map(({ verb }) => verb).join();
+      if (verbs(card) !== verbs(shown)) {
+        buttons.replaceChildren(...card.choices.map(({ label, verb, style }, index) => button(
+          label, () => attempt(shown.choices[index].run, card.article),
+          { class: style, "data-verb": verb, "aria-label": card.article && `${label}: ${words.shortName(card.article)}` })));
+      }
+      shown = card;
+    },
+  };
 }

@@ -3,6 +3,9 @@
 
 import { redeem as exchange } from "./byline-redux.js";
 
+export { createByline } from "./byline-redux.js";
+export { version } from "./version.js";
+
 const key = "byline-token";
 const tokens = new BroadcastChannel(key);
 tokens.addEventListener("message", ({ data }) => sessionStorage.setItem(key, data));

@@ -1,131 +1,104 @@
-// The folders that this machine watches: their newest files, and the latest alerts about them.
+// Choosing and removing a folder of articles.
 
-import { byID, make, reconcile, setText } from "./dom.js";
+import { request } from "./api.js";
+import { Sheet, button, field, paragraph, select, valuesOf } from "./controls.js";
+import { make } from "./dom.js";
+import { say } from "./toast.js";
 import * as words from "./words.js";
 
-/** @typedef {{article: string, modified: string}} File */
-/** @typedef {{article: string, program: string, user?: string}} OpenOutside */
-/** @typedef {{name: string, path: string, mode: string, fileCount: number, files: File[],
- *   openOutside: OpenOutside[]}} Folder */
-/** @typedef {{folders: Folder[], openAlerts: {at: string, text: string}[]}} FolderList */
-/** @typedef {{article: string, state: string, holder: object}} Lock */
-/** @typedef {{article: string, state: string, isFree: boolean}} Row */
-/** @typedef {(article: string, button: HTMLElement) => void} OnClaim */
+/** @import { Folder } from "./state.js" */
+/**
+ * @typedef {{path: string, name?: string, mode?: string, tool?: string, rulesFiles: string[], problem?: string,
+ *   directories?: string[]}} Directory
+ */
 
-/** Files that are shown of one folder; the field Find reaches the others. */
-const shown = 20;
-/** Alerts that are shown. */
-const alertsShown = 5;
+const modes = [
+  ["", "Choose…"], ["share", "We all open the same files, on a server"], ["copy", "Each of us has a copy, which a tool syncs"],
+];
+const extensionAdvice = "LibreOffice lacks Byline's extension. With it, LibreOffice shows who has an article, saves "
+  + "for you at a hand-over, and follows a colleague's saves. Ask for the package byline-libreoffice.";
 
-export class Folders {
-  /** @type {FolderList} */
-  #list = { folders: [], openAlerts: [] };
-  /** @type {Lock[]} */
-  #locks = [];
-  /** Which state of the daemon's list was last asked for. */
-  #version = "";
-  #views = new Map();
-  #ask;
-  #onClaim;
+/** @type {(path: string) => string} */
+const parentOf = (path) => path.slice(0, path.lastIndexOf("/")) || "/";
+
+export class FolderChooser {
+  #sheet = new Sheet("Your folder of articles");
+  /** @type {string[]} */
+  #wanted = [];
+  #onAdded;
+
+  /** @param {() => void} onAdded */
+  constructor(onAdded) { this.#onAdded = onAdded; }
+
+  suggest() {
+    return this.#sheet.load("Looking for it…", async () => {
+      const { wanted, candidates, lacksExtension } = await request("/v1/machine/suggestions");
+      this.#wanted = wanted;
+      const lead = wanted.length ? `Your colleagues work in ${words.list(wanted.map(words.clean))}.`
+        : "Choose the folder in which your newsroom keeps its articles.";
+      const miss = wanted.length && !candidates.length ? " Byline has not found it here. Has it been synced or mounted yet?" : "";
+      this.#sheet.fill([
+        paragraph(lead + miss), ...candidates.map((/** @type {Directory} */ one) => this.#place(one)),
+        lacksExtension && paragraph(extensionAdvice, "faint"),
+      ], [{
+        label: candidates.length ? "Choose another…" : "Choose a folder…", style: candidates.length ? "" : "primary",
+        run: () => this.#browse().then(() => true),
+      }]);
+    });
+  }
+
+  /** @param {string} [path] */
+  #browse(path) {
+    return this.#sheet.load("Loading…", async () => {
+      /** @type {Directory} */
+      const directory = await request("/v1/machine/browse", { path });
+      const step = (/** @type {string} */ label, /** @type {string} */ to) =>
+        make("li", {}, button(label, () => this.#browse(to), { class: "quiet", "data-path": to }));
+      const here = directory.path.replace(/\/$/, "");
+      this.#sheet.fill([
+        field("Place", "path", { value: directory.path, maxlength: 4096, spellcheck: "false" }),
+        make("ul", { class: "directories", "aria-label": "Folders inside it" }, here ? step("↑ Up", parentOf(here)) : "",
+          ...(directory.directories ?? []).map((name) => step(words.clean(name), `${here}/${name}`))),
+        directory.problem ? paragraph(words.plain(directory.problem), "faint") : this.#place(directory),
+      ], [{ label: "Go to this place", style: "", run: (values) => this.#browse(values.path).then(() => true) }]);
+    });
+  }
 
   /**
-   * @param {(path: string) => Promise<FolderList>} ask gives the daemon's answer to a GET
-   * @param {OnClaim} onClaim
+   * A directory, the questions that Byline cannot answer itself, and the button that adds it.
+   * @param {Directory} directory
    */
-  constructor(ask, onClaim) {
-    this.#ask = ask;
-    this.#onClaim = onClaim;
-    byID("find")?.addEventListener("input", () => this.#show());
-  }
-
-  /**
-   * Shows the folders, and asks for them again if the daemon says that they have changed.
-   *
-   * @param {{daemon: {instance: string, foldersVersion?: number}, locks: Lock[]}} board
-   */
-  async render({ daemon, locks }) {
-    this.#locks = locks;
-    const version = daemon.foldersVersion ? `${daemon.instance} ${daemon.foldersVersion}` : "";
-    if (version !== this.#version) {
-      this.#version = version;
-      const list = version ? await this.#ask("/v1/folders").catch(() => null) : null;
-      if (version !== this.#version) return;
-      if (!list) this.#version = "";
-      this.#list = list ?? { folders: [], openAlerts: [] };
-    }
-    this.#show();
-  }
-
-  #show() {
-    const { folders, openAlerts: alerts } = this.#list;
-    byID("folders")?.toggleAttribute("hidden", folders.length === 0);
-    byID("file-alerts")?.replaceChildren(...alerts.slice(-alertsShown).reverse().map((alert) =>
-      make("li", { text: `${words.at(alert.at)} ${words.capital(words.clean(alert.text))}.` })));
-    const field = /** @type {HTMLInputElement} */ (byID("find"));
-    const wanted = field.value.trim().toLowerCase();
-    reconcile(byID("folder-list"), this.#views, folders.map((folder) => ({
-      folder, rows: rowsOf(folder, this.#locks).filter((row) => row.article.toLowerCase().includes(wanted)),
-    })), (/** @type {{folder: Folder}} */ item) => item.folder.path, () => folderView(this.#onClaim));
+  #place({ path, name, mode, tool, rulesFiles }) {
+    const own = words.shortName(path);
+    const known = name ?? this.#wanted.find((wanted) => wanted.toLowerCase() === own.normalize().toLowerCase());
+    const names = [...this.#wanted.map((wanted) => [wanted, `Our colleagues' ${wanted}`]), [own, "A new folder"]];
+    const how = mode === "share" ? ", on a server" : tool ? `, synced by ${tool}` : "";
+    const consent = `Add rules to ${words.list(rulesFiles.map(words.shortName))}, so that ${tool} leaves Byline's markers alone. `
+      + "Your programs can then warn you of an article that is in use.";
+    const use = button("Use this folder", () => form.reportValidity() && this.#sheet.run(async () => {
+      const values = valuesOf(form);
+      await request("/v1/machine/folders/add", {
+        path, name: known ?? values.name, mode: mode ?? values.mode, writeIgnores: "rules" in values,
+      });
+      this.#onAdded();
+    }), { class: "primary", "data-verb": "use" });
+    // Each directory has a form of its own, so that the questions about another do not count.
+    const form = make("form", { class: "place stack", "data-path": path },
+      make("p", {}, make("strong", { text: own }), ` in ${words.shortName(parentOf(path))}${how}`, make("small", { text: words.clean(path) })),
+      !known && this.#wanted.length ? select("Which folder is it?", "name", names) : "",
+      mode ? "" : select("How do you share it?", "mode", modes),
+      rulesFiles.length ? make("label", { class: "choice" }, make("input", { type: "checkbox", name: "rules", checked: true }), consent) : "",
+      use);
+    return form;
   }
 }
 
-/**
- * A folder's files: first those that are open outside Byline, then the newest.
- *
- * @param {Folder} folder
- * @param {Lock[]} locks
- * @returns {Row[]}
- */
-function rowsOf({ files, openOutside }, locks) {
-  const held = new Map(locks.filter((lock) => lock.state !== "pending").map((lock) => [lock.article, lock]));
-  const outside = new Map(openOutside.map((one) => [one.article, one]));
-  return [
-    ...[...outside.values()].map(({ article, program, user }) => ({
-      article, isFree: false, state: `Open outside Byline, in ${program}${user ? ` (${user})` : ""}`,
-    })),
-    ...files.filter(({ article }) => !outside.has(article)).map(({ article, modified }) => {
-      const lock = held.get(article);
-      const state = lock ? `Held by ${words.holder(lock.holder)}` : "Free";
-      return { article, isFree: !lock, state: `${state}; modified ${words.ago(modified)}` };
-    }),
-  ];
-}
-
-/** @param {OnClaim} onClaim */
-function folderView(onClaim) {
-  const [title, about, list] = [make("h3"), make("p", { class: "faint" }), make("ul", { class: "files" })];
-  const views = new Map();
-  return {
-    element: make("div", {}, title, about, list),
-    /** @param {{folder: Folder, rows: Row[]}} item */
-    update({ folder, rows }) {
-      setText(title, words.clean(folder.name || folder.path));
-      const count = `${folder.fileCount} ${folder.fileCount === 1 ? "file" : "files"}`;
-      const rest = folder.fileCount > shown
-        ? ` Only the newest are shown. Use Find to search the newest ${folder.files.length}.` : "";
-      setText(about, `${count} in ${words.clean(folder.path)} (${folder.mode} mode).${rest}`);
-      reconcile(list, views, rows.slice(0, shown), (/** @type {Row} */ row) => row.article,
-        (/** @type {Row} */ row) => rowView(row.article, onClaim));
-    },
-  };
-}
-
-/**
- * @param {string} article
- * @param {OnClaim} onClaim
- */
-function rowView(article, onClaim) {
-  const name = words.clean(article);
-  const state = make("span", { class: "faint" });
-  const claim = make("button", { type: "button", text: "Claim", "data-verb": "claim", "aria-label": `Claim ${name}` });
-  claim.addEventListener("click", () => onClaim(article, claim));
-  return {
-    element: make("li", { "data-file": article },
-      make("span", { dir: "auto", text: name.slice(name.indexOf("/") + 1) }), state, claim),
-    /** @param {Row} row */
-    update(row) {
-      setText(state, words.clean(row.state));
-      claim.hidden = !row.isFree;
-    },
-  };
+/** @param {Folder} folder */
+export function openRemoval({ name, path }) {
+  new Sheet(`Remove ${words.clean(name) || words.shortName(path)}`).fill(
+    [paragraph("Byline stops protecting its articles on this machine. No document or kept version is deleted.")],
+    [{
+      label: "Remove", style: "danger",
+      run: () => request("/v1/machine/folders/remove", { path }).then(() => say("The folder is no longer watched.")),
+    }]);
 }

@@ -1,6 +1,6 @@
 // Why an article is held, and who had it before: a day as a picture, and a sentence for each time.
 
-import { draw, make, setText } from "./dom.js";
+import { draw, make } from "./dom.js";
 import * as words from "./words.js";
 
 /** So many of the last times are told in words. */
@@ -13,11 +13,8 @@ const shortest = 1 / 300;
 
 const percent = (share) => `${100 * share}%`;
 
-/** A button with an article's name, and what it opens. */
 export class History {
-  button = make("button", { type: "button", class: "link", "data-verb": "history",
-    "aria-expanded": "false" });
-  element = make("div", { class: "past", hidden: true });
+  element = make("div", { class: "past", text: "Loading…" });
   #day = make("input", { type: "date", required: true });
   #picture = draw("svg", { class: "day", role: "img" });
   #list = make("ul", { "aria-label": "History" });
@@ -29,38 +26,27 @@ export class History {
   constructor(article, ask) {
     this.#article = article;
     this.#ask = ask;
-    setText(this.button, words.clean(article));
     this.#day.addEventListener("change", () => this.#drawDay());
   }
 
-  /** Opens or closes it; it is asked for anew each time. */
-  async toggle() {
-    this.element.hidden = !this.element.hidden;
-    this.button.setAttribute("aria-expanded", String(!this.element.hidden));
-    await this.refresh();
-  }
-
-  /** Asks again, if it is open. */
-  async refresh() {
-    if (this.element.hidden) return;
+  async load() {
     try {
       const id = encodeURIComponent(this.#article);
       const [why, history] = await Promise.all([this.#ask(`/v1/locks/${id}/why`), this.#ask(`/v1/history?article=${id}`)]);
       this.#show(history);
-      const text = why.sentences.map((sentence) => `${words.capital(sentence)}.`).join(" ");
+      const text = why.sentences.map((sentence) => words.plain(sentence, this.#article)).join(" ");
       this.element.prepend(make("p", { class: "why", text }));
     } catch (error) {
-      this.element.replaceChildren(make("p", { class: "outcome", "data-kind": "bad",
-        text: words.clean(error.message) }));
+      this.element.replaceChildren(make("p", { class: "problem", text: words.plain(error.message) }));
     }
   }
 
   #show({ tenures }) {
     this.#tenures = tenures;
     const newest = tenures.slice(-told).reverse();
-    const lines = newest.map((past) => make("li", { text: words.capital(past.text) }));
+    const lines = newest.map((past) => make("li", { text: words.plain(past.text, this.#article) }));
     const more = tenures.length - newest.length;
-    if (more > 0) lines.push(make("li", { text: `${more} more. Run \`byline history\` to see them.` }));
+    if (more > 0) lines.push(make("li", { text: `${more} earlier ones. Choose a day to see them.` }));
     if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));
     this.#list.replaceChildren(...lines);
     this.#day.value = words.day(new Date());

@@ -24,7 +24,7 @@ const looks = {
   link: { symbol: "T", term: "TCP", meaning: "directly, over a TCP link; multicast does not arrive" },
   relay: { symbol: "R", term: "relayed", meaning: "only through other members" },
   unheard: { symbol: "X", term: "not heard", meaning: "nothing arrives, but it is not known to be gone" },
-  gone: { symbol: "–", term: "gone", meaning: "nothing arrives, and your daemon sees it as gone" },
+  gone: { symbol: "–", term: "gone", meaning: "nothing arrives, and this machine sees it as gone" },
   unknown: { symbol: "?", term: "unknown", meaning: "the member of that row has not reported it" },
 };
 
@@ -42,7 +42,8 @@ export class Links {
 
   /** Keeps the section up to date whenever it can be seen. */
   start() {
-    this.#section.addEventListener("toggle", () => this.#refresh());
+    // The event does not bubble, and an outer section can hide this one.
+    document.addEventListener("toggle", () => this.#refresh(), true);
     document.addEventListener("visibilitychange", () => this.#refresh());
     narrow.addEventListener("change", () => this.#refresh());
     this.#refresh();
@@ -51,10 +52,10 @@ export class Links {
   async #refresh() {
     clearTimeout(this.#timer);
     const round = ++this.#round;
-    if (!this.#section.open || document.hidden) return;
+    if (this.#section.closest("details:not([open])") || document.hidden) return;
     const report = await this.#ask("/v1/links/report").catch(() => null);
     if (round !== this.#round) return;
-    if (!report) show([{ text: "Your daemon does not answer, so the paths are unknown." }]);
+    if (!report) show([{ text: "Byline does not answer, so the paths are unknown." }]);
     else if (report.rows.length < 2) show([{ text: "You are the only member." }]);
     else show(report.findings, report.rows);
     this.#timer = setTimeout(() => this.#refresh(), pause);
@@ -68,8 +69,7 @@ export class Links {
  * @param {Row[]} [map]
  */
 function show(found, map) {
-  fill("link-findings", found.map(({ text, fault }) => make("li", { class: fault && "fault" },
-    ...words.clean(text).split("`").map((part, index) => (index % 2 ? make("code", { text: part }) : part)))));
+  fill("link-findings", found.map(({ text, fault }) => make("li", { class: fault && "fault", text: words.plain(text) })));
   const hasSymbols = (map?.length ?? 0) > inWords || narrow.matches;
   const whom = hasSymbols ? "member with the column's number" : "others";
   setText(byID("link-caption"), map ? `Each row shows how that member hears the ${whom}.` : "");

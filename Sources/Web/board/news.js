@@ -34,7 +34,7 @@ export class News {
   #resume(last, { daemon }) {
     this.#before ??= last;
     if (last.daemon.instance === daemon.instance) return [];
-    return ["The daemon restarted. Any missed changes are listed next."];
+    return ["Byline restarted. Any missed changes are listed next."];
   }
 
   #tellMissed(newsroom) {

@@ -1,109 +1,171 @@
-// Who belongs to the newsroom, is here, and does what; and the log of what happened.
+// The people of the newsroom: an initial and a colour each, and what an admin does about them.
 
-import { byID, make, reconcile, setText } from "./dom.js";
+import { request } from "./api.js";
+import { Sheet, button, element, field, paragraph } from "./controls.js";
+import { make, reconcile, setText } from "./dom.js";
+import { say } from "./toast.js";
 import * as words from "./words.js";
 
-/** Articles of one person that are listed by name. */
-const shownArticles = 8;
+/** @import { Board, Person } from "./state.js" */
 
-/** Lines of the log that are kept. */
-const keptEvents = 200;
+const colourCount = 8;
+/** People who have a button in the masthead. */
+const shownPeople = 7;
 
-/** What an admin can do about a member, and what the button says. */
-const labels = { promote: "Make admin…", remove: "Remove…" };
+/** @type {Map<string, number>} */
+let colours = new Map();
+let newsroomName = "";
+
+/** @type {(editor: string) => number} */
+const preferredColour = (editor) => [...editor].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 0) % colourCount;
+
+/** @type {(editor: string) => number} */
+export const colourOf = (editor) => colours.get(editor) ?? preferredColour(editor);
+
+/** @type {(editor: string) => HTMLElement} */
+export const avatar = (editor) => make("span", {
+  class: "avatar", "data-colour": String(colourOf(editor)), "aria-hidden": "true", text: words.capital([...words.clean(editor)][0]),
+});
+
+/**
+ * Gives each editor the same colour on every board, and one of their own while there are enough.
+ * @param {string[]} editors
+ */
+function assignColours(editors) {
+  colours = new Map();
+  for (const editor of editors.toSorted()) {
+    const steps = [...Array(colourCount).keys()].map((step) => (preferredColour(editor) + step) % colourCount);
+    const taken = new Set(colours.values());
+    colours.set(editor, steps.find((colour) => !taken.has(colour)) ?? steps[0]);
+  }
+}
+
+/** @param {Person} one */
+function whereabouts({ self, state, away, activity, lastActive, lastHeard }) {
+  if (away) return `away: ${words.quoted(away.note)}`;
+  if (self) return "this machine";
+  if (state === "gone") return lastHeard ? `left ${words.at(lastHeard)}` : "not seen yet";
+  return activity === "idle" && lastActive ? `in, idle since ${words.time(lastActive)}` : "in now";
+}
 
 export class People {
   #views = new Map();
-  #shared;
+  #board;
+  /** @type {Person[]} */
+  #members = [];
 
-  /** @param onChange is called with a member and a verb */
-  constructor(onChange) { this.#shared = { isAdmin: false, onChange }; }
-
-  /** Shows who there is. */
-  render({ self, members }) {
-    this.#shared.isAdmin = self?.role === "admin";
-    reconcile(byID("members"), this.#views, members, (one) => one.member,
-      () => new Person(this.#shared));
-  }
-}
-
-class Person {
-  #name = make("strong");
-  #device = make("span", { class: "faint" });
-  #state = make("span", { class: "state" });
-  #activity = make("span", { class: "faint" });
-  #work = make("p", { class: "work" });
-  #buttons = make("p", { class: "buttons" });
-  #one = null;
-  #shared;
-
-  constructor(shared) {
-    this.#shared = shared;
-    this.element = make("li", {},
-      make("p", {}, this.#name, " ", this.#device), make("p", {}, this.#state, " ", this.#activity),
-      this.#work, this.#buttons);
+  /** @param {() => Board} board returns the current state */
+  constructor(board) {
+    this.#board = board;
+    element("invite").addEventListener("click", openInvite);
   }
 
-  update(one) {
-    this.#one = one;
-    const isAdmin = one.role === "admin";
-    const tags = [one.self && "you", one.kind === "agent" && "agent", isAdmin && "admin"]
-      .filter((tag) => tag);
-    setText(this.#name, words.clean(one.editor) + (tags.length ? ` (${tags.join(", ")})` : ""));
-    const yours = one.own ? ", your linked device" : "";
-    setText(this.#device, `on ${words.clean(one.device)}${yours}`);
-    setText(this.#state, one.state);
-    this.#state.dataset.state = one.state;
-    const heard = one.lastHeard ? `last seen ${words.ago(one.lastHeard)}` : "never seen";
-    const isSilent = !one.self && one.state !== "here";
-    const parts = [words.away(one), words.activity(one), isSilent && heard].filter((part) => part);
-    setText(this.#activity, parts.join(", "));
-    setText(this.#work, work(one));
-    this.element.dataset.state = one.state;
-    const verbs = isAdmin ? ["remove"] : ["promote", "remove"];
-    this.#updateButtons(this.#shared.isAdmin && !one.self ? verbs : []);
-  }
-
-  #updateButtons(verbs) {
-    if (this.#buttons.dataset.verbs === verbs.join()) return;
-    this.#buttons.dataset.verbs = verbs.join();
-    this.#buttons.hidden = verbs.length === 0;
-    this.#buttons.replaceChildren(...verbs.map((verb) => {
-      const spoken = `${labels[verb]} ${words.holder(this.#one)}`;
-      const button = make("button", { type: "button", "data-verb": verb, text: labels[verb],
-        "aria-label": spoken });
-      button.addEventListener("click", () => this.#shared.onChange(this.#one, verb));
-      return button;
+  /** @param {Board} board */
+  render({ members, self, daemon }) {
+    if (members === this.#members) return;
+    this.#members = members;
+    newsroomName = words.clean(daemon.name);
+    const editors = [...new Set(members.map(({ editor }) => editor))];
+    assignColours(editors);
+    const isHere = (/** @type {string} */ editor) => members.some((one) => one.editor === editor && one.state !== "gone");
+    const shown = [...editors.filter(isHere), ...editors.filter((editor) => !isHere(editor))].slice(0, shownPeople);
+    const items = editors.filter((editor) => shown.includes(editor)).map((editor) => ({
+      editor, face: avatar(editor), isHere: isHere(editor),
+      label: `${words.clean(editor)}, ${members.filter((one) => one.editor === editor).map(whereabouts).join("; ")}`,
     }));
+    if (editors.length > shown.length) {
+      const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
+      items.push({ editor: "", face, isHere: false, label: "Everybody" });
+    }
+    /** @typedef {typeof items[number]} Item */
+    reconcile(element("people"), this.#views, items, (/** @type {Item} */ { editor }) => editor, (/** @type {Item} */ { editor }) => {
+      const opener = button("", () => this.#open(editor), { "data-editor": editor });
+      return {
+        element: make("li", {}, opener),
+        /** @param {Item} item */
+        update({ face, label, isHere }) {
+          if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
+          Object.assign(opener, { title: label, ariaLabel: label }).dataset.here = String(isHere);
+        },
+      };
+    });
+    element("team").hidden = false;
+    element("invite").hidden = self?.role !== "admin";
+  }
+
+  /** @param {string} editor empty for everybody */
+  #open(editor) {
+    const { members, self } = this.#board();
+    const listed = members.filter((one) => !editor || one.editor === editor);
+    const sheet = new Sheet(editor ? words.clean(editor) : "Everybody");
+    const list = make("ul", { class: "list" }, ...listed.map((one) => machineView(one, !editor, self.role === "admin")));
+    if (editor !== self.editor) return sheet.fill([list]);
+    const setNote = async (/** @type {string | undefined} */ note) => {
+      await request("/v1/presence/away", { note });
+      say(note ? "Colleagues see your note until you next claim an article." : "You are back.");
+    };
+    return sheet.fill(
+      [list, field("Away note", "note", { value: self.away?.note, placeholder: "back at 14:00", required: true })],
+      [...self.away ? [{ label: "I am back", run: () => setNote(undefined) }] : [], { label: "Set note", run: ({ note }) => setNote(note) }]);
   }
 }
 
-/** "edits budget, sports (linter); views weather". */
-function work(one) {
-  const agent = (article) => one.agents.find((work) => work.editing.includes(article))?.agent;
-  const edits = one.editing.map((article) =>
-    words.clean(agent(article) ? `${article} (${agent(article)})` : article));
-  const views = one.viewing.map(words.clean);
-  return [
-    edits.length ? `editing ${list(edits)}` : "",
-    views.length ? `viewing ${list(views)}` : "",
-  ].filter((part) => part).join("; ");
+/**
+ * @param {Person} one
+ * @param {boolean} isNamed
+ * @param {boolean} mayChange
+ */
+function machineView(one, isNamed, mayChange) {
+  const some = (/** @type {string[]} */ articles) => words.list(
+    [...articles.slice(0, 5).map(words.shortName), ...articles.length > 5 ? [`${articles.length - 5} more`] : []]);
+  const facts = [
+    one.role === "admin" && "admin", one.kind === "agent" && "agent", one.own && "your linked device",
+    one.editing.length > 0 && `has ${some(one.editing)}`, one.viewing.length > 0 && `reads ${some(one.viewing)}`,
+  ];
+  const verbs = !mayChange || one.self ? [] : one.role === "admin" ? ["remove"] : ["promote", "remove"];
+  return make("li", {},
+    make("p", {}, words.clean(`${isNamed ? `${one.editor} on ` : ""}${one.device}: ${whereabouts(one)}`),
+      make("small", { text: facts.filter(Boolean).join(", ") })),
+    ...verbs.map((verb) => button(verb === "remove" ? "Remove…" : "Make admin…", () => openChange(one, verb),
+      { class: "quiet", "data-verb": verb })));
 }
 
-/** "budget, sports and 12 more". */
-function list(articles) {
-  const more = articles.length - shownArticles;
-  if (more <= 0) return articles.join(", ");
-  return `${articles.slice(0, shownArticles).join(", ")} and ${more} more`;
+/**
+ * Asks the daemon what a change would mean, and then the admin.
+ * @param {Person} one
+ * @param {string} verb
+ */
+function openChange(one, verb) {
+  const isRemoval = verb === "remove";
+  const sheet = new Sheet(isRemoval ? `Remove ${words.holder(one)}` : `Make ${words.holder(one)} an admin`);
+  const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
+  sheet.load("Loading…", async () => sheet.fill(
+    [paragraph(words.plain((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
+    [{
+      label: isRemoval ? "Remove permanently" : "Make admin", style: "danger",
+      run: async (values) => say(words.plain((await change({ ...values, confirmed: true })).text)),
+    }]));
 }
 
-/** Adds an event to the log, the newest first. */
-export function log(text) {
-  const now = new Date();
-  const list = byID("events");
-  list.prepend(make("li", {},
-    make("time", { datetime: now.toISOString(), text: words.clock(now) }), " ",
-    make("span", { text })));
-  if (list.children.length > keptEvents) list.lastElementChild.remove();
-  byID("no-events").hidden = true;
+export function openInvite() {
+  const sheet = new Sheet("Add a colleague");
+  sheet.load("Making an invitation…", async () => {
+    const { code, expires } = await request("/v1/invites", {});
+    const text = [
+      `You are invited to ${newsroomName} on Byline.`, "",
+      "1. In the office, choose Byline in your application menu.", "2. Paste this whole message, and press Join.", "",
+      code, "", `It works once, until ${words.time(expires)}.`,
+    ].join("\n");
+    const message = make("textarea", { readonly: true, rows: 10, "aria-label": "Invitation", text });
+    const copied = make("p", { class: "faint", role: "status", text: "Keep this machine on until your colleague has joined." });
+    sheet.fill([paragraph("Send this to one colleague, privately: whoever has it can join."), message, copied], [{
+      label: "Copy message",
+      async run() {
+        message.select();
+        await navigator.clipboard.writeText(text).catch(() => { throw new Error("press Ctrl+C to copy the message"); });
+        setText(copied, "Copied. Byline tells you when your colleague has joined.");
+        return true;
+      },
+    }]);
+  });
 }

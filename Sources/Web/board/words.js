@@ -1,111 +1,142 @@
-// How people and locks are shown. What happened, and what became of a request, the daemon says.
+// An editor's words for times, people and the daemon's messages.
 
-// Control characters, line separators, and what reorders a line (UAX #9): names and notes are other
+/** @import { Holder, Lock } from "../redux/byline-redux.js" */
+/** @typedef {Pick<Holder, "editor" | "device" | "self" | "kind" | "agent">} Named */
+
+// Control characters, line separators, and what reorders a line (UAX #9). Names and notes are other
 // people's words, and stand in the middle of our sentences.
 const harmful = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 
-/** `text` without what could break or reorder its line. */
+/** @type {(text: unknown) => string} */
 export const clean = (text) => String(text).replace(harmful, "\ufffd");
+
+/** @type {(text: string) => string} */
+export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** @type {(text: string) => string} */
+export const quoted = (text) => `“${clean(text)}”`;
+
+/**
+ * "Ada, Grace and Linus".
+ * @type {(items: string[]) => string}
+ */
+export const list = (items) => new Intl.ListFormat("en-GB").format(items);
+
+/**
+ * The last part of an article's id or of a path.
+ * @type {(article: string) => string}
+ */
+export const shortName = (article) => clean(article.slice(article.lastIndexOf("/") + 1) || article);
+
+/** @type {Record<string, string>} */
+const letters = { ß: "ss", ø: "o", ł: "l", đ: "d", æ: "ae", œ: "oe", ı: "i", "’": "'" };
+
+/**
+ * A text without accents and capitals, for searching.
+ * @type {(text: string) => string}
+ */
+export const folded = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase()
+  .replace(/[ßøłđæœı’]/g, (letter) => letters[letter]);
 
 // MARK: Times
 
+/** @type {(number: number) => string} */
 const pad = (number) => String(number).padStart(2, "0");
 
-/** "14:03:07". */
-export const clock = (date) => `${minute(date)}:${pad(date.getSeconds())}`;
-
-/** "14:03". */
+/** @type {(date: Date) => string} */
 export const minute = (date) => `${pad(date.getHours())}:${pad(date.getMinutes())}`;
 
-const isSameDay = (a, b) => a.toDateString() === b.toDateString();
+/** @type {(date: Date) => string} */
+export const clock = (date) => `${minute(date)}:${pad(date.getSeconds())}`;
 
-/** "2025-11-23". */
-export const day = (date) =>
-  [date.getFullYear(), pad(date.getMonth() + 1), pad(date.getDate())].join("-");
+/** @type {(date: Date) => string} */
+export const day = (date) => [date.getFullYear(), pad(date.getMonth() + 1), pad(date.getDate())].join("-");
 
-/** "14:03", or "2025-11-23 14:03" if that is not today. */
-export function at(time) {
-  const date = new Date(time);
-  return isSameDay(date, new Date()) ? minute(date) : `${day(date)} ${minute(date)}`;
+const shortDay = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
+
+/**
+ * "14:03", "yesterday 14:03", "23 Nov 14:03" or "23 Nov 2024".
+ * @param {string} time
+ */
+export function time(time) {
+  const [date, today] = [new Date(time), new Date()];
+  if (day(date) === day(today)) return minute(date);
+  if (date.getFullYear() !== today.getFullYear()) return `${shortDay.format(date)} ${date.getFullYear()}`;
+  today.setDate(today.getDate() - 1);
+  return `${day(date) === day(today) ? "yesterday" : shortDay.format(date)} ${minute(date)}`;
 }
 
-/** "3 min". */
-export function length(milliseconds) {
-  const seconds = Math.max(0, Math.floor(milliseconds / 1000));
-  if (seconds < 60) return `${seconds} s`;
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} min`;
-  if (seconds < 86400) return `${Math.floor(seconds / 3600)} h`;
-  return seconds < 172800 ? "1 day" : `${Math.floor(seconds / 86400)} days`;
-}
-
-/** "3 min ago". A time that is not yet, by this machine's clock, was just now. */
-export function ago(time) {
-  const passed = Date.now() - Date.parse(time);
-  return passed < 2000 ? "just now" : `${length(passed)} ago`;
-}
-
-/** "14:03 (3 min ago)". */
-export const since = (time) => `${at(time)} (${ago(time)})`;
+/**
+ * "at 14:03", "yesterday at 14:03" or "on 23 Nov at 14:03".
+ * @type {(moment: string) => string}
+ */
+export const at = (moment) => time(moment).replace(/\d\d:\d\d$/, "at $&").replace(/^\d/, "on $&");
 
 // MARK: People
 
-/** "Grace on host-2", "you", or "the agent linter of Grace on host-2". */
+/** @type {Named[]} */
+let members = [];
+/** @type {Map<string, number>} */
+let machines = new Map();
+
+/**
+ * Takes note of the members, because a machine is named only if its editor has two.
+ * @param {Named[]} all
+ */
+export function learn(all) {
+  members = all.toSorted((a, b) => b.editor.length + b.device.length - a.editor.length - a.device.length);
+  machines = new Map();
+  for (const { editor } of all) machines.set(editor, (machines.get(editor) ?? 0) + 1);
+}
+
+/** @type {(who: Named) => string} */
+const name = ({ editor, device }) => clean((machines.get(editor) ?? 0) > 1 ? `${editor} on ${device}` : editor);
+
+/**
+ * "Grace", "Grace on laptop", "you" or "Grace's agent linter".
+ * @param {Named | null | undefined} who
+ */
 export function holder(who) {
   if (!who) return "someone";
-  const member = who.self ? "you" : `${who.editor} on ${who.device}`;
-  if (who.agent) return clean(who.self ? `your agent ${who.agent}` : `the agent ${who.agent} of ${member}`);
-  return clean(who.kind === "agent" && !who.self ? `the agent ${member}` : member);
+  if (who.agent) return `${who.self ? "your" : `${name(who)}'s`} agent ${clean(who.agent)}`;
+  if (who.self) return "you";
+  return who.kind === "agent" ? `the agent ${name(who)}` : name(who);
 }
 
-/** "Grace on host-2, you (asks)". */
-export const names = (line) =>
-  line.map((waiter) => holder(waiter.who) + (waiter.asks ? " (asking)" : "")).join(", ");
+/** @type {(lock: Lock) => boolean} */
+export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.changes?.state ?? "");
 
-/** "active", "idle 1 h", or nothing where nothing is known. */
-export function activity(one) {
-  if (!one.activity) return "";
-  if (one.activity !== "idle" || !one.lastActive) return one.activity;
-  return `idle ${length(Date.now() - Date.parse(one.lastActive))}`;
+/** @type {(lock: Lock) => string} */
+export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock.holder)} since ${time(lock.since)}`;
+
+// MARK: The daemon's messages
+
+/** @type {[RegExp, string][]} */
+const replacements = [
+  [/ \(token \d+[^)]*\)/g, ""], [/\bunverified\b/g, "not confirmed"], [/\bthe lock passes\b/g, "it passes"],
+  [/\b(?:(?:the|your) (?:daemon|folder watcher)|bylined)\b/gi, "Byline"],
+];
+
+/**
+ * Rewrites one of the daemon's messages as sentences, without those that name a command. Quotations and
+ * the article's name stay as they are.
+ * @param {string} message
+ * @param {string} [article]
+ */
+export function plain(message, article) {
+  /** @type {string[]} */
+  const kept = [];
+  const keep = (/** @type {string} */ words) => `\ufffc${kept.push(words) - 1}\ufffc`;
+  let text = clean(message).replaceAll("\ufffc", "");
+  for (const member of members) text = text.replaceAll(`${member.editor} on ${member.device}`, () => name(member));
+  const own = article ? `|${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
+  text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own.replace("|", "|(?<!\\w)")}`, "g"), (found) => {
+    if (found.startsWith("`")) return "`";
+    return keep(found.startsWith('"') ? quoted(found.slice(1, -1)) : shortName(found));
+  });
+  for (const [pattern, words] of replacements) text = text.replace(pattern, words);
+  const sentences = text.split(/[;.] /)
+    .filter((sentence) => sentence && !sentence.includes("`") && !sentence.startsWith("the last revision is"))
+    .map((sentence) => `${capital(sentence.replace(/\.$/, ""))}.`);
+  return (sentences.join(" ") || "Byline could not do that.").replace(/\ufffc(\d+)\ufffc/g, (_, index) => kept[index]);
 }
-
-/** 'away: "lunch"', or nothing. */
-export const away = (one) => (one.away ? `away: "${clean(one.away.note)}"` : "");
-
-/** A sentence's beginning. */
-export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
-
-/** "Grace on host-2", "You". */
-export const Holder = (who) => capital(holder(who));
-
-// MARK: Locks
-
-/** "unsaved changes", "saved 2 min ago", or nothing. */
-export function changes(lock) {
-  const { state, since: time } = lock.changes ?? {};
-  if (state === "saved") return `saved ${ago(time)}`;
-  return { unsaved: "unsaved changes", possiblyUnsaved: "possibly unsaved" }[state] ?? "";
-}
-
-/** Whether only a take-over gets the article once its holder is gone. */
-export const isUnsaved = (lock) => ["unsaved", "possiblyUnsaved"].includes(lock.changes?.state);
-
-/** "budget is held by Grace on host-2 since 14:03 (3 min ago), idle 1 h". */
-export function heldBy(lock) {
-  const note = lock.note ? `, with the note "${clean(lock.note)}"` : "";
-  const idle = lock.activity === "idle" ? `, ${activity(lock)}` : "";
-  const verb = lock.state === "pending" ? "claimed" : "held";
-  return `${clean(lock.article)} is ${verb} by ${holder(lock.holder)} since ${since(lock.since)}`
-    + idle + note;
-}
-
-/** "needs 1 ack, of Grace on host-2", of an own pending claim. */
-export function missing(lock) {
-  if (!lock.missing) return "";
-  const who = lock.missing.members.map(holder).join(", ");
-  return `needs acknowledgement from ${lock.missing.count} of: ${who}`;
-}
-
-/** What became of a request: `answer` is a LockAnswer. */
-export const outcome = ({ text, warning, outcome: result, lock }) =>
-  [text, result === "held" && lock?.handover?.text, warning].filter((part) => part)
-    .map((part) => `${capital(part)}.`).join(" ");

@@ -268,7 +268,9 @@ export interface Byline<Root = any> {
   start(): void;
   stop(): void;
   restart(): void;
-  createStore(): { getState(): any; dispatch(action: any): any; subscribe(subscriber: () => void): () => void };
+  /** A store for a page without Redux. `reducers` are those of the page's own slices. */
+  createStore(reducers?: Record<string, Reducer<any>>):
+    { getState(): any; dispatch(action: any): any; subscribe(subscriber: () => void): () => void };
   request(method: string, path: string, body?: unknown): Promise<any>;
 }
 export function createByline(options?: Options): Byline;

@@ -47,6 +47,7 @@ public struct APIError: StatusReply, Error {
         case .forbidden: 403
         case .free, .noSession, .noEditor, .noDesk, .noInvite, .noRoute: 404
         case .wrongMethod: 405
+        case .failed: 409
         case .tooLarge: 413
         case .notJSON: 415
         case .misdirected: 421
@@ -87,6 +88,8 @@ extension APIError.Code {
     public static var notJSON: Self { named() }
     /// The request's `Host` header names another host.
     public static var misdirected: Self { named() }
+    /// The program that the route runs could not do its work.
+    public static var failed: Self { named() }
     /// The daemon has reached a resource limit.
     public static var limit: Self { named() }
     /// The daemon failed. Its log has the details.

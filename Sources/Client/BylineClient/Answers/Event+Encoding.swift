@@ -45,6 +45,7 @@ extension Event {
         try write(saves, .saves)
         try write(conflict, .conflict)
         try write(textTime, .textTime)
+        try write(editorText, .editorText)
     }
 
     /// The keys that released versions wrote even without a value. Scripts index them directly.

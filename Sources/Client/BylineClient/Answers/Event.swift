@@ -76,13 +76,16 @@ public struct Event: Codable, Hashable, Sendable {
     public var conflict: Bool?
     /// Where the text names a time of day; nil before 0.9.0.
     public var textTime: TextTime?
+    /// For a personal event: whole sentences for an editor, which name no command and a machine
+    /// only if its editor has two. Nil before 0.10.0.
+    public var editorText: String?
 
     enum CodingKeys: String, CodingKey {
         case name = "event"
         case text, article, desk, lock, by, member, to, line, reason, why, since, answer, message
         case seconds, notice, notices, at, session, articles, unverified, goesOn, sessions, hosts,
             presence
-        case locks, daemon, action, actions, gap, undoUntil, saves, conflict, textTime
+        case locks, daemon, action, actions, gap, undoUntil, saves, conflict, textTime, editorText
     }
 
     /// Creates an event. Its text may quote other members, so control characters are replaced.
@@ -109,7 +112,7 @@ public struct Event: Codable, Hashable, Sendable {
 
     /// Whether the event concerns this machine's editor personally.
     public var isPersonal: Bool {
-        notice != nil || [.asked, .given, .moved, .yield, .blocked].contains(name)
+        notice != nil || [.asked, .given, .moved, .yield, .blocked, .joined].contains(name)
             || FileAlert.names.contains(name) && name != .fileResolved
     }
 }

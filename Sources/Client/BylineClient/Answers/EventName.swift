@@ -60,6 +60,8 @@ extension EventName {
     public static var removed: Self { named() }
     /// A member's key was revoked, and its editor continues with a new key.
     public static var rekeyed: Self { named() }
+    /// A new member has appeared for the first time. Admins receive this event.
+    public static var joined: Self { named() }
     /// A member left the newsroom.
     public static var left: Self { named() }
     /// A member was renamed.

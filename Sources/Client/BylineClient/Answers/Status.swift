@@ -35,6 +35,8 @@ public struct DaemonSummary: Codable, Hashable, Sendable {
     /// A number that changes whenever the response to `GET /v1/folders` changes; nil while no
     /// folder watcher runs.
     public var foldersVersion: Int?
+    /// The ``warnings`` with their codes; nil before 0.10.0.
+    public var warningDetails: [DaemonWarning]?
 
     /// Creates a summary.
     public init(

@@ -47,6 +47,21 @@ public struct FolderReport: Codable, Hashable, Sendable {
         }
     }
 
+    /// An article that has competing texts.
+    public struct Conflict: Codable, Hashable, Sendable {
+        /// The article's id.
+        public let article: String
+        /// The known authors of the texts: "you", or a colleague's names.
+        public let authors: [String]
+        /// The sentence that reports it among the warnings.
+        public let text: String
+
+        /// Creates an entry.
+        public init(article: String, authors: [String], text: String) {
+            (self.article, self.authors, self.text) = (article, authors, text)
+        }
+    }
+
     /// The folder's name, which is the prefix of its article ids.
     public let name: String
     /// The folder's directory on this machine.
@@ -61,6 +76,8 @@ public struct FolderReport: Codable, Hashable, Sendable {
     public var openOutside: [OpenOutside] = []
     /// Problems with the folder, one sentence each.
     public var warnings: [String] = []
+    /// The open conflicts, the newest first; nil if there are none, and before 0.10.0.
+    public var conflicts: [Conflict]?
 
     /// Creates the report of an empty folder.
     public init(name: String, path: String, mode: FolderMode) {

@@ -73,6 +73,9 @@ public struct HomeLocation: Hashable, Sendable {
     /// The file that lists the folders of `byline folder add`; it is missing if there are none.
     package var folderSettings: String { Self.file("folders.json", in: state) }
 
+    /// The socket of the server of the set-up page, while that runs.
+    package var setupSocket: String { Self.file("setup.sock", in: state) }
+
     /// The command that starts this home's daemon.
     public var startCommand: String {
         hasUnit ? "byline daemon start" : "bylined\(option)"

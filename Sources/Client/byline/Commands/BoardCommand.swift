@@ -11,6 +11,9 @@ struct BoardCommand: AsyncParsableCommand {
             signs in one browser tab, works once, and expires after five minutes. With --print, or \
             if there is no desktop, the command prints the link instead of opening it.
 
+            Without --print and --json, it first starts the daemon and the folder watcher. If this \
+            machine is in no newsroom yet, or the daemon cannot start, it opens the set-up page.
+
             EXAMPLES
               byline board
               byline board --print        print a link to open in any browser
@@ -22,7 +25,13 @@ struct BoardCommand: AsyncParsableCommand {
     @OptionGroup var daemon: DaemonOptions
 
     func run() async throws {
-        let link = try await daemon.home.ask { try await $0.boardLink() }
+        let home = try daemon.home.location()
+        let link =
+            if daemon.json || print || home.isAlwaysOn {
+                try await daemon.home.ask { try await $0.boardLink() }
+            } else {
+                try await Startup(home: home).page()
+            }
         if daemon.json { return try Output.json(link) }
         if print { return try Output.lines([link.url]) }
         do throws(Obstacle) {

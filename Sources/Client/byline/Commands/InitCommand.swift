@@ -55,6 +55,17 @@ struct InitCommand: AsyncParsableCommand {
                 the newsroom was created, but the only copy of its recovery code is lost; \
                 before anyone joins, remove \(membership.home) and run `byline init` again
                 """)
+        if !daemon.json { await warnOfNeighbours(try daemon.home.location()) }
+    }
+
+    private func warnOfNeighbours(_ home: HomeLocation) async {
+        let options = home.named.map { ["--home=" + $0] } ?? []
+        guard let hosts: [String] = try? await DaemonProgram.ask(["neighbours"] + options),
+            let host = hosts.first
+        else { return }
+        Output.error(
+            "byline: warning: another newsroom is on this network, at \(host); if your colleagues "
+                + "are there, ask one for an invite code, and run `byline join\(home.option)`")
     }
 }
 

@@ -18,7 +18,7 @@ struct JoinCommand: AsyncParsableCommand {
             machine that stays on, use `byline daemon install` instead.
 
             EXAMPLES
-              byline join --name Grace
+              byline join
               byline join - --name Grace < code.txt
               byline join --name Grace --peer 10.0.0.5:7947
               byline join --name linter --agent
@@ -61,6 +61,7 @@ struct JoinCommand: AsyncParsableCommand {
         let home = try daemon.home.location()
         let names = try names.names(isAgent: agent)
         let code = try wholeCode()
+        try await makeRoom(in: home)
         var command = [
             "join", "--name=\(names.editor)",
             "--device=\(names.device)", "--seconds=\(max(1, Int(timeout.seconds)))",
@@ -77,10 +78,29 @@ struct JoinCommand: AsyncParsableCommand {
             orElse: "you have still joined; run `\(home.startCommand)`")
     }
 
+    /// Offers to set aside a newsroom that has nobody else to lose.
+    private func makeRoom(in home: HomeLocation) async throws {
+        guard let standing = await home.standing(), standing.maySetAside else { return }
+        guard let answer = Prompt.ask("\(standing.consequence.asSentence) Continue? [y/N]") else {
+            guard standing.isOnlyMember else { return }
+            throw Failure(
+                .other,
+                "\(home.state) already belongs to the newsroom \(standing.newsroom.withoutControls), "
+                    + "whose only member you are; run `byline leave\(home.option)`, and join again")
+        }
+        guard ["y", "yes"].contains(answer.lowercased()) else {
+            throw Failure(.other, "nothing changed")
+        }
+        Output.error("byline: the old newsroom is now in \(try await home.setAside())")
+    }
+
     private func wholeCode() throws(Failure) -> String {
         switch code {
         case "-"?: return try InviteCodeInput.find(in: PastedText.readAll())
         case let code?:
+            if NameOptions.quotingAdvice?.hasSuffix(" \(code)\"") == true {
+                throw Failure(.usage, NameOptions.quotingAdvice)
+            }
             Output.error(
                 """
                 byline: other users of this machine could read the code in the command's \

@@ -6,9 +6,11 @@ struct LeaveCommand: AsyncParsableCommand {
         commandName: "leave",
         abstract: "Leave the newsroom permanently.",
         discussion: """
-            Your locks are released, and this machine's key can never rejoin. To join again, move \
-            the home directory aside and use a new invite code. An admin cannot leave and must be \
-            removed instead.
+            Your locks are released, and this machine's key can never rejoin. To join again, use \
+            `byline join` with a new invite code. An admin cannot leave and must be removed instead.
+
+            The only member can always leave: the daemon stops, and the key and the newsroom's \
+            history move into a directory beside the home. Folders and kept versions stay.
 
             To leave the line for an article, use `byline unwait`.
             """)
@@ -16,5 +18,16 @@ struct LeaveCommand: AsyncParsableCommand {
     @OptionGroup var consent: ConsentOption
     @OptionGroup var daemon: DaemonOptions
 
-    func run() async throws { try await daemon.change(.leave, consent) { _ in } }
+    func run() async throws {
+        let home = try daemon.home.location()
+        guard let standing = await home.standing(), standing.isOnlyMember,
+            let member = standing.member
+        else { return try await daemon.change(.leave, consent) { _ in } }
+        if !consent.yes { try consent.confirm(standing.consequence) }
+        let text =
+            "you left \(standing.newsroom.withoutControls), which is now in \(try await home.setAside()); "
+            + "to join another newsroom, run `byline join\(home.option)`"
+        if daemon.json { return try Output.json(MemberAnswer(.done, text, member: member)) }
+        try Output.lines([text.asSentence])
+    }
 }

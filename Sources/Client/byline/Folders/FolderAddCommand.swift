@@ -13,6 +13,9 @@ struct FolderAddCommand: AsyncParsableCommand {
             is missing. All machines must use the same name, so the command offers the names that \
             colleagues use.
 
+            Without --copy or --share, Byline goes by the sync tool or the file system, and asks \
+            if it cannot tell.
+
             With --copy, Byline puts marker files beside the documents that colleagues hold, so \
             that your editor program warns you. The sync tool must ignore these files. Byline \
             checks the ignore rules of Syncthing, Nextcloud and git, and offers to add missing \
@@ -116,7 +119,9 @@ struct FolderAddCommand: AsyncParsableCommand {
     private func entry(
         for candidate: FolderCandidate, replacing old: FolderSettings.Entry?
     ) throws -> FolderSettings.Entry {
-        let mode = try mode.map { FolderMode(rawValue: $0.rawValue) } ?? old?.mode ?? askForMode()
+        let mode =
+            try mode.map { FolderMode(rawValue: $0.rawValue) } ?? old?.mode ?? candidate
+            .recognizedMode ?? askForMode()
         var entry = old ?? FolderSettings.Entry(path: candidate.root, mode: mode)
         entry.mode = mode
         entry.markersExcluded = markersExcluded ?? entry.markersExcluded

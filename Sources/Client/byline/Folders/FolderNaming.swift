@@ -9,15 +9,29 @@ struct FolderNaming {
 
     init(candidate: FolderCandidate, members: [Presence], settings: FolderSettings) {
         self.candidate = candidate
+        offers = Self.offers(
+            of: members, beside: settings.folders.filter { $0.path != candidate.root })
+    }
+
+    private static func offers(of members: [Presence], beside own: [FolderSettings.Entry]) -> [(
+        name: String, editors: String
+    )] {
         let others = members.filter { !$0.isSelf }
-        let taken = settings.folders.filter { $0.path != candidate.root }
-            .compactMap { $0.folder?.name }
-        offers = Set(others.flatMap { $0.folders ?? [] }).subtracting(taken).sorted()
+        let taken = own.compactMap { $0.folder?.name }
+        return Set(others.flatMap { $0.folders ?? [] }).subtracting(taken).sorted()
             .filter { (try? FolderName.validated($0)) != nil }
             .map { name in
                 let editors = others.filter { $0.folders?.contains(name) == true }.map(\.editor)
                 return (name, Set(editors).sorted().joined(separator: ", ").withoutControls)
             }
+    }
+
+    /// The colleagues' folders that this machine neither has added nor watches inside another.
+    static func missing(among members: [Presence], _ settings: FolderSettings) -> [(
+        name: String, editors: String
+    )] {
+        let watched = members.first(where: \.isSelf)?.folders ?? []
+        return offers(of: members, beside: settings.folders).filter { !watched.contains($0.name) }
     }
 
     /// - Parameter given: the value of `--name`.

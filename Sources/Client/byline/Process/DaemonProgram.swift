@@ -21,20 +21,32 @@ enum DaemonProgram {
 
     /// Starts the daemon so that it outlives this process, and returns whether it answers.
     static func start(at home: HomeLocation) async -> Bool {
-        let client = DaemonClient(socketPath: home.socket)
         guard !home.hasUnit else { return await UserUnit.control("start") }
+        return await launch(home.named.map { ["--home", $0] } ?? [], serving: home.socket)
+    }
+
+    /// Starts `bylined` in a session of its own unless the socket answers, and returns whether the
+    /// socket answers before that process ends.
+    static func launch(_ arguments: [String], serving socket: String) async -> Bool {
+        let client = DaemonClient(socketPath: socket)
         guard await !client.isListening() else { return true }
-        let options = home.named.map { ["--home", $0] } ?? []
-        guard await HelperProgram.run(["setsid", "--fork", path] + options) == 0 else {
-            return false
-        }
+        guard let (reader, writer) = try? pipe() else { return false }
+        defer { close(reader) }
+        for end in [reader, writer] { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+        let status = await HelperProgram.run(
+            ["setsid", "--fork", path] + arguments, output: writer)
+        close(writer)
         let end = ContinuousClock.now + CommandLimits.daemonStart
-        while await !client.isListening() {
-            guard .now < end, (try? await Task.sleep(for: .milliseconds(100))) != nil else {
-                return false
+        var output = pollfd(fd: reader, events: 0, revents: 0)
+        var deadline = end
+        while status == 0, .now < deadline, await !client.isListening() {
+            // It may have ended because another process has just started the daemon.
+            if deadline == end, poll(&output, 1, 0) > 0 {
+                deadline = .now + CommandLimits.rivalStart
             }
+            guard (try? await Task.sleep(for: .milliseconds(100))) != nil else { return false }
         }
-        return true
+        return await client.isListening()
     }
 
     /// The `bylined` installed beside this program, or else the first in the search path.

@@ -2,14 +2,14 @@ internal import BylineClient
 internal import FoundationEssentials
 
 enum Desktop {
-    static func open(_ url: String) async throws(Obstacle) {
+    static func open(_ url: String, with program: String = "a browser") async throws(Obstacle) {
         let environment = ProcessInfo.processInfo.environment
         guard ["DISPLAY", "WAYLAND_DISPLAY"].contains(where: { environment[$0]?.isEmpty == false })
         else { throw Obstacle("no desktop was found (DISPLAY and WAYLAND_DISPLAY are not set)") }
         switch await statusOfOpener(url) {
         case 0: return
         case 127: throw Obstacle("xdg-open is not installed (Debian package xdg-utils)")
-        default: throw Obstacle("xdg-open could not open a browser")
+        default: throw Obstacle("xdg-open could not open \(program)")
         }
     }
 

@@ -1,13 +1,15 @@
 internal import ArgumentParser
 internal import BylineClient
 internal import FoundationEssentials
+internal import Glibc
 internal import Vocabulary
 
 struct NameOptions: ParsableArguments {
     @Option(
         name: .long,
-        help: ArgumentHelp("Your name, as colleagues will see it.", valueName: "editor"))
-    var name: String
+        help: ArgumentHelp(
+            "Your name, as colleagues will see it. Default: ask.", valueName: "editor"))
+    var name: String?
 
     @Option(
         name: .long,
@@ -15,7 +17,30 @@ struct NameOptions: ParsableArguments {
             "This machine's name. Default: its host name.", valueName: "name"))
     var device: String?
 
+    /// The full name of this user's account, or else the login name.
+    static var account: String {
+        guard let entry = getpwuid(geteuid())?.pointee else { return "Editor" }
+        let full = entry.pw_gecos.map { String(cString: $0).prefix { $0 != "," } } ?? ""
+        return full.isEmpty ? String(cString: entry.pw_name) : String(full)
+    }
+
+    /// What to do if the words after `--name` look like one name without quotes; otherwise nil.
+    static var quotingAdvice: String? {
+        let words = CommandLine.arguments.drop { $0 != "--name" }.dropFirst()
+            .prefix { !$0.hasPrefix("-") && !$0.contains(where: \.isNumber) }
+        guard words.count > 1 else { return nil }
+        let name = words.joined(separator: " ").withoutControls
+        return "a name of several words needs quotes: --name \"\(name)\""
+    }
+
+    private func askForName() throws(Obstacle) -> String {
+        guard let answer = Prompt.ask("Your name, as colleagues will see it [\(Self.account)]:")
+        else { throw Obstacle("your name is missing; add --name \"YOUR NAME\"") }
+        return answer.isEmpty ? Self.account : answer
+    }
+
     func names(isAgent: Bool = false) throws(Obstacle) -> Names {
+        let name = if let name { name } else { try askForName() }
         let host = ProcessInfo.processInfo.hostName.prefix { $0 != "." }
         return Names(
             editor: try Self.checked(name, "the editor's name"),

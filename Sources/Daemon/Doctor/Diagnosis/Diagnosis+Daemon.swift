@@ -65,6 +65,17 @@ extension Diagnosis {
         }
     }
 
+    var otherNewsroom: [Finding] {
+        guard !seen.otherNewsroomHosts.isEmpty else { return [] }
+        let finding = Finding(
+            .otherNewsroom, .note,
+            cause: "You are the only member of your newsroom, and another newsroom is on this "
+                + "network, at \(seen.otherNewsroomHosts.listed).",
+            fix: "If your colleagues are there, ask one for an invitation, and join it instead:",
+            commands: ["byline leave", "byline join"].map { $0 + seen.home.option })
+        return [finding]
+    }
+
     private var notJoined: Finding {
         let found =
             seen.machines.isEmpty

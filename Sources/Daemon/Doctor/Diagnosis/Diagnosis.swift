@@ -29,7 +29,7 @@ struct Diagnosis {
         var all = disk + daemon + copiedKeys
         let network = isOwnKeyCopied || isExcluded ? [] : network
         all += network + versions + clocks + folders + unsafeWatchers
-        all += officePython
+        all += officePython + otherNewsroom
         if !all.has(.firewallHere) { all += port }
         // Every refusal of saves needs an explanation, and some problems do not give one.
         let causes = network.filter { $0.severity == .problem && !$0.isAboutMulticast }

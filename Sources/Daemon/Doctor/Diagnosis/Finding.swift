@@ -3,6 +3,7 @@ internal import BylineClient
 /// The stable codes of findings. Each has an entry in Doctor.md, and none may ever be renamed.
 enum Code: String, CaseIterable {
     case notJoined = "not-joined"
+    case otherNewsroom = "other-newsroom"
     case noDaemon = "no-daemon"
     case daemonHung = "daemon-hung"
     case homeUnusable = "home-unusable"

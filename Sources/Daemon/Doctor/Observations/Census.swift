@@ -67,6 +67,13 @@ struct Census {
         (ownPrefix.flatMap { beaconHosts[$0] } ?? []).filter { map.route(to: $0) != .own }.sorted()
     }
 
+    /// The machines on which other daemons run, if this newsroom has no other member.
+    var otherNewsroomHosts: [String] {
+        guard let ownPrefix, members.isEmpty else { return [] }
+        return Set(beaconHosts.keys).union(answers.keys).subtracting([ownPrefix]).sorted()
+            .compactMap { located(Entry(machine: Machine(name: ""), prefix: $0)).known.first?.host }
+    }
+
     /// The addresses to probe.
     var endpoints: [Endpoint] { entries.flatMap(\.known) }
 

@@ -66,6 +66,8 @@ struct Observations {
     var ownPort: PortProbe.Outcome?
     /// The other machines from which beacons with this member's key arrive.
     var ownKeyHosts: [String] = []
+    /// The machines on which other daemons run, if this newsroom has no other member.
+    var otherNewsroomHosts: [String] = []
     /// The other members or, before joining, the daemons that announce themselves.
     var machines: [Machine] = []
     var silentPeers: [SilentPeer] = []

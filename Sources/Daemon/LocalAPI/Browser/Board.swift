@@ -29,11 +29,13 @@ public final class Board: Sendable {
 
     let ports: [UInt16]
     let keys: BoardKeys
+    /// The file that `/` shows.
+    let page: String
     private let origins: Set<String>
     /// The random host name that links use in this run. A program that had the port while no daemon
     /// ran could have installed a service worker that answers instead of the board. A new origin
     /// cannot have one.
-    private let host = "\(hostPrefix)\(BoardKeys.secret(bytes: Limits.boardHostBytes)).localhost"
+    let host = "\(hostPrefix)\(BoardKeys.secret(bytes: Limits.boardHostBytes)).localhost"
     private let state = Mutex(State.starting)
 
     /// Creates a board. ``LocalServer`` serves it.
@@ -50,8 +52,16 @@ public final class Board: Sendable {
         self.init(ports: ports, allowing: origins, keys: BoardKeys(file: file))
     }
 
-    init(ports: [UInt16], allowing origins: [WebOrigin], keys: BoardKeys) {
+    /// Creates the server of the set-up page. Its tokens end with it.
+    public convenience init(setupAt port: UInt16) {
+        self.init(ports: [port], allowing: [], keys: BoardKeys(), page: "setup.html")
+    }
+
+    init(
+        ports: [UInt16], allowing origins: [WebOrigin], keys: BoardKeys, page: String = "index.html"
+    ) {
         self.ports = ports
+        self.page = page
         self.keys = keys
         self.origins = Set(origins.map(\.description))
     }

@@ -7,13 +7,15 @@ internal import Web
 enum BoardPage {
     /// Returns whether the page has a file with this name, such as `board.js`.
     static func has(_ name: String) -> Bool {
-        !name.isEmpty && files[name] != nil
+        !name.hasSuffix(".html") && files[name] != nil
     }
 
     /// Returns the file that `call` requests.
     static func file(for call: Call) -> Response {
         let name = String(call.request.path.dropFirst())
-        guard let text = files[name] else { return Response(status: .notFound) }
+        guard let text = files[name.isEmpty ? call.api.board.page : name] else {
+            return Response(status: .notFound)
+        }
         let type = name.isEmpty ? "html" : name.hasSuffix(".css") ? "css" : "javascript"
         var headers = headers
         headers.add(name: "Content-Type", value: "text/\(type); charset=utf-8")
@@ -22,7 +24,6 @@ enum BoardPage {
 
     private static let files = {
         var files = WebFiles.all
-        files[""] = files.removeValue(forKey: "index.html")
         // Lets an open page detect that the daemon was upgraded.
         files["version.js"] = "export const version = \"\(Version.current)\";\n"
         return files

@@ -32,6 +32,12 @@ struct BrowserGate: Gate {
         let isLabelled = Self.isLabelled(host, port: port)
         let isOwn = hosts.contains(host) || isLabelled && host.hasPrefix(Board.hostPrefix)
         guard isOwn || isLabelled else { throw misdirected }
+        // The set-up page leads to the board with a link. No other site knows this run's name.
+        if host == "\(board.host):\(port)", request.method == .GET, request.path == "/",
+            request.field("sec-fetch-dest") == "document"
+        {
+            return nil
+        }
         let isAllowed = try checkOrigin(of: request, at: host)
         guard isOwn || isAllowed else { throw misdirected }
         if isAllowed, request.method == .OPTIONS { return Self.preflight(request) }

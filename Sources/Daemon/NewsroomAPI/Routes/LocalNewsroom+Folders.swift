@@ -52,6 +52,7 @@ extension LocalNewsroom {
                 $0.lock = views.lock(of: article)
                 ($0.session, $0.conflict) = (session?.description, alert.conflict)
                 $0.at = views.timestamp(state.now.wall)
+                $0.editorText = views.editorText($0.text, about: $0.article)
             }
             folders.add(event)
             hub.publish(event)

@@ -115,7 +115,8 @@ public struct LocalNewsroom: Sendable {
             policy: summary.policy,
             identity: BylineClient.Identity(
                 member: me.member, editor: me.editor, device: me.device),
-            peers: state.peers.membersHere.count - 1, members: state.roster.members.count,
+            peers: state.peers.membersHere.subtracting([state.member]).count,
+            members: state.roster.members.count,
             cutOff: summary.cutOff, discovery: discovery(),
             stateDigest: state.log.summary(
                 hash: Signer(identity: identity, newsroom: state.membership.newsroom).hash
@@ -157,7 +158,13 @@ public struct LocalNewsroom: Sendable {
             warnings: warnings.map(\.text))
         summary.connectivity = Views(state: state).connectivity
         summary.foldersVersion = folders.version(in: state)
+        summary.warningDetails = warnings
         return summary
+    }
+
+    /// Returns a message about an article in the words of ``BylineClient/Event/editorText``.
+    public func editorText(_ text: String, about article: String) async -> String {
+        await node.read { Views(state: $0).editorText(text, about: article) }
     }
 
     var journal: Journal? { try? history.get() }

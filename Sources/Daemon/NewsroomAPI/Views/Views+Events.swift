@@ -6,6 +6,10 @@ internal import Replication
 extension Views {
     /// Returns the event for an announcement, or nil if it is no longer relevant.
     func event(_ announcement: Announcement) -> Event? {
+        basicEvent(announcement).map(addingEditorText)
+    }
+
+    private func basicEvent(_ announcement: Announcement) -> Event? {
         switch announcement {
         case .claimed(let claim): return change(.claimed, claim)
         case .released(let claim): return change(.released, claim)
@@ -77,7 +81,7 @@ extension Views {
     func initialEvents(_ filter: EventFilter, of daemon: DaemonSummary, isGap: Bool) -> [Event] {
         let snapshot = snapshot(filter, of: daemon, isGap: isGap)
         guard filter.hasNews else { return [snapshot] }
-        return [snapshot] + unseen + state.locking.allOpenAsks.map(question)
+        return [snapshot] + unseen + state.locking.allOpenAsks.map(question).map(addingEditorText)
             + (state.peers.detector.isCaughtUp ? [.caughtUp] : []).compactMap(event)
     }
 
@@ -280,6 +284,7 @@ extension Views {
         let own = state.locking.lockTable.contests[notice.article]?.contenders[state.member]?.claim
         return Event(.lost, words.text + aftermath(of: notice), of: "\(notice.article)") {
             $0.textTime = words.time
+            $0.editorText = takeover(notice, by: who, at: since, ending: own)
             if own?.id == notice.claim {
                 $0.undoUntil = state.locking.undoDeadline(of: notice.article).map(timestamp)
             }
@@ -343,7 +348,7 @@ extension Views {
 
     // MARK: Formatting
 
-    private func direction(of takeover: Claim?) -> String {
+    func direction(of takeover: Claim?) -> String {
         takeover?.takesBack == true ? "back" : "over"
     }
 

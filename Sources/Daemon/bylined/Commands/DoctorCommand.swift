@@ -20,25 +20,26 @@ struct DoctorCommand: AsyncParsableCommand {
         _ = set_dumpable(0)
         let home = try HomeLocation(home: daemon.home)
         let report = await Examination(
-            home: home, isAlwaysOn: alwaysOn, settings: settings(of: home)
+            home: home, isAlwaysOn: alwaysOn,
+            settings: NetworkSettings(of: home, isAlwaysOn: alwaysOn)
         ).report()
-        let text = String(decoding: try APICoding.encode(report), as: UTF8.self)
-        try StandardStream.output.write(text + "\n")
+        try StandardStream.output.write(json: report)
     }
+}
 
-    /// Returns the settings with which the daemon would start.
-    private func settings(of home: HomeLocation) -> NetworkSettings {
-        var result = NetworkSettings()
+extension NetworkSettings {
+    /// The settings with which the daemon would start.
+    init(of home: HomeLocation, isAlwaysOn: Bool = false) {
+        self.init()
         do {
-            let environment = home.hasUnit || alwaysOn ? [:] : ProcessInfo.processInfo.environment
+            let environment = home.hasUnit || isAlwaysOn ? [:] : ProcessInfo.processInfo.environment
             let settings = try Settings.effective(at: home, beside: [], environment: environment)
             let network = try Bylined.parse(settings.arguments).network
-            result.interfaces = network.interfaces
-            result.peers = network.peers
-            result.usesMDNS = network.discovery != .off
+            interfaces = network.interfaces
+            peers = network.peers
+            usesMDNS = network.discovery != .off
         } catch {
-            result.problem = (error as? Obstacle)?.description ?? Bylined.message(for: error)
+            problem = (error as? Obstacle)?.description ?? Bylined.message(for: error)
         }
-        return result
     }
 }

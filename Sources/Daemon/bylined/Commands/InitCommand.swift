@@ -17,7 +17,7 @@ struct InitCommand: AsyncParsableCommand {
     @Option var policy: LockPolicy
 
     func run() async throws {
-        try await Membership.answer {
+        try await answer {
             let home = try HomeLocation(home: daemon.home).state
             let identity = try Home.prepareIdentity(at: home)
             let founded = Founding.found(

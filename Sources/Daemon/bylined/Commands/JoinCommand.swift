@@ -22,7 +22,7 @@ struct JoinCommand: AsyncParsableCommand {
     func run() async throws {
         // As in the daemon, the keys are in memory.
         _ = set_dumpable(0)
-        try await Membership.answer {
+        try await answer {
             let names = Names(
                 editor: try Text(name, limit: VocabularyLimits.nameBytes),
                 device: try Text(device, limit: VocabularyLimits.nameBytes), isAgent: agent)

@@ -1,7 +1,5 @@
-internal import ArgumentParser
 internal import BylineClient
 internal import Newsroom
-internal import StandardStreams
 internal import Storage
 internal import Wire
 
@@ -21,19 +19,5 @@ extension Membership {
             newsroom: "\(home.newsroom)", name: "\(genesis.name)", member: "\(member.id)",
             editor: "\(member.names.editor)", device: "\(member.names.device)", home: path,
             recovery: recovery)
-    }
-
-    /// Runs `make` on behalf of `byline`, which reads the result as JSON from a pipe. Errors are
-    /// printed with the prefix `byline:`.
-    static func answer(_ make: () async throws -> Membership) async throws {
-        do {
-            let answer = try APICoding.encode(try await make())
-            try StandardStream.output.write(String(decoding: answer, as: UTF8.self) + "\n")
-        } catch let failure as StreamFailure {
-            throw failure
-        } catch {
-            try StandardStream.error.write("byline: \(error)\n")
-            throw ExitCode.failure
-        }
     }
 }

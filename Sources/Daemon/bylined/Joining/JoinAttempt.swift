@@ -13,6 +13,12 @@ internal import Wire
 /// Joins a newsroom by running the daemon's node until a member admits it. Until then only the key
 /// is on disk, so an interrupted join can be resumed.
 struct JoinAttempt {
+    /// No member has admitted this machine.
+    struct Failure: Error, CustomStringConvertible {
+        let progress: JoinProgress
+        let description: String
+    }
+
     let code: JoinCode
     let names: Names
     let home: String
@@ -27,7 +33,8 @@ struct JoinAttempt {
         let records = JoinRecordBuffer()
         let progress = try await runUntilAdmitted(as: identity, keeping: records, within: limit)
         guard progress == .joined else {
-            throw Obstacle(JoinMessages.failure(progress, after: limit))
+            throw Failure(
+                progress: progress, description: JoinMessages.failure(progress, after: limit))
         }
         try Home.create(
             at: home, identity: identity, newsroom: code.newsroom, records: records.all)

@@ -1,4 +1,5 @@
 internal import BylineClient
+internal import NewsroomAPI
 internal import Notifications
 internal import ServiceLifecycle
 
@@ -8,6 +9,7 @@ struct ButtonService: Service {
     let notifier: Notifier
     /// A press becomes an ordinary API request or command for this home.
     let home: HomeLocation
+    let newsroom: LocalNewsroom
 
     func run() async throws {
         await withDiscardingTaskGroup { group in
@@ -39,7 +41,8 @@ struct ButtonService: Service {
         do throws(EditorsCommand.Failure) {
             switch press.action {
             case .request(let verb, let request):
-                notifier.show(await send(verb, article, request), about: article)
+                let text = await send(verb, article, request)
+                notifier.show(await newsroom.editorText(text, about: article), about: article)
             case .compare:
                 let text = try await proposal(for: article).text
                 try await command.run("compare", "--", article, text)
@@ -57,8 +60,9 @@ struct ButtonService: Service {
             }
         } catch {
             let isOver = error.description.contains("has no open conflict")
+            let text = isOver ? "this conflict has ended" : error.description
             notifier.show(
-                isOver ? "this conflict has ended" : error.description, about: article,
+                await newsroom.editorText(text, about: article), about: article,
                 with: isOver ? [] : [press.action == .compare ? press : .merging(article)])
         }
     }

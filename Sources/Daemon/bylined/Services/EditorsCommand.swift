@@ -5,10 +5,14 @@ internal import SystemPackage
 
 /// Runs `byline` for the editor. The daemon itself never opens her files.
 struct EditorsCommand {
-    struct Failure: Error { let description: String }
+    struct Failure: Error {
+        let description: String
+        var status: Int32?
+    }
 
     let home: HomeLocation
 
+    /// - Parameter name: a command, with its subcommand if it has one.
     func run(_ name: String, _ arguments: String...) async throws(Failure) {
         if let failure = try await start(name, arguments).failure { throw failure }
     }
@@ -29,7 +33,8 @@ struct EditorsCommand {
     ) {
         let daemon =
             (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
-        var command = [FilePath(daemon).removingLastComponent().appending("byline").string, name]
+        var command = [FilePath(daemon).removingLastComponent().appending("byline").string]
+        command += name.split(separator: " ").map(String.init)
         command += (home.named == nil ? [] : ["--home", home.state]) + arguments
         if ProcessInfo.processInfo.environment["SYSTEMD_EXEC_PID"] == "\(getpid())" {
             // LibreOffice must not share this service's sandbox, nor end with it.
@@ -47,8 +52,10 @@ struct EditorsCommand {
             guard !result.terminationStatus.isSuccess else { return (result.standardOutput, nil) }
             let line = String(decoding: result.standardError, as: UTF8.self).split(separator: "\n")
                 .last
-            let text = line?.trimmingPrefix("byline: ") ?? "it has failed; try it in a terminal"
-            return (result.standardOutput, Failure(description: String(text)))
+            let text = line?.trimmingPrefix("byline: ") ?? "it has failed; try again"
+            var failure = Failure(description: String(text))
+            if case .exited(let status) = result.terminationStatus { failure.status = status }
+            return (result.standardOutput, failure)
         } catch {
             throw Failure(description: "\(command[0]) cannot be started; install Byline again")
         }

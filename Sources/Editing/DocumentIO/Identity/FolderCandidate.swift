@@ -1,3 +1,4 @@
+public import BylineClient
 internal import Documents
 
 /// A directory that is about to be added as a folder.
@@ -47,4 +48,11 @@ public struct FolderCandidate: Sendable {
     public var directoryName: String { Path.split(root).name }
     /// Whether it is on NFS, SMB or another network file system.
     public var isOnNetwork: Bool { Mount(of: root).isOnNetwork }
+
+    /// How the editors share it, if a sync tool or its file system shows that.
+    public var recognizedMode: FolderMode? {
+        let tools = SyncTool.carrying(root)
+        guard isOnNetwork else { return tools.isEmpty ? nil : .copy }
+        return tools.allSatisfy { $0.kind == .git } ? .share : nil
+    }
 }

@@ -59,6 +59,12 @@ extension Mount {
         kind = (inner + [directory]).map { Self.kind(of: $0, in: lines[...]) }.max() ?? .local
     }
 
+    /// The points at which network file systems are mounted.
+    package static var networkPoints: [String] {
+        let lines = lines(of: table)
+        return lines.map(\.point).filter { kind(of: $0, in: lines[...]) != .local }
+    }
+
     private static func lines(of table: String) -> [Line] {
         table.split(separator: "\n").compactMap { line in
             let fields = line.split(separator: " ").prefix(3).map { field in

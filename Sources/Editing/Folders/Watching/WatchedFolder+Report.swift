@@ -10,7 +10,10 @@ extension WatchedFolder {
         guard let tree else { return report }
         report.fileCount = tree.fileCount
         if listed?.version != tree.recent.version {
-            let files = tree.recent.newest.prefix(FolderLimits.listedFiles).map {
+            let newest = tree.recent.newest.filter {
+                FileName.original(ofConflict: Path.split($0.path).name) == nil
+            }
+            let files = newest.prefix(FolderLimits.listedFiles).map {
                 FolderReport.File(
                     article: folder.article(of: $0.path),
                     modified: Timestamp(since1970: $0.modified))
@@ -18,7 +21,17 @@ extension WatchedFolder {
             listed = (tree.recent.version, files)
         }
         report.files = listed?.files ?? []
+        report.conflicts = openConflicts.isEmpty ? nil : openConflicts
         return report
+    }
+
+    private var openConflicts: [FolderReport.Conflict] {
+        context.conflicts.map(\.conflict).filter { folder.remainder(of: $0.article) != nil }
+            .prefix(FolderLimits.conflictFiles).map {
+                FolderReport.Conflict(
+                    article: $0.article, authors: $0.texts.compactMap(\.author),
+                    text: $0.text(now: .now).withoutControls)
+            }
     }
 
     /// The files on a share that have a marker of another user or machine, but no lock.
@@ -68,11 +81,7 @@ extension WatchedFolder {
         all += files.values.compactMap(\.runner.problem)
         all += files.values.flatMap(\.document.warnings).map(\.withoutControls)
         // Many old conflicts must not hide the other warnings.
-        let conflicts = context.conflicts.map(\.conflict).filter {
-            folder.remainder(of: $0.article) != nil
-        }
-        .prefix(FolderLimits.warnings).map { $0.text(now: .now).withoutControls }
-        return Array((Set(all).sorted() + conflicts).prefix(FolderLimits.warnings))
+        return Array((Set(all).sorted() + openConflicts.map(\.text)).prefix(FolderLimits.warnings))
     }
 
     private var markerProblems: [String] {

@@ -10,7 +10,7 @@ import { Link } from "./link.js";
 import { LockingActions } from "./locking.js";
 import { reducer } from "./reducer.js";
 import { createSelectors } from "./selectors.js";
-import { StoreBridge, createPlainStore } from "./store.js";
+import { StoreBridge, combine, createPlainStore } from "./store.js";
 
 /** @import { Byline, Options } from "../byline-redux.js" */
 
@@ -64,7 +64,7 @@ export function createByline({
     save: (article, callback) => editor.save(article, callback),
     setUnsaved: (article, isUnsaved = true) => editor.setUnsaved(article, isUnsaved),
     request: (method, path, body) => http.request(method, path, body),
-    createStore: () => createPlainStore((state, action) => ({ [key]: reducer(state?.[key], action) }), middleware),
+    createStore: (reducers = {}) => createPlainStore(combine({ ...reducers, [key]: reducer }), middleware),
     start() {
       if (!store.api) throw new Error("byline.middleware is in no store yet; create the store first");
       if (store.slice) store.restore();

@@ -65,6 +65,14 @@ export class StoreBridge {
 }
 
 /**
+ * One reducer for a state that has a slice for each of these.
+ * @param {Record<string, (state: any, action: any) => any>} reducers
+ * @returns {(state: any, action: any) => any}
+ */
+export const combine = (reducers) => (state, action) => Object.fromEntries(
+  Object.entries(reducers).map(([name, reduce]) => [name, reduce(state?.[name], action)]));
+
+/**
  * A minimal store for pages without Redux.
  * @param {(state: any, action: any) => any} reduce
  * @param {(api: StoreAPI) => (next: (action: any) => any) => (action: any) => any} middleware

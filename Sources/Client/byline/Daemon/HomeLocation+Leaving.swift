@@ -1,0 +1,28 @@
+internal import BylineClient
+internal import Glibc
+
+/// Starting over, for a machine that no colleague counts on.
+extension HomeLocation {
+    /// Nil if the home has no newsroom that can be read.
+    func standing() async -> Standing? {
+        guard hasNewsroom, !isAlwaysOn else { return nil }
+        return try? await DaemonProgram.ask(["standing", "--home=" + state])
+    }
+
+    /// Stops the daemon, moves its key and its newsroom aside, and returns where they are.
+    func setAside() async throws -> String {
+        if hasUnit { _ = await UserUnit.control("stop") }
+        if let pid = try? await DaemonClient(socketPath: socket).status().pid { kill(pid, SIGTERM) }
+        return try await DaemonProgram.ask(["set-aside", "--home=" + state])
+    }
+}
+
+extension Standing {
+    /// What ``HomeLocation/setAside()`` would do, for a confirmation.
+    var consequence: String {
+        let name = newsroom.withoutControls
+        return
+            (isOnlyMember ? "you are the only member of \(name)" : "you are no longer in \(name)")
+            + ", so its key and history would be set aside; your folders and kept versions stay"
+    }
+}

@@ -1,0 +1,51 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+
+/// What the board must know of a directory before it adds that as a folder.
+struct DirectoryReport: Encodable {
+    let path: String
+    /// The name in its `.byline`.
+    private(set) var name: String?
+    /// Nil if the editor must be asked.
+    private(set) var mode: FolderMode?
+    private(set) var tool: String?
+    /// The files to which Byline would add ignore rules.
+    private(set) var rulesFiles: [String] = []
+    /// Why it cannot be added.
+    private(set) var problem: String?
+    /// The names of its subdirectories, for browsing.
+    private(set) var directories: [String]?
+
+    init(_ directory: String) {
+        path = Path.resolved(directory)
+        do {
+            let candidate = try FolderCandidate(path)
+            let tools = SyncTool.carrying(path)
+            (name, mode) = (candidate.existing?.name, candidate.recognizedMode)
+            tool = tools.first?.kind.rawValue
+            guard mode != .share else { return }
+            rulesFiles = tools.filter { !$0.ignoresMarkers }.compactMap(\.rulesFile)
+        } catch {
+            problem = error.description
+        }
+    }
+
+    init(browsing directory: String) throws {
+        let report = unlessHung(after: CommandLimits.documentListing) {
+            var report = DirectoryReport(directory)
+            report.directories = (try? Files.list(report.path))?.entries.visibleDirectories ?? []
+            return report
+        }
+        guard let report else {
+            throw Failure(.other, "the server of \(directory) does not answer; check the network")
+        }
+        self = report
+    }
+}
+
+extension [Files.Entry] {
+    var visibleDirectories: [String] {
+        filter { $0.isDirectory && !$0.name.hasPrefix(".") }.map(\.name).sorted()
+    }
+}

@@ -1,0 +1,51 @@
+internal import BylineClient
+internal import DocumentIO
+internal import Documents
+
+/// The articles of all watched folders, for the board's search. It reads only directories.
+struct DocumentList: Encodable {
+    private(set) var articles: [String] = []
+    /// Whether a folder has too many files, or does not answer.
+    private(set) var isCut = false
+
+    init(in home: HomeLocation) async throws {
+        for folder in try await home.watchedFolders() {
+            let files = unlessHung(after: CommandLimits.documentListing) { folder.documents }
+            articles += (files ?? []).map(\.article)
+            if files.map({ $0.count >= CommandLimits.listedDocuments }) ?? true { isCut = true }
+        }
+    }
+}
+
+extension HomeLocation {
+    /// The folders of the settings, and those that the watcher has found inside them.
+    func watchedFolders() async throws -> [Folder] {
+        let added = try FolderSettings.load(from: self).folders.compactMap(\.folder)
+        let reports = (try? await DaemonClient(socketPath: socket).folders().folders) ?? []
+        return added
+            + reports.filter { report in
+                added.contains { Path.relative(Path.lexical(report.path), to: $0.root) != nil }
+            }.map { Folder(root: $0.path, name: $0.name) }
+    }
+}
+
+extension Folder {
+    /// Its documents, the nearest first. Links and inner folders are left out.
+    var documents: [FolderFile] {
+        var (directories, index, files) = ([""], 0, [FolderFile]())
+        while index < directories.count, files.count < CommandLimits.listedDocuments {
+            let directory = directories[index]
+            index += 1
+            let entries = (try? Files.list(absolute(directory)))?.entries ?? []
+            if index > 1, entries.contains(where: { $0.name == Self.nameFile }) { continue }
+            for entry in entries where FileName.isDocument(entry.name) {
+                let path = Path.join(directory, entry.name)
+                if entry.isDirectory { directories.append(path) }
+                if entry.isFile, FileName.original(ofConflict: entry.name) == nil {
+                    files.append(FolderFile(folder: self, relativePath: path))
+                }
+            }
+        }
+        return files
+    }
+}

@@ -1,0 +1,82 @@
+internal import BylineClient
+internal import DocumentIO
+internal import FoundationEssentials
+
+/// Starts Byline's programs for an editor who has no terminal.
+struct Startup {
+    let home: HomeLocation
+
+    private var options: [String] { home.named.map { ["--home", $0] } ?? [] }
+    private var program: String { Files.target(of: "/proc/self/exe") ?? "byline" }
+
+    /// Returns a link to the board, or to the set-up page while that has something to say.
+    func page() async throws -> BoardLink {
+        let isSettingUp = await DaemonClient(socketPath: home.setupSocket).isListening()
+        if !isSettingUp, let link = try? await board() { return link }
+        return try await setup()
+    }
+
+    /// Starts the daemon and the watcher if necessary, and returns a link to the board.
+    func board() async throws -> BoardLink {
+        let client = DaemonClient(socketPath: home.socket)
+        if await !client.isListening() {
+            guard home.hasNewsroom else { throw Failure(.noDaemon, home.noNewsroomMessage) }
+            // systemd refuses to start a unit that has failed repeatedly.
+            if home.hasUnit { _ = await UserUnit.control("reset-failed") }
+            guard await DaemonProgram.start(at: home) else {
+                throw Failure(.noDaemon, "Byline could not start")
+            }
+        }
+        await startWatcher()
+        return try await client.boardLink()
+    }
+
+    /// Starts the server of the set-up page if necessary, and returns a link to the page.
+    func setup() async throws -> BoardLink {
+        try Files.makeDirectory(home.state)
+        guard await DaemonProgram.launch(["setup"] + options, serving: home.setupSocket) else {
+            throw Failure(.other, "the set-up page cannot be served; run `byline doctor`")
+        }
+        return try await DaemonClient(socketPath: home.setupSocket).boardLink()
+    }
+
+    func startWatcher() async {
+        guard !Files.isMissing(home.folderSettings), !WatcherLock.isTaken(home: home) else {
+            return
+        }
+        if home.hasUnit {
+            _ = await UserUnit.control("start", UserUnit.watcher)
+        } else {
+            _ = await HelperProgram.run(["setsid", "--fork", program, "folder", "watch"] + options)
+        }
+    }
+
+    /// Starts Byline now and at every login. With systemd, the installed units do the latter.
+    func install() async throws {
+        if !home.hasUnit { try writeAutostartEntry() }
+        _ = try await board()
+    }
+
+    private func writeAutostartEntry() throws {
+        let environment = ProcessInfo.processInfo.environment
+        let settings = environment["XDG_CONFIG_HOME"] ?? FolderSuggestions.userHome + "/.config"
+        let command = ([program, "page", "start", "{}"] + options).map(Self.quotedForDesktop)
+        let entry = """
+            [Desktop Entry]
+            Type=Application
+            Name=Byline
+            Exec=\(command.joined(separator: " "))
+            NoDisplay=true
+
+            """
+        try Files.makeDirectory(settings + "/autostart")
+        try Files.replace(
+            settings + "/autostart/byline.desktop", with: Array(entry.utf8), mode: 0o644)
+    }
+
+    /// Follows the Desktop Entry Specification, "The Exec key".
+    private static func quotedForDesktop(_ argument: String) -> String {
+        let escaped = argument.map { "\"`$\\".contains($0) ? "\\\($0)" : "\($0)" }.joined()
+        return "\"" + escaped.replacing("\\", with: "\\\\").replacing("%", with: "%%") + "\""
+    }
+}

@@ -1,0 +1,15 @@
+internal import Discovery
+internal import Transport
+
+extension NetworkSettings {
+    /// Returns one address of each daemon that answers an mDNS query, whatever its newsroom is.
+    package func neighbours() async -> [String] {
+        guard usesMDNS else { return [] }
+        let interfaces = Set(NetworkMap().networks.map(\.interface)).filter(uses).sorted()
+        let answers = await onThread { FreshQuery.sightings(on: interfaces) }
+        let hosts = Dictionary(grouping: answers, by: \.prefix).values.compactMap {
+            $0.map(\.host).min { $0.count < $1.count }
+        }
+        return Set(hosts).sorted()
+    }
+}

@@ -1,0 +1,23 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Foundation
+internal import StandardStreams
+
+/// Runs `make` on behalf of `byline`, which reads the result as JSON from a pipe. Errors are
+/// printed with the prefix `byline:`.
+func answer<Answer: Encodable>(_ make: () async throws -> Answer) async throws {
+    do {
+        try StandardStream.output.write(json: await make())
+    } catch let failure as StreamFailure {
+        throw failure
+    } catch {
+        try StandardStream.error.write("byline: \(error)\n")
+        throw ExitCode.failure
+    }
+}
+
+extension StandardStream {
+    func write(json value: some Encodable) throws {
+        try write(String(decoding: try APICoding.encode(value), as: UTF8.self) + "\n")
+    }
+}

@@ -1,0 +1,152 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Doctor
+internal import Foundation
+internal import LocalAPI
+internal import Logging
+internal import Newsroom
+internal import ServiceLifecycle
+internal import Synchronization
+internal import Wire
+
+/// The first run: joins or founds a newsroom, and starts Byline. It keeps the progress, so that a
+/// new tab can continue. As a service, it ends when the page has its link to the board, or is idle.
+final class Setup: Service {
+    /// The response of most routes.
+    struct Progress: Encodable {
+        var hasNewsroom = false
+        var standing: Standing?
+        var isJoining = false
+        var problem: JoinProblem?
+        /// The founder's new home, with the only copy of its recovery code.
+        var founded: Membership?
+    }
+
+    private struct Request: Decodable {
+        let name: String
+        let invitation, address, newsroom: String?
+    }
+
+    private struct Account: Codable { let editor, device: String }
+
+    private struct State {
+        var progress = Progress()
+        var lastUse = ContinuousClock.now
+        var isOver = false
+    }
+
+    private let home: HomeLocation
+    private let idleTime: Duration
+    private let logger: Logger
+    private let state = Mutex(State())
+
+    private var pages: PageRoutes { PageRoutes(home: home) }
+
+    init(home: HomeLocation, idleTime: Duration, logger: Logger) {
+        (self.home, self.idleTime, self.logger) = (home, idleTime, logger)
+    }
+
+    var routes: [Route] {
+        [
+            Route(.get, "/v1/setup") { [self] _ in progress() },
+            Route(.get, "/v1/setup/account") { [self] _ in
+                try await pages.answer(to: .names) as Account
+            },
+            Route(.get, "/v1/setup/neighbours") { [self] _ in
+                await NetworkSettings(of: home).neighbours()
+            },
+            Route(.post, "/v1/setup/join") { [self] in try await join($0.decode(Request.self)) },
+            Route(.post, "/v1/setup/found") { [self] in try await found($0.decode(Request.self)) },
+            Route(.post, "/v1/setup/finish") { [self] _ in
+                let link: BoardLink = try await pages.answer(to: .start)
+                state.withLock { $0.isOver = true }
+                return link
+            },
+            pages.doctor,
+        ]
+    }
+
+    func run() async throws {
+        try? await cancelWhenGracefulShutdown { [self] in
+            while state.withLock({
+                !$0.isOver && ($0.progress.isJoining || $0.lastUse + idleTime > .now)
+            }) {
+                try await Task.sleep(for: .milliseconds(250))
+            }
+        }
+    }
+
+    private func progress() -> Progress {
+        var progress = state.withLock { state in
+            state.lastUse = .now
+            return state.progress
+        }
+        guard !progress.isJoining else { return progress }
+        progress.hasNewsroom = access(home.state + "/byline.sqlite", F_OK) == 0
+        progress.standing = Standing(of: home)
+        return progress
+    }
+
+    private func found(_ request: Request) async throws -> Progress {
+        let founded: Membership
+        do {
+            founded = try await EditorsCommand(home: home).answer(
+                "init", "--json", "--name=" + request.name, "--", request.newsroom ?? "")
+        } catch {
+            throw APIError(error)
+        }
+        state.withLock { $0.progress = Progress(founded: founded) }
+        // The last step reports a failure.
+        try? await pages.perform(.install)
+        return progress()
+    }
+
+    /// Checks the request, and begins to join.
+    private func join(_ request: Request) async throws -> Progress {
+        let attempt: JoinAttempt
+        do {
+            attempt = try await prepare(request)
+        } catch let error as CodeError {
+            state.withLock { $0.progress.problem = JoinProblem(error) }
+            return progress()
+        }
+        let wasJoining = state.withLock {
+            exchange(&$0.progress, with: Progress(isJoining: true)).isJoining
+        }
+        if !wasJoining { Task.detached { await self.complete(attempt, keeping: request.address) } }
+        return progress()
+    }
+
+    private func prepare(_ request: Request) async throws -> JoinAttempt {
+        let secret = try CodeText.find(in: request.invitation ?? "", as: .join)
+        let account: Account = try await pages.answer(to: .names, PageRequest(name: request.name))
+        do {
+            var options = try Bylined.parse(Settings.effective(at: home, beside: []).arguments)
+                .network
+            options.peers += try [request.address].compactMap(\.self)
+                .compactMap { Endpoint(try PeerAddress($0).description) }
+            return JoinAttempt(
+                code: try JoinCode(parsing: CodeText.encode(secret, as: .join)),
+                names: Names(
+                    editor: try Text(account.editor, limit: VocabularyLimits.nameBytes),
+                    device: try Text(account.device, limit: VocabularyLimits.nameBytes),
+                    isAgent: false), home: home.state, options: options, logger: logger)
+        } catch {
+            throw APIError(.badRequest, "\(error)")
+        }
+    }
+
+    /// - Parameter address: where a colleague's daemon answers; it becomes a setting.
+    private func complete(_ attempt: JoinAttempt, keeping address: String?) async {
+        var progress = Progress()
+        do {
+            if Standing(of: home)?.maySetAside == true { try await pages.perform(.setAside) }
+            try await attempt.join(within: DaemonLimits.setupJoin)
+            try? await pages.perform(.install)
+            if let address { try? await EditorsCommand(home: home).run("peers add", "--", address) }
+        } catch {
+            progress.problem = JoinProblem(error)
+        }
+        state.withLock { [progress] in ($0.progress, $0.lastUse) = (progress, .now) }
+    }
+}

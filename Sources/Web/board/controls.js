@@ -1,0 +1,169 @@
+// Buttons, fields, dialogs and menus.
+
+import { make, setText } from "./dom.js";
+import * as words from "./words.js";
+
+/**
+ * A button of a dialog. The dialog closes afterwards, unless `run` throws or returns true.
+ * @typedef {{label: string, style?: string, run: (values: Record<string, string>) => unknown}} Action
+ */
+
+/** @type {(id: string) => HTMLElement} */
+export const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** @type {(text: string, className?: string) => HTMLElement} */
+export const paragraph = (text, className) => make("p", { text, class: className, dir: "auto" });
+
+/** @type {(error: unknown, article?: string) => string} */
+export const causeOf = (error, article) => words.plain(error instanceof Error ? error.message : String(error), article);
+
+/**
+ * @param {string} text
+ * @param {(event: MouseEvent) => unknown} onClick
+ * @param {object} [properties]
+ * @returns {HTMLButtonElement}
+ */
+export function button(text, onClick, properties = {}) {
+  const made = make("button", { type: "button", text, ...properties });
+  made.addEventListener("click", onClick);
+  return made;
+}
+
+/** @type {(label: string, name: string, properties?: object) => HTMLElement} */
+export const field = (label, name, properties = {}) =>
+  make("label", {}, label, make("input", { name, maxlength: 256, autocomplete: "off", ...properties }));
+
+/** @type {(label: string, name: string, options: string[][], chosen?: string) => HTMLElement} */
+export const select = (label, name, options, chosen) => make("label", {}, label, make("select", { name, required: true },
+  ...options.map(([value, text]) => make("option", { value, text, selected: value === chosen }))));
+
+/**
+ * The fields of a form that are not empty.
+ * @type {(form: HTMLFormElement) => Record<string, string>}
+ */
+export const valuesOf = (form) => Object.fromEntries(
+  [...new FormData(form)].map(([name, value]) => [name, String(value).trim()]).filter(([, value]) => value));
+
+/**
+ * Shows a modal dialog in place of any other. It leaves the page when it closes.
+ * @param {HTMLDialogElement} dialog
+ */
+function present(dialog) {
+  for (const other of document.querySelectorAll("dialog")) {
+    other.close();
+    other.remove();
+  }
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+export class Sheet {
+  #dialog;
+  #form;
+  #body = make("div", { class: "stack", tabindex: -1 });
+  #problem = make("p", { class: "problem", role: "alert" });
+  #buttons = make("div", { class: "buttons" });
+  #article;
+  #isBusy = false;
+  /** @type {Action[]} */
+  #actions = [];
+
+  /**
+   * @param {string} title
+   * @param {{article?: string, isWide?: boolean}} [options]
+   */
+  constructor(title, { article, isWide = false } = {}) {
+    this.#article = article;
+    this.#form = make("form", { class: "stack" }, make("h2", { id: "dialog-title", dir: "auto", text: title }),
+      this.#body, this.#problem, this.#buttons);
+    this.#dialog = make("dialog", { class: isWide && "wide", "aria-labelledby": "dialog-title" }, this.#form);
+    this.#form.addEventListener("submit", (/** @type {Event} */ event) => {
+      event.preventDefault();
+      const main = this.#actions.at(-1);
+      if (main) this.run(main.run);
+    });
+    present(this.#dialog);
+  }
+
+  /**
+   * Replaces the content. The last action is the one that Enter performs.
+   * @param {(Node | false | null | undefined | "")[]} body
+   * @param {Action[]} [actions]
+   */
+  fill(body, actions = []) {
+    this.#actions = actions;
+    this.#body.replaceChildren(...body.filter(Boolean));
+    setText(this.#problem, "");
+    const buttons = actions.map(({ label, style, run }, index) => (index < actions.length - 1
+      ? button(label, () => this.run(run), { class: style })
+      : make("button", { type: "submit", text: label, class: style ?? "primary" })));
+    this.#buttons.replaceChildren(
+      button(actions.length ? "Cancel" : "Close", () => this.#dialog.close(), { "data-cancel": true }), ...buttons);
+    (this.#body.querySelector("input:not([type=checkbox], [type=date]), select") ?? this.#body).focus();
+    return this;
+  }
+
+  /**
+   * Shows a message while `work` fetches the content.
+   * @param {string} message
+   * @param {() => Promise<unknown>} work
+   */
+  async load(message, work) {
+    this.fill([make("p", { class: "faint", role: "status", text: message })]);
+    try {
+      await work();
+    } catch (error) {
+      this.fill([]);
+      setText(this.#problem, causeOf(error, this.#article));
+    }
+  }
+
+  /**
+   * Performs an action once at a time. A refusal stays in the dialog.
+   * @param {Action["run"]} run
+   */
+  async run(run) {
+    if (this.#isBusy) return;
+    this.#setBusy(true);
+    try {
+      if (await run(valuesOf(this.#form)) !== true) this.#dialog.close();
+    } catch (error) {
+      setText(this.#problem, causeOf(error, this.#article));
+    } finally {
+      this.#setBusy(false);
+    }
+  }
+
+  /** @param {boolean} isBusy */
+  #setBusy(isBusy) {
+    this.#isBusy = isBusy;
+    this.#form.setAttribute("aria-busy", String(isBusy));
+  }
+}
+
+/**
+ * @param {HTMLElement} anchor
+ * @param {string} label
+ * @param {{verb: string, label: string, run: () => unknown}[]} items
+ */
+export function openMenu(anchor, label, items) {
+  const buttons = items.map((item) => button(item.label, () => {
+    menu.close();
+    item.run();
+  }, { "data-verb": item.verb }));
+  const menu = make("dialog", { class: "menu", "aria-label": label }, ...buttons);
+  // A click on the backdrop has the dialog as its target.
+  menu.addEventListener("click", (/** @type {Event} */ event) => event.target === menu && menu.close());
+  menu.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    buttons.at((buttons.findIndex((one) => one === document.activeElement) + step) % buttons.length)?.focus();
+  });
+  present(menu);
+  const { right, top, bottom } = anchor.getBoundingClientRect();
+  const isBelow = bottom + menu.offsetHeight < innerHeight;
+  menu.style.left = `${Math.max(0, right - menu.offsetWidth)}px`;
+  menu.style.top = `${Math.max(0, isBelow ? bottom : top - menu.offsetHeight)}px`;
+}

@@ -1,0 +1,75 @@
+// Fetches what the event stream does not carry: the folders, all their files, and the history.
+
+import { request } from "./api.js";
+import { hasWarning } from "./state.js";
+
+/** @import { Board, ListedLock } from "./state.js" */
+
+/** Milliseconds between two listings of all files, and after which a search lists them again. */
+const [listingPause, listingAge] = [3000, 60_000];
+
+export class Loader {
+  #dispatch;
+  /** @type {string | null} */
+  #foldersVersion = null;
+  #listing = { key: "", at: 0, isBusy: false };
+  #hasHistory = false;
+  /** @type {ListedLock[]} */
+  #locks = [];
+
+  /** @param {(type: string, payload: unknown) => void} dispatch */
+  constructor(dispatch) { this.#dispatch = dispatch; }
+
+  /** @param {Board} board */
+  follow(board) {
+    this.#noteEndedLocks(board.locks);
+    if (board.connection.status !== "live") return;
+    this.#loadFolders(board);
+    this.#loadDocuments(board);
+    if (this.#hasHistory) return;
+    this.#hasHistory = true;
+    // Without a journal there is none, and the daemon's warnings say why.
+    request("/v1/history").then(({ tenures }) => this.#dispatch("board/historyLoaded", tenures), () => {});
+  }
+
+  /** @param {ListedLock[]} locks */
+  #noteEndedLocks(locks) {
+    if (locks === this.#locks) return;
+    const holders = new Set(locks.map(({ article, holder }) => article + holder.member));
+    const ended = this.#locks.filter((lock) => lock.state !== "pending" && !holders.has(lock.article + lock.holder.member));
+    this.#locks = locks;
+    if (ended.length) this.#dispatch("board/locksEnded", { locks: ended, at: new Date().toISOString() });
+  }
+
+  /** @param {Board} board */
+  async #loadFolders({ daemon }) {
+    const version = `${daemon.instance} ${daemon.foldersVersion}`;
+    if (version === this.#foldersVersion) return;
+    this.#foldersVersion = version;
+    const list = daemon.foldersVersion === undefined
+      ? { folders: [], openAlerts: [] } : await request("/v1/folders").catch(() => null);
+    if (version !== this.#foldersVersion) return;
+    if (list) this.#dispatch("board/foldersLoaded", list);
+    else this.#foldersVersion = null;
+  }
+
+  /** @param {Board} board */
+  async #loadDocuments(board) {
+    const { folders, query } = board;
+    if (!folders || this.#listing.isBusy) return;
+    const isStopped = hasWarning(board, "watcherStopped");
+    const isNeeded = isStopped || folders.some(({ fileCount, files }) => fileCount > files.length);
+    const key = JSON.stringify(isNeeded && folders.map(({ path, fileCount }) => [path, fileCount]));
+    if (key === this.#listing.key && !(isNeeded && query && Date.now() - this.#listing.at > listingAge)) return;
+    const pause = Math.max(0, this.#listing.at + listingPause - Date.now());
+    this.#listing = { key, at: isNeeded ? Date.now() + pause : 0, isBusy: true };
+    let articles = [];
+    if (isNeeded) {
+      if (board.documents?.length === 0) this.#dispatch("board/documentsLoaded", null);
+      await new Promise((resolve) => setTimeout(resolve, pause));
+      articles = await request("/v1/documents").then((list) => list.articles, () => board.documents ?? []);
+    }
+    this.#listing.isBusy = false;
+    this.#dispatch("board/documentsLoaded", articles);
+  }
+}

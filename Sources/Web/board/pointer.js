@@ -1,0 +1,40 @@
+// Keeps the page from moving under the pointer.
+
+import { element } from "./controls.js";
+
+/** Milliseconds for which a resting pointer holds the layout, and a button that has just come under it waits. */
+const [resting, settling] = [15_000, 700];
+
+/** @type {{x: number, y: number, at: number} | null} */
+let pointer = null;
+
+document.addEventListener("pointermove", ({ clientX, clientY, pointerType }) => {
+  pointer = pointerType === "touch" ? null : { x: clientX, y: clientY, at: Date.now() };
+});
+document.documentElement.addEventListener("pointerleave", () => { pointer = null; });
+
+/** @param {string} selector */
+function under(selector) {
+  const found = pointer && document.elementFromPoint(pointer.x, pointer.y)?.closest(selector);
+  return found && element("work").contains(found) ? found : null;
+}
+
+/**
+ * Whether the editor may be aiming at something in these elements.
+ * @type {(selector: string) => boolean}
+ */
+export const isAimingAt = (selector) => pointer !== null && Date.now() - pointer.at < resting && under(selector) !== null;
+
+/**
+ * Changes the page. If that brings another button under the pointer, the button ignores clicks for a moment.
+ * @param {() => void} change
+ */
+export function guarded(change) {
+  const before = under("button");
+  const label = before?.textContent;
+  change();
+  const after = under("button");
+  if (!after || after === before && after.textContent === label) return;
+  after.classList.add("settling");
+  setTimeout(() => after.classList.remove("settling"), settling);
+}

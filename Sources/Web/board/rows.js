@@ -1,0 +1,220 @@
+// The list of articles as data: one row for each file, lock and conflict, with its words and its acts.
+
+import { conflictsOf } from "./state.js";
+import * as words from "./words.js";
+
+/** @import { Holder } from "../redux/byline-redux.js" */
+/** @import { Board, Conflict, ListedLock, Past } from "./state.js" */
+/**
+ * @typedef {object} Facts
+ * @property {string} article
+ * @property {boolean} isFile
+ * @property {ListedLock} [lock] the lock, or else a pending claim
+ * @property {ListedLock} [ownPending]
+ * @property {Past} [past]
+ * @property {string} [modified]
+ * @property {Pick<Conflict, "authors">} [conflict]
+ * @property {{program: string, user?: string}} [outside]
+ */
+/**
+ * @typedef {Facts & {name: string, about: string, desk: string, group: string, state: string,
+ *   person: Holder | null, isWarning: boolean, verbs: string[]}} Row the first verb is the main button
+ */
+
+/** A released article without a file stays in the list for so many milliseconds. */
+const recent = 86_400_000;
+/** A file that was written later than this after a tenure has another author. */
+const saveSlack = 60_000;
+
+/** @type {Map<string, string>} */
+const foldedIDs = new Map();
+
+/** @param {string} article */
+function foldedID(article) {
+  if (!foldedIDs.has(article)) foldedIDs.set(article, words.folded(article));
+  return foldedIDs.get(article) ?? "";
+}
+
+/**
+ * @param {Board} board
+ * @returns {Map<string, Facts>}
+ */
+function collect(board) {
+  /** @type {Map<string, Facts>} */
+  const all = new Map();
+  const add = (/** @type {string} */ article, /** @type {Partial<Facts>} */ facts) =>
+    all.set(article, Object.assign(all.get(article) ?? { article, isFile: false }, facts));
+  const folders = board.folders ?? [];
+  for (const article of board.documents ?? []) add(article, { isFile: true });
+  for (const { files, openOutside } of folders) {
+    for (const { article, modified } of files) add(article, { isFile: true, modified });
+    for (const outside of openOutside) add(outside.article, { isFile: true, outside });
+  }
+  for (const lock of board.locks) {
+    if (lock.state !== "pending" || !all.get(lock.article)?.lock) add(lock.article, { lock });
+    if (lock.state === "pending" && lock.holder.self) add(lock.article, { ownPending: lock });
+  }
+  for (const { article, conflict, by } of board.notices) {
+    if (conflict && article && all.get(article)?.isFile) add(article, { conflict: { authors: ["you", words.holder(by)] } });
+  }
+  for (const conflict of conflictsOf(board)) add(conflict.article, { isFile: true, conflict });
+  for (const [article, past] of board.past) {
+    const isDeleted = !all.has(article) && folders.some(({ name }) => article.startsWith(`${name}/`));
+    if (board.query || all.has(article) || !isDeleted && Date.now() - Date.parse(past.at) < recent) add(article, { past });
+  }
+  return all;
+}
+
+/**
+ * @param {Facts} facts
+ * @param {string[]} terms
+ */
+function matches({ article, lock, past }, terms) {
+  const people = [lock?.holder, ...(lock?.line ?? []).map(({ who }) => who)].map((who) => who?.editor);
+  const more = (lock || past) && words.folded([(lock ?? past)?.title, (lock ?? past)?.desk, lock?.note, ...people].join(" "));
+  return terms.every((term) => foldedID(article).includes(term) || more?.includes(term));
+}
+
+/**
+ * Whether a text is an article's id, or its file's name with or without the extension.
+ * @param {string} query folded
+ * @param {Facts} facts
+ */
+function isNamed(query, { article }) {
+  const id = foldedID(article);
+  return [id, id.replace(/\.\w+$/, "")].some((name) => name === query || name.endsWith(`/${query}`));
+}
+
+/**
+ * The rows to show, how many free ones are left out, and whether the search may be reserved as a story.
+ * @param {Board} board
+ */
+export function selectRows(board) {
+  const query = words.folded(board.query.trim());
+  const terms = query.split(/\s+/);
+  const found = [...collect(board).values()].filter((facts) => !query || matches(facts, terms));
+  const exact = new Set(query ? found.filter((facts) => isNamed(query, facts)) : []);
+  const rank = (/** @type {Facts} */ facts) =>
+    `${Number(exact.has(facts))}${Number(Boolean(facts.conflict))}${facts.modified ?? facts.past?.at ?? ""}`;
+  const busy = found.filter((facts) => facts.lock || facts.outside).map((facts) => describe(facts, board))
+    .sort((a, b) => (a.group === b.group ? compare(foldedID(a.article), foldedID(b.article)) : compare(b.group, a.group)));
+  const free = found.filter((facts) => !facts.lock && !facts.outside).map((facts) => ({ facts, rank: rank(facts) }))
+    .sort((a, b) => compare(b.rank, a.rank) || compare(a.facts.article, b.facts.article));
+  return {
+    rows: [...busy, ...free.slice(0, board.limit).map(({ facts }) => describe(facts, board))],
+    hidden: Math.max(0, free.length - board.limit),
+    mayReserve: query !== "" && exact.size === 0 && board.documents !== null,
+  };
+}
+
+/** @type {(a: string, b: string) => number} */
+const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
+
+/**
+ * @param {Facts} facts
+ * @param {Board} board
+ * @returns {Row}
+ */
+function describe(facts, board) {
+  const { article, lock, past, conflict, outside, isFile } = facts;
+  const folders = board.folders ?? [];
+  const isOwn = Boolean(lock?.holder.self);
+  const place = isFile ? article.split("/").slice(folders.length === 1 ? 1 : 0, -1).join(" › ") : "";
+  const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || isOwn && !lock?.context);
+  const state = [conflict && texts(conflict.authors), lock ? lockState(lock, board) : !conflict && freeState(facts, board)];
+  return {
+    ...facts,
+    name: isFile ? words.shortName(article) : words.clean(article),
+    about: words.clean([place, (lock ?? past)?.title, hasNoFile && "no file here"].filter(Boolean).join(" · ")),
+    desk: words.clean((lock ?? past)?.desk ?? ""),
+    group: isOwn ? "yours" : lock || outside ? "used" : "free",
+    state: state.filter(Boolean).join("; "),
+    person: lock && !isOwn ? lock.holder : null,
+    isWarning: Boolean(conflict) || lock?.state === "unverified",
+    verbs: verbsOf(facts, board),
+  };
+}
+
+/**
+ * "two texts: yours and Grace's".
+ * @param {string[]} authors
+ */
+function texts(authors) {
+  const names = [...new Set(authors)].map((author) => (author === "you" ? "yours" : `${words.plain(author).slice(0, -1)}'s`));
+  const count = authors.length > 2 ? `${authors.length} texts` : "two texts";
+  return names.length > 1 ? `${count}: ${words.list(names.toSorted((a, b) => Number(b === "yours") - Number(a === "yours")))}` : count;
+}
+
+/**
+ * @param {Facts} facts
+ * @param {Board} board
+ */
+function freeState({ article, outside, past, modified }, { members }) {
+  if (outside) return words.clean(`open in ${outside.program}${outside.user ? ` (${outside.user})` : ""}, outside Byline`);
+  const readers = members.filter(({ viewing }) => viewing.includes(article)).map(words.holder);
+  if (readers.length) return `${words.list(readers)} ${readers.length > 1 || readers[0] === "you" ? "are" : "is"} reading it`;
+  if (!modified) return past ? `${words.holder(past.by)} had it ${words.at(past.at)}` : "";
+  const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
+  return `${isKnown ? `${words.holder(past.by)} saved it` : "changed"} ${words.at(modified)}`;
+}
+
+/**
+ * @param {ListedLock} lock
+ * @param {Board} board
+ */
+function lockState(lock, board) {
+  const others = lock.line.filter(({ who }) => !who.self).map(({ who }) => words.holder(who));
+  const place = lock.line.findIndex(({ who }) => who.self);
+  const handover = lock.holder.self ? lock.handover : undefined;
+  return [
+    lock.holder.self ? ownState(lock) : `${words.holder(lock.holder)}, ${colleagueState(lock, board)}`,
+    lock.changes?.state === "unsaved" && (lock.holder.self || lock.state === "orphaned") && "unsaved changes",
+    lock.note && words.quoted(lock.note),
+    handover?.note && `${words.holder(handover.from)} says ${words.quoted(handover.note)}`,
+    handover?.state.toLowerCase().endsWith("unsaved") && `${words.holder(handover.from)} may have kept unsaved changes`,
+    place >= 0 && (lock.line[place].asks ? "you asked" : place === 0 ? "you are next" : `you are number ${place + 1} in line`),
+    others.length > 0 && `${words.list(others)} ${others.length > 1 ? "are" : "is"} waiting`,
+  ].filter(Boolean).join("; ");
+}
+
+/** @param {ListedLock} lock */
+function ownState({ state, holder, since }) {
+  if (state === "pending") return "waiting for colleagues' machines to confirm it";
+  if (state === "unverified") return "not confirmed";
+  return `${holder.agent ? `${words.holder(holder)}, ` : ""}since ${words.time(since)}`;
+}
+
+/**
+ * @param {ListedLock} lock
+ * @param {Board} board
+ */
+function colleagueState(lock, { members, daemon }) {
+  const member = members.find((one) => one.member === lock.holder.member);
+  if (lock.state === "pending") return "claiming it";
+  if (daemon.cutOff) return "when last seen";
+  if (lock.away) return `away: ${words.quoted(lock.away.note)}`;
+  if (lock.state === "orphaned" || member?.state === "gone") return member?.lastHeard ? `left ${words.at(member.lastHeard)}` : "left";
+  if (lock.activity === "idle" && lock.lastActive) return `idle since ${words.time(lock.lastActive)}`;
+  return lock.activity === "active" && lock.changes ? "writing now" : `since ${words.time(lock.since)}`;
+}
+
+/**
+ * @param {Facts} facts
+ * @param {Board} board
+ */
+function verbsOf({ lock, ownPending, isFile, conflict }, { daemon }) {
+  const open = isFile ? ["open"] : [];
+  const merge = conflict ? ["merge"] : [];
+  const rest = [...isFile ? ["versions"] : [], "history"];
+  if (ownPending) return ["withdraw", ...open, ...rest];
+  if (!lock) return [...merge, ...open, "claim", "note", ...rest];
+  if (lock.holder.self) {
+    const confirm = lock.state === "unverified" && daemon.connectivity === "alone" ? ["confirm"] : [];
+    return [...confirm, ...merge, ...open, "release", "leaveNote", "give", ...rest];
+  }
+  const line = lock.line.some(({ who }) => who.self) ? "unwait" : "wait";
+  if (lock.state === "pending") return ["take", ...open, ...rest];
+  if (lock.state !== "orphaned") return [...line === "wait" ? ["ask", line] : [line, "ask"], "take", ...merge, ...open, ...rest];
+  if (words.isUnsaved(lock) || daemon.cutOff) return ["take", line, ...merge, ...open, ...rest];
+  return [...merge, ...open, "claim", ...line === "unwait" ? [line] : [], ...rest];
+}

@@ -1,0 +1,133 @@
+// The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
+
+import { menuAdvice, request, signIn } from "./api.js";
+import { causeOf, element, paragraph, valuesOf } from "./controls.js";
+import { examine, examining, findingView } from "./doctor.js";
+import { make, setText } from "./dom.js";
+import * as words from "./words.js";
+
+/**
+ * @typedef {object} Progress
+ * @property {boolean} hasNewsroom
+ * @property {{newsroom: string, member?: object, colleagues: number}} [standing]
+ * @property {boolean} isJoining
+ * @property {{text: string, needsAddress: boolean}} [problem]
+ * @property {{name: string, recovery: string}} [founded]
+ */
+
+/** Milliseconds between two requests while joining, and between those that keep the server running. */
+const [joiningPause, keepingPause] = [400, 60_000];
+
+if (location.hash.endsWith("&rejoin")) sessionStorage.setItem("rejoin", "true");
+let keeper = 0;
+
+/** @type {(id: string) => HTMLFormElement} */
+const form = (id) => /** @type {HTMLFormElement} */ (element(id));
+
+/**
+ * @param {string} step
+ * @param {string} [focus] a selector
+ */
+function show(step, focus = "input") {
+  if (!form(step).hidden) return;
+  for (const one of document.forms) one.hidden = one.id !== step;
+  /** @type {HTMLElement | null} */ (form(step).querySelector(focus))?.focus();
+}
+
+/** @type {(step: string, text: string) => void} */
+const complain = (step, text) => setText(form(step).querySelector(".problem"), text);
+
+/** @param {string} text */
+function refuse(text) {
+  clearInterval(keeper);
+  for (const one of document.forms) one.hidden = true;
+  element("gate").hidden = false;
+  setText(element("gate"), text);
+}
+
+/** @param {Progress} progress */
+async function follow(progress) {
+  const { hasNewsroom, standing, isJoining, problem, founded } = progress;
+  if (founded) return showSheet(founded);
+  const mayLeave = standing && (!standing.member || standing.colleagues === 0);
+  const isLeaving = Boolean(mayLeave && (sessionStorage.getItem("rejoin") || problem));
+  if (hasNewsroom && !isLeaving) return finish();
+  show("welcome", "textarea");
+  for (const id of ["leaving", "stay"]) element(id).hidden = !isLeaving;
+  element("to-founding").hidden = isLeaving || isJoining;
+  setText(element("leaving"), `Joining sets ${words.clean(standing?.newsroom)} aside. Your documents and their versions stay.`);
+  complain("welcome", problem?.text ?? "");
+  if (problem?.needsAddress) element("address").hidden = false;
+  setText(element("joining"), isJoining ? "Looking for your colleagues…" : "");
+  form("welcome").querySelector("[type=submit]")?.toggleAttribute("disabled", isJoining);
+  if (!isJoining) return;
+  sessionStorage.setItem("first", "true");
+  await new Promise((resolve) => setTimeout(resolve, joiningPause));
+  await follow(await request("/v1/setup"));
+}
+
+/** @param {NonNullable<Progress["founded"]>} founded */
+function showSheet({ name, recovery }) {
+  sessionStorage.setItem("first", "true");
+  setText(element("sheet-name"), words.clean(name));
+  element("sheet-code").replaceChildren(...recovery.split("-").map((text) => make("li", { text })));
+  show("recovery", "button");
+}
+
+/** Goes on to the board, or says why Byline does not start. */
+async function finish() {
+  show("starting");
+  setText(element("starting-title"), "Starting Byline…");
+  element("findings").replaceChildren();
+  element("again").hidden = true;
+  try {
+    const { url } = await request("/v1/setup/finish", {});
+    location.replace(sessionStorage.getItem("first") ? `${url}&first` : url);
+  } catch (error) {
+    setText(element("starting-title"), "Byline cannot start");
+    element("findings").replaceChildren(paragraph(examining, "faint"));
+    const findings = (await examine()).filter(({ code }) => code !== "no-daemon");
+    element("findings").replaceChildren(...findings.length ? findings.map(findingView) : [paragraph(causeOf(error))]);
+    element("again").hidden = false;
+  }
+}
+
+/**
+ * @param {string} step
+ * @param {(values: Record<string, string>) => Promise<unknown>} submit
+ */
+function onSubmit(step, submit) {
+  form(step).addEventListener("submit", async (event) => {
+    event.preventDefault();
+    if (form(step).ariaBusy === "true") return;
+    form(step).ariaBusy = "true";
+    await submit(valuesOf(form(step))).catch((error) =>
+      (form(step).hidden || !form(step).querySelector(".problem") ? refuse(causeOf(error)) : complain(step, causeOf(error))));
+    form(step).ariaBusy = "false";
+  });
+}
+
+async function start() {
+  const problem = await signIn();
+  if (problem) return refuse(problem);
+  onSubmit("welcome", async (values) => follow(await request("/v1/setup/join", { name: "", ...values })));
+  onSubmit("founding", async (values) => follow(await request("/v1/setup/found", { name: "", ...values })));
+  onSubmit("recovery", finish);
+  onSubmit("starting", finish);
+  element("print").addEventListener("click", () => print());
+  element("stay").addEventListener("click", finish);
+  element("to-welcome").addEventListener("click", () => show("welcome", "textarea"));
+  element("to-founding").addEventListener("click", () => {
+    /** @type {HTMLInputElement} */ (form("founding").elements.namedItem("name")).value = valuesOf(form("welcome")).name ?? "";
+    show("founding");
+  });
+  keeper = setInterval(() => request("/v1/setup").catch(() => refuse(`This page has expired. ${menuAdvice}`)), keepingPause);
+  const [progress, account] = await Promise.all([request("/v1/setup"), request("/v1/setup/account").catch(() => ({}))]);
+  /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name")).value = account.editor ?? "";
+  if (!progress.hasNewsroom) {
+    request("/v1/setup/neighbours").then((hosts) => { element("neighbours").hidden = hosts.length === 0; }, () => {});
+  }
+  return follow(progress);
+}
+
+await start().catch((error) => refuse(causeOf(error)));

@@ -1,0 +1,117 @@
+// The board's own slice of the store, beside the module's slice `byline`.
+
+import { Newsroom } from "./newsroom.js";
+
+/** @import { Holder, Lock, Member, NewsroomEvent, NewsroomState, Waiter } from "../redux/byline-redux.js" */
+/** @typedef {Lock & {line: Waiter[], activity?: string, lastActive?: string}} ListedLock */
+/** @typedef {Member & {editing: string[], folders?: string[]}} Person */
+/** @typedef {{article: string, authors: string[], text: string}} Conflict */
+/**
+ * @typedef {object} Folder
+ * @property {string} name empty while it is unavailable
+ * @property {string} path
+ * @property {string} mode
+ * @property {number} fileCount
+ * @property {{article: string, modified: string}[]} files
+ * @property {{article: string, program: string, user?: string}[]} openOutside
+ * @property {Conflict[]} [conflicts]
+ */
+/** @typedef {{title?: string | null, desk?: string | null, by: Holder, at: string, isSaved: boolean}} Past */
+/**
+ * @typedef {object} Page
+ * @property {string} query
+ * @property {number} limit how many free articles are shown
+ * @property {Folder[] | null} folders null until they are known
+ * @property {NewsroomEvent[]} alerts
+ * @property {string[]} dismissed the keys of the cards that the editor has closed
+ * @property {string[] | null} documents all files; null while the folders' lists lack some
+ * @property {Map<string, Past>} past who had each article last
+ * @property {Map<string, {to: Holder, until: number}>} yields the articles that must be saved now
+ * @property {boolean} isCaughtUp
+ * @property {boolean} isTouring whether the editor has just added a first folder
+ */
+/**
+ * @typedef {object} Room
+ * @property {NonNullable<NewsroomState["daemon"]> & {connectivity?: string, foldersVersion?: number,
+ *   warningDetails?: {code: string, text: string}[]}} daemon
+ * @property {Person} self
+ * @property {ListedLock[]} locks
+ * @property {Person[]} members
+ * @property {NewsroomEvent[]} notices
+ * @property {(NewsroomEvent & {until: number | null})[]} questions
+ */
+/** @typedef {Room & Page & {connection: NewsroomState["connection"]}} Board */
+
+const pageSize = 30;
+
+/** @type {Page} */
+const initialPage = {
+  query: "", limit: pageSize, folders: null, alerts: [], documents: null, past: new Map(), yields: new Map(),
+  dismissed: JSON.parse(localStorage.getItem("dismissed") ?? "[]"), isCaughtUp: false, isTouring: false,
+};
+
+/**
+ * @param {Page | undefined} page
+ * @param {{type: string, payload?: any, meta?: any}} action
+ * @returns {Page}
+ */
+export function pageReducer(page = initialPage, { type, payload, meta }) {
+  switch (type) {
+    case "board/searched": return { ...page, query: payload, limit: pageSize };
+    case "board/extended": return { ...page, limit: page.limit + 3 * pageSize };
+    case "board/foldersLoaded": return { ...page, folders: payload.folders, alerts: payload.openAlerts };
+    case "board/documentsLoaded": return { ...page, documents: payload };
+    case "board/dismissed": return { ...page, dismissed: [...page.dismissed, payload].slice(-100) };
+    case "board/toured": return { ...page, isTouring: payload };
+    case "board/historyLoaded": return { ...page, past: new Map([...payload.map(pastOfTenure), ...page.past]) };
+    case "byline/caughtUp": return { ...page, isCaughtUp: true };
+    case "byline/yieldRequested": {
+      const until = meta.at + payload.seconds * 1000;
+      return { ...page, yields: new Map(page.yields).set(payload.article, { to: payload.to, until }) };
+    }
+    case "board/locksEnded": {
+      const yields = new Map(page.yields);
+      for (const lock of payload.locks) yields.delete(lock.article);
+      const ended = payload.locks.map((/** @type {Lock} */ lock) => pastOfLock(lock, payload.at));
+      return { ...page, yields, past: new Map([...page.past, ...ended]) };
+    }
+    default: return page;
+  }
+}
+
+/** @type {(tenure: any) => [string, Past]} */
+const pastOfTenure = ({ article, title, desk, holder, since, end }) =>
+  [article, { title, desk, by: holder, at: end?.at ?? since, isSaved: end?.handover?.state === "saved" }];
+
+/** @type {(lock: Lock, at: string) => [string, Past]} */
+const pastOfLock = ({ article, title, desk, holder, changes }, at) =>
+  [article, { title, desk, by: holder, at, isSaved: changes?.state === "saved" }];
+
+const newsroom = new Newsroom();
+/** @type {{state: NewsroomState | null, room: any}} */
+let last = { state: null, room: null };
+
+/**
+ * Everything that the page shows. `daemon` is null until the daemon has answered.
+ * @param {{byline: NewsroomState, page: Page}} state
+ * @returns {Board}
+ */
+export function selectBoard({ byline, page }) {
+  if (last.state !== byline) last = { state: byline, room: newsroom.look(byline) };
+  return { ...last.room, ...page, connection: byline.connection };
+}
+
+/** @type {(board: Board, code: string) => boolean} */
+export const hasWarning = ({ daemon }, code) => (daemon.warningDetails ?? []).some((one) => one.code === code);
+
+/** @type {(board: Board) => Conflict[]} */
+export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => folder.conflicts ?? []);
+
+/**
+ * The folders that colleagues use and this machine does not.
+ * @param {Board} board
+ */
+export function missingFolders({ members, self, folders }) {
+  const own = [...self?.folders ?? [], ...(folders ?? []).map(({ name }) => name)];
+  return [...new Set(members.flatMap((member) => member.folders ?? []))].filter((name) => !own.includes(name));
+}

@@ -1,0 +1,35 @@
+// Says what became of a request, at the bottom of the window, where it moves nothing.
+
+import { causeOf, element } from "./controls.js";
+import { setText } from "./dom.js";
+
+/** Milliseconds for which a success is shown. A refusal stays. */
+const shownFor = 8000;
+let timer = 0;
+
+element("toast-close").addEventListener("click", () => { element("toast").hidden = true; });
+
+/**
+ * @param {string} text
+ * @param {"good" | "bad"} [kind]
+ */
+export function say(text, kind = "good") {
+  clearTimeout(timer);
+  setText(element("outcome"), text);
+  setText(element(kind === "good" ? "news" : "alarm"), text);
+  Object.assign(element("toast"), { hidden: false }).dataset.kind = kind;
+  if (kind === "good") timer = setTimeout(() => { element("toast").hidden = true; }, shownFor);
+}
+
+/**
+ * Runs `work`, and says why it has failed.
+ * @param {() => unknown} work
+ * @param {string} [article]
+ */
+export async function attempt(work, article) {
+  try {
+    await work();
+  } catch (error) {
+    say(causeOf(error, article), "bad");
+  }
+}

@@ -1,0 +1,226 @@
+"""Ada uses her board in a real browser, while Grace works at the command line."""
+
+import json
+import subprocess
+
+from conflicts import document, revision, words_of
+from harness import ROOT, STORY, eventually, main, steadily
+from page import Page, record_opening, row
+
+LEAD, CAFE, PLAN = "Articles/lead.md", "Articles/2026/Café.md", "Articles/plan.odt"
+
+
+def use_recording_program(machine):
+    """Restarts the daemon on a desktop whose program for texts only notes what it is given."""
+    kinds = ("plain", "markdown", "x-shellscript")
+    opened = record_opening(machine.scratch, *(f"text/{kind}" for kind in kinds), "application/x-desktop")
+    machine.stop_daemon()
+    machine.start_daemon({**machine.environment, "DISPLAY": ":99", "BYLINE_ALLOW_ORIGIN": "https://cms.example"})
+    return opened
+
+
+def finding(page, ada, grace):
+    grace.byline("claim", LEAD, "--desk", "politics", "--wait")
+    page.fill("#find", "lead.md")
+    page.sees(row(LEAD), "Grace", "politics", "Ask")
+    assert len(page.texts(".row")) == 1 and not page.texts("#reserve")
+    page.fill("#find", "cafe")
+    page.sees(row(CAFE), "Café.md", "2026", "Open")
+    page.fill("#find", "wire-4999")
+    page.sees(row("Articles/wire-4999.md"))
+    page.fill("#find", "harbour strike")
+    page.click("#reserve")
+    page.sees("dialog", "protects no document")
+    page.key("Enter")
+    page.sees(row("harbour strike"), "no file", "Release")
+    grace.sees("Ada", article="harbour strike")
+    assert len(page.texts(row(LEAD))) == 1
+
+
+def articles(ada, grace):
+    opened = use_recording_program(ada)
+    page = Page(ada)
+    page.sees("#status[data-tone=warning]", "Choose your folder of articles")
+    page.check("empty")
+    (ada.folder / "2026").mkdir()
+    # The watcher reports only the newest files, and the search must find the others too.
+    for name in ("2026/Cafe\u0301.md", *(f"wire-{number}.md" for number in range(4999, -1, -1)), "lead.md"):
+        (ada.folder / name).write_text("Words.\n")
+    ada.watch_folder()
+    page.sees("#status[data-tone=good]", "Connected to Grace")
+    finding(page, ada, grace)
+    page.resize(390, 800)
+    assert page.run("() => document.querySelector('.row').getBoundingClientRect().top") < 300
+    assert page.run("() => document.documentElement.scrollWidth") <= 390
+    page.resize(1360, 800)
+    page.check("busy")
+
+    page.fill("#find", "cafe")
+    page.sees_no(row(LEAD))
+    page.key("Enter")
+    page.key("Enter")
+    eventually("her program gets the file", lambda: opened.exists() and "Cafe\u0301.md" in opened.read_text())
+
+    page.click("[data-editor=Ada]")
+    page.paste("back at 14:00")
+    page.key("Enter")
+    eventually("Grace sees her note", lambda: "back at 14:00" in json.dumps(grace.byline("who")))
+
+    subprocess.run([ROOT / "scripts/lab", "cable", "1", "down"], check=True)
+    page.fill("#find", " ")
+    page.sees("#status[data-tone=warning]", "Offline: a colleague may be editing too")
+    page.sees(row("harbour strike"), "not confirmed")
+    page.check("offline")
+    page.click("#status-action", "Find out why")
+    page.sees(".finding[data-code=no-network]")
+    page.check("doctor")
+
+
+def requests(ada, grace):
+    ada.watch_folder()
+    page = Page(ada)
+    for article in (STORY, "ferry"):
+        ada.byline("claim", article, "--wait")
+        grace.sees("Ada", article=article)
+    ada.byline("unsaved", STORY)
+    for article in ("ferry", STORY):
+        grace.byline("ask", article, "Two minutes for the caption", "--within", "1h")
+        page.sees(".card", "Grace would like", article.split("/")[-1], "Two minutes")
+    page.sees(".card", "story.md", "Save first: you may have unsaved changes")
+    page.check("request")
+
+    # The first request ends just before her click.
+    point = page.point(".card:first-child [data-verb=give]")
+    second = "() => document.querySelectorAll('.card')[1].getBoundingClientRect().top"
+    top = page.run(second)
+    grace.byline("unwait", "ferry")
+    page.sees(".card", "request for ferry has ended")
+    steadily("the second stays in its place", lambda: page.run(second) == top, 3)
+    page.click_at(point)
+    steadily("she keeps both", lambda: all(ada.lock(one)["holder"]["self"] for one in (STORY, "ferry")), 1)
+
+    page.click(".card [data-verb=give]")
+    page.sees(".card", "Save story.md now", "It goes to Grace in")
+    grace.sees("Grace")
+    page.rest()
+    page.sees_no(".card")
+
+    ada.byline("saved", "ferry", "--revision", "r1")
+    grace.byline("take", "ferry", "--yes")
+    text = page.sees(".card", "ferry: Grace took over at", "Your changes were saved.")
+    assert "host-2" not in text, text
+    page.check("lost")
+    page.click(".card [data-verb=undo]")
+    grace.sees("Ada", article="ferry")
+
+
+def texts(ada, grace):
+    for machine in (ada, grace):
+        (machine.folder / "plan.odt").write_bytes(document("debates"))
+        machine.watch_folder()
+    markup = "&lt;img src=x&gt;Friday"
+    for machine, words in ((ada, ["approves"]), (grace, ["debates", markup])):
+        machine.byline("claim", "plan.odt", "--wait")
+        eventually("the first text is kept", lambda one=machine: one.byline("versions", "plan.odt"))
+        (machine.folder / "plan.odt").write_bytes(document(*words))
+        for one in (ada, grace):
+            eventually("the save is known", lambda one=one, words=words: revision(*words) in str(one.lock(PLAN)))
+        machine.byline("release", "plan.odt")
+    (ada.folder / ".download").write_bytes(document("debates", markup))
+    (ada.folder / ".download").rename(ada.folder / "plan.sync-conflict-20260115-091200-ABCDEFG.odt")
+    eventually("the conflict file is found", lambda: "conflictFile" in json.dumps(ada.byline("conflicts")))
+
+    page = Page(ada)
+    page.sees(row(PLAN), "two texts: yours and Grace's", "Merge")
+    page.sees_no(".card")
+    assert page.run("() => document.querySelector('main').innerText.match(/plan/g).length") == 1
+    page.check("conflict")
+    page.click(f"{row(PLAN)} [data-verb=merge]")
+    page.sees(".changes", "Your changes", "approves")
+    page.sees(".changes", "Grace's changes", "<img src=x>Friday")
+    assert len(set(page.run("() => [...document.querySelectorAll('ins')].map((one) => getComputedStyle(one).color)"))) == 2
+    assert page.run("() => document.images.length") == 0
+    page.check("merge")
+    page.click("dialog button", "Use this text")
+    page.sees("#outcome", "has both sets of changes")
+    assert "approves" in words_of(ada.folder / "plan.odt") and "Friday" in words_of(ada.folder / "plan.odt")
+    page.sees(f"{row(PLAN)} .main", "Open")
+
+    page.choose(PLAN, "versions")
+    first = f"[data-revision='{revision('debates')}']"
+    page.sees(first)
+    page.check("versions")
+    page.click(f"{first} [data-verb=diff]")
+    page.sees(".changes del", "debates")
+    page.click("dialog button", "Restore as a copy")
+    page.sees("#outcome", "plan.restored-")
+    assert next(ada.folder.glob("plan.restored-*")).read_bytes() == document("debates")
+
+
+def ask(machine, path, body=None, *options):
+    """Returns the status and the text of a response from the board's port, or from the socket."""
+    sent = [] if body is None else ["--json", json.dumps(body)]
+    where = options or ("--unix-socket", machine.home / "byline.sock")
+    command = ["curl", "-s", "-w", "\n%{http_code}", *where, *sent, f"http://127.0.0.1:7948{path}"]
+    output = subprocess.check_output([ROOT / "scripts/lab", "exec", str(machine.number), *command], text=True)
+    text, _, status = output.rpartition("\n")
+    return int(status), text
+
+
+def on_document(article, verb):
+    return f"/v1/documents/{article.replace('/', '%2F')}/{verb}"
+
+
+def limits(ada, _grace):
+    opened = use_recording_program(ada)
+    secret = ada.scratch / "secret.md"
+    secret.write_text("A secret.\n")
+    (ada.folder / "link.md").symlink_to(secret)
+    (ada.folder / "outside").symlink_to(ada.scratch)
+    (ada.folder / ".private").mkdir()
+    launcher = "[Desktop Entry]\nType=Application\nExec=true\n"
+    programs = {"run.sh": "#!/bin/sh\n", "run.md": "#!/bin/sh\n", "run.desktop": launcher, "run.txt": launcher, "run": ""}
+    for name, text in {**programs, ".private/a.md": "A secret.\n"}.items():
+        (ada.folder / name).write_text(text)
+        (ada.folder / name).chmod(0o755)
+    ada.watch_folder()
+    version = {"revision": "0" * 16, "text": "0"}
+    routes = [("versions", None), ("merge", None), *((verb, version) for verb in (
+        "open", "diff", "restore", "merge", "compare", "resolve"))]
+
+    for article in ("Articles/link.md", "Articles/outside/secret.md", "Articles/../secret.md", "Articles/.private/a.md",
+                    str(secret), "secret.md"):
+        for verb, body in routes:
+            status, text = ask(ada, on_document(article, verb), body)
+            assert status == 403 and "A secret" not in text, (article, verb, status, text)
+    for name in programs:
+        assert ask(ada, on_document(f"Articles/{name}", "open"), {})[0] == 403, name
+    assert ask(ada, on_document(STORY, "diff"), {"revision": str(secret)})[0] == 400
+    listed = json.loads(ask(ada, "/v1/documents")[1])["articles"]
+    assert sorted(listed) == sorted([STORY, *(f"Articles/{name}" for name in programs)]), listed
+
+    conflict_file = ada.folder / "story.sync-conflict-20260115-091200-ABCDEFG.md"
+    conflict_file.write_text("Another draft.\n")
+    eventually("it is a conflict", lambda: ada.byline("conflicts"))
+    conflict_file.unlink()
+    conflict_file.symlink_to(secret)
+    status, text = ask(ada, on_document(STORY, "merge"))
+    assert status in (403, 409) and "secret" not in text, (status, text)
+
+    code = ada.byline("board")["url"].partition("#code=")[2]
+    token = json.loads(ask(ada, "/v1/board/token", {"code": code}, "-H", "Accept: */*")[1])["token"]
+    own = ("-H", f"Authorization: Bearer {token}")
+    other = (*own, "-H", "Origin: https://cms.example")
+    assert ask(ada, "/v1/locks", None, *other)[0] == 200
+    machine_routes = [("doctor", None), ("suggestions", None), *((name, {}) for name in (
+        "browse", "folders/add", "folders/remove", "start", "setup"))]
+    for path, body in [("/v1/documents", None), *((on_document(STORY, verb), body) for verb, body in routes),
+                       *((f"/v1/machine/{name}", body) for name, body in machine_routes)]:
+        assert ask(ada, path, body, *other)[0] == 403, path
+    assert not opened.exists()
+    assert ask(ada, on_document(STORY, "open"), {}, *own)[0] == 200
+    assert opened.read_text() == f"{ada.story}\n"
+
+
+if __name__ == "__main__":
+    main({scenario.__name__: scenario for scenario in (articles, requests, texts, limits)})

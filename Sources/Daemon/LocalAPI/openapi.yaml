@@ -35,7 +35,8 @@ servers:
       origin, if another site sent the request (`Sec-Fetch-Site`), or if an allowed origin requests anything
       other than locks, presence, events, sessions and actions. It returns 415 (`notJSON`) for a POST whose
       content type is not `application/json`, even without a body. It returns 401 (`unauthorized`) for a /v1
-      request without a valid token, except for POST /v1/board/token.
+      request without a valid token, except for POST /v1/board/token. Another site may only navigate to the
+      board's page, and only under the host name of this run's links.
 security: [{}, { token: [] }]
 paths:
   /:
@@ -228,6 +229,144 @@ paths:
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { description: The event, content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
+  /v1/documents:
+    get:
+      summary: Lists the articles of all watched folders.
+      description: The routes under /v1/documents and /v1/machine serve only the board's own origin and the Unix socket. The daemon runs `byline` for each request.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The articles, content: { application/json: { schema: { type: object, required: [articles, isCut], properties: { articles: { type: array, items: { type: string } }, isCut: { type: boolean, description: 'Whether a folder has 50,000 documents or more, or does not answer' } } } } } }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/open:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Opens a document in the desktop's program for it. Only a fixed list of file kinds is opened, and no script, program or launcher.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/versions:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      summary: Lists the kept versions of a document, like `byline versions --json`.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The versions, content: { application/json: { schema: { type: array, items: { type: object } } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/diff:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Compares a document with a kept version by word, like `byline diff --json`.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The differences, content: { application/json: { schema: { type: object } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/restore:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Writes a kept version beside the document, like `byline restore`. The document is not changed.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The new file, content: { application/json: { schema: { type: object, required: [path, revision], properties: { path: { type: string }, revision: { type: string } } } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/merge:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    get:
+      summary: Proposes a merge of the document with the other text of its conflict, like `byline merge --json`. It changes nothing.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The proposal, content: { application/json: { schema: { $ref: '#/components/schemas/MergeReport' } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+    post:
+      summary: Merges the two texts, if the document still has the `revision` of the proposal.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [revision, text], properties: { revision: { $ref: '#/components/schemas/RevisionPrefix' }, text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'The result; see `merged`', content: { application/json: { schema: { $ref: '#/components/schemas/MergeReport' } } } }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/compare:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Opens the two texts of a conflict for comparison, like `byline compare`.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/documents/{article}/resolve:
+    parameters: [{ $ref: '#/components/parameters/article' }]
+    post:
+      summary: Marks one text of a conflict as resolved, like `byline conflicts --resolved`.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [text], properties: { text: { type: string, minLength: 1, description: 'The `text` of the proposal' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '403': { $ref: '#/components/responses/Outside' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/doctor:
+    get:
+      summary: Examines this machine and its network, like `byline doctor --json`.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: 'The report; see reference/Doctor.md', content: { application/json: { schema: { type: object, required: [healthy, checks, findings] } } } }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/suggestions:
+    get:
+      summary: Searches this machine for directories that may be the newsroom's folders.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The suggestions, content: { application/json: { schema: { type: object, required: [wanted, candidates, lacksExtension], properties: { wanted: { type: array, items: { type: string }, description: The names of the colleagues' folders that this machine lacks }, candidates: { type: array, maxItems: 5, items: { $ref: '#/components/schemas/DirectoryReport' } }, lacksExtension: { type: boolean, description: Whether LibreOffice is installed without Byline's extension } } } } } }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/browse:
+    post:
+      summary: Describes a directory, and lists the names of its subdirectories.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The directory, content: { application/json: { schema: { $ref: '#/components/schemas/DirectoryReport' } } } }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/folders/add:
+    post:
+      summary: Adds a folder, like `byline folder add`, and starts the folder watcher.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/folders/remove:
+    post:
+      summary: Stops watching a folder, like `byline folder remove`.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/start:
+    post:
+      summary: Starts the folder watcher, if there are folders and it is not running.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/Done' }
+        '409': { $ref: '#/components/responses/Failed' }
+  /v1/machine/setup:
+    post:
+      summary: Starts the server of the set-up page, and returns a single-use link to that page.
+      requestBody: { $ref: '#/components/requestBodies/Nothing' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { description: The link, content: { application/json: { schema: { type: object, required: [url, expires], properties: { url: { type: string }, expires: { $ref: '#/components/schemas/Time' } } } } } }
+        '409': { $ref: '#/components/responses/Failed' }
   /v1/batch/claim:
     post:
       summary: Claims all of the articles or none. Afterwards the claims are independent of each other.
@@ -576,6 +715,9 @@ components:
     BatchAnswer: { description: The result for all articles, content: { application/json: { schema: { $ref: '#/components/schemas/BatchAnswer' } } } }
     Peers: { description: The configured addresses, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/ConfiguredPeer' } } } } }
     CheckAnswer: { description: The result of the check, content: { application/json: { schema: { $ref: '#/components/schemas/CheckAnswer' } } } }
+    Done: { description: The work is done, content: { application/json: { schema: { type: object } } } }
+    Outside: { $ref: '#/components/responses/Error', description: 'The article is not a document in a watched folder, or not of a kind that may be opened (`forbidden`).' }
+    Failed: { $ref: '#/components/responses/Error', description: 'The command could not do its work; `detail` has the reason (`failed`).' }
     Events:
       description: Server-Sent Events; `event` and `data.event` have the same value
       content: { text/event-stream: { schema: { $ref: '#/components/schemas/Event' } } }
@@ -732,6 +874,35 @@ components:
         files: { type: array, description: 'Up to 200 files, newest first', items: { type: object, required: [article, modified], properties: { article: { type: string }, modified: { $ref: '#/components/schemas/Time' } } } }
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] } } } }
         warnings: { type: array, items: { type: string } }
+        conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
+    Directory: { type: [string, 'null'], pattern: '^/[^\x00]*$', description: 'An absolute path; default is the user''s home directory' }
+    DirectoryReport:
+      type: object
+      required: [path, rulesFiles]
+      properties:
+        path: { type: string, description: The path after links are resolved }
+        name: { type: string, description: The name in its `.byline` }
+        mode: { type: string, examples: [share, copy], description: Absent if it cannot be recognized }
+        tool: { type: string, description: The sync tool that carries it }
+        rulesFiles: { type: array, items: { type: string }, description: The files to which `writeIgnores` adds rules }
+        problem: { type: string, description: Why it cannot be added }
+        directories: { type: array, items: { type: string }, description: 'browse: the names of its subdirectories, except hidden ones' }
+    RevisionPrefix: { type: string, pattern: '^[0-9a-fA-F]{8,}$', description: 'A revision, or at least its first 8 digits' }
+    MergeReport:
+      type: object
+      required: [article, mergeable, merged, changes, overlaps]
+      properties:
+        article: { type: string }
+        revision: { type: string, description: The revision of the file }
+        text: { type: string, description: Identifies the other text }
+        base: { type: string, description: The revision that both were made from }
+        mergeable: { type: boolean }
+        merged: { type: boolean }
+        reason: { type: string, description: Why the texts cannot be merged }
+        summary: { type: string, description: The changes or the overlaps in a few words }
+        changes: { description: Each author's changes }
+        overlaps: { type: array, items: { type: string } }
+        holder: { $ref: '#/components/schemas/Holder', description: The colleague or agent who holds the article }
     Revision:
       type: object
       required: [revision, by, at]
@@ -1069,13 +1240,14 @@ components:
       properties:
         event:
           type: string
-          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
+          examples: [snapshot, claimed, released, offered, given, asked, answered, yield, blocked, fileHeld, fileStale, fileArrived, fileChanged, fileNote, fileResolved, line, taken, orphaned, restored, pending, withdrawn, lost, cloned, forked, revisionForked, inviteOverused, unverified, verified, removed, rekeyed, promoted, joined, left, renamed, session, moved, caughtUp, memberHere, memberGone, seen, refreshed, action, overflow]
         text: { type: string, description: 'A description of the event for this daemon''s editor' }
+        editorText: { type: string, description: 'For an event that concerns this editor personally: whole sentences, as in a desktop notification. They name no command, and a machine only if its editor has several. Since 0.10.0' }
         article: { type: string, description: 'The affected article; absent if the event concerns members, several articles or the stream''s client' }
         desk: { type: [string, 'null'], description: 'The desk of the claim that changed' }
         lock: { oneOf: [{ $ref: '#/components/schemas/Lock' }, { type: 'null' }], description: 'The article''s current lock, unless it is free; pending: the claim' }
         by: { oneOf: [{ $ref: '#/components/schemas/Holder' }, { type: 'null' }], description: 'lost: the new holder; given: the previous holder, or null if this member waited and nobody handed the article over; asked, answered: the sender; withdrawn: the claimant; cloned: the member whose key two machines use; forked: the member that signed conflicting entries; revisionForked: the member that saved the other revision; removed, rekeyed, promoted: the admin who made the change, absent if the recovery code was used' }
-        member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, left, renamed: the affected member' }
+        member: { $ref: '#/components/schemas/Holder', description: 'removed, rekeyed, promoted, joined, left, renamed: the affected member. Only admins receive `joined`' }
         to: { $ref: '#/components/schemas/Holder', description: 'offered: the recipient' }
         line: { type: array, items: { $ref: '#/components/schemas/Waiter' }, description: 'line: the waiting members, in order' }
         reason: { type: string, examples: [tie, takenOver, away, outvoted, unanswered, expired, continued, unwritten, undone, removed], description: 'lost: how the lock was lost' }
@@ -1115,6 +1287,7 @@ components:
         version: { type: string }
         instance: { type: string, description: Identifies this run of the daemon }
         warnings: { type: array, items: { type: string } }
+        warningDetails: { type: array, items: { $ref: '#/components/schemas/DaemonWarning' }, description: 'The warnings with their codes. Since 0.10.0' }
         foldersVersion: { type: integer, description: 'Changes whenever GET /v1/folders does; absent while no folder watcher runs' }
     ActionRequest:
       description: A Flux Standard Action
@@ -1152,7 +1325,7 @@ components:
       type: object
       required: [error, status, detail, message]
       properties:
-        error: { type: string, examples: [badRequest, badArticle, unauthorized, forbidden, free, noSession, noEditor, noDesk, noInvite, noRoute, wrongMethod, tooLarge, notJSON, misdirected, limit, internal, unavailable] }
+        error: { type: string, examples: [badRequest, badArticle, unauthorized, forbidden, free, noSession, noEditor, noDesk, noInvite, noRoute, wrongMethod, failed, tooLarge, notJSON, misdirected, limit, internal, unavailable] }
         status: { type: integer, description: The HTTP status }
         detail: { type: string, description: 'The subject of the error, its cause or the exceeded limit, and what to do next' }
         message: { type: string, deprecated: true, description: 'The same as `detail`' }

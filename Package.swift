@@ -206,7 +206,9 @@ let testTargets: [Target] = [
     tests("StorageTests", on: ["Newsroom", "Replication", "Storage", "TestSupport", "Wire", grdb]),
     tests(
         "LocalAPITests",
-        on: nio + ["BylineClient", "LocalAPI", "Newsroom", "TestSupport", logging, lifecycle],
+        on: nio + [
+            "BylineClient", "LocalAPI", "Newsroom", "TestSupport", "Web", logging, lifecycle,
+        ],
         exclude: ["redux"]),
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),

@@ -3,6 +3,7 @@ import Foundation
 import NIOCore
 import Synchronization
 import Testing
+import Web
 
 @testable import LocalAPI
 
@@ -51,8 +52,9 @@ import Testing
                     of: #/(?:from "\./|href="|src=")([\w.-]+)"/#)
                 waiting += named.map { "/\($0.output.1)" }
             }
-            #expect(seen.count == 18)
-            for path in ["/other.js", "/board", "/%2E%2E", "/index.html"] {
+            let own = WebFiles.all.keys.filter { !$0.hasPrefix("setup.") && $0 != "index.html" }
+            #expect(seen == Set(own.map { "/\($0)" } + ["/", "/version.js"]))
+            for path in ["/other.js", "/board", "/%2E%2E", "/index.html", "/setup.html"] {
                 let answer = try await browser.ask("GET \(path)")
                 #expect(answer.status == 404 && answer.error == "noRoute", "\(path)")
             }
@@ -104,6 +106,23 @@ import Testing
             }
         }
         #expect(names.withLock(\.count) == 3)
+    }
+
+    @Test func `another site can lead only to the page, and only under this run's name`()
+        async throws
+    {
+        try await TestServer.runBoard { server, browser in
+            let host =
+                try #require(URL(string: try await server.client.boardLink().url)?.host) + ":PORT"
+            let token = try await browser.token(server.client)
+            let link = ["Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: document"]
+            #expect(try await browser.ask("GET /", host: host, link).status == 200)
+            #expect(
+                try await browser.ask("GET /", host: "board-0.localhost:PORT", link).status == 403)
+            #expect(
+                try await browser.ask("GET /v1/locks", token: token, host: host, link).status == 403
+            )
+        }
     }
 
     @Test func `localhost and 127.0.0.1 both work, each for its own origin`() async throws {

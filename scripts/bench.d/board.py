@@ -1,11 +1,13 @@
-"""How soon the board shows a colleague's claim, in a newsroom with many locks."""
+"""How soon the board shows a colleague's claim beside many locks, and a search among many files."""
 
 import json
+import pathlib
+import tempfile
 import time
 import urllib.request
 
 from contestants import Byline
-from newsroom import begin, inside, lab, percentile, wait
+from newsroom import begin, inside, lab, on, percentile, wait
 
 PORT = 9515
 # Notes when a row was drawn, on the clock of this process.
@@ -17,6 +19,19 @@ new MutationObserver((changes) => {
   });
 }).observe(document.getElementById("rows"), { childList: true });
 performance.clearResourceTimings();
+"""
+FILES = 5000
+# Types a name letter by letter, and returns the milliseconds until each result was drawn.
+FIND = """
+const [field, times] = [document.getElementById("find"), []];
+for (let length = 1; length <= arguments[0].length; length += 1) {
+  const start = performance.now();
+  field.value = arguments[0].slice(0, length);
+  field.dispatchEvent(new Event("input"));
+  await new Promise((done) => setTimeout(() => requestAnimationFrame(() => setTimeout(done))));
+  times.push(performance.now() - start);
+}
+return times;
 """
 
 
@@ -36,8 +51,8 @@ class Page:
         request = urllib.request.Request(address, json.dumps(body).encode())
         return json.load(inside(1, lambda: urllib.request.urlopen(request, timeout=60)))["value"]
 
-    def run(self, script):
-        return self.ask("execute/sync", {"script": script, "args": []})
+    def run(self, script, *args):
+        return self.ask("execute/sync", {"script": script, "args": args})
 
 
 def is_up():
@@ -46,6 +61,19 @@ def is_up():
         return True
     except OSError:
         return False
+
+
+def finding(page, processes):
+    with tempfile.TemporaryDirectory() as scratch:
+        for number in range(FILES):
+            pathlib.Path(scratch, f"café-{number}.md").touch()
+        on(1, "byline", "folder", "add", scratch, "--share", "--name", "Articles")
+        processes.append(begin(1, "byline", "folder", "watch"))
+        more = "return document.getElementById('more').textContent"
+        wait("the board knows all files", lambda: page.run(more) == f"Show more ({FILES - 30:,})")
+        times = [one for number in range(10) for one in page.run(FIND, f"cafe-{1234 + number}")]
+    print(f"a letter typed into Find shows its results among {FILES} files after p50 "
+          f"{percentile(times, .5):.0f} ms, p99 {percentile(times, .99):.0f} ms")
 
 
 def bench(chosen):
@@ -59,8 +87,8 @@ def bench(chosen):
         processes.append(begin(1, "chromedriver", f"--port={PORT}"))
         wait("chromedriver answers", is_up)
         page = Page(newsroom.daemons[0].ask("/v1/board/links", {})["url"])
-        count = "return document.getElementById('count').innerText"
-        wait("the board shows all", lambda: page.run(count) == f"{chosen.locks} held")
+        count = "return document.querySelectorAll('.row').length"
+        wait("the board shows all", lambda: page.run(count) == chosen.locks)
         page.run(WATCH)
         sent = {}
         for number in range(chosen.claims):
@@ -70,6 +98,7 @@ def bench(chosen):
         time.sleep(1)
         drawn = page.run("return window.drawn")
         requests = page.run("return performance.getEntriesByType('resource').length")
+        finding(page, processes)
     finally:
         for process in processes:
             process.terminate()

@@ -13,12 +13,30 @@ import * as words from "./words.js";
 
 /** @type {Record<string, string>} */
 export const labels = {
-  open: "Open", merge: "Merge…", claim: "Claim", note: "Claim with a note…", confirm: "Confirm…", release: "Release",
-  leaveNote: "Release with a note…", withdraw: "Withdraw", give: "Give…", ask: "Ask…", wait: "Wait in line",
-  unwait: "Stop waiting", take: "Take over…", versions: "Earlier versions…", history: "History…",
+  open: "Open",
+  merge: "Merge…",
+  claim: "Claim",
+  note: "Claim with a note…",
+  confirm: "Confirm…",
+  release: "Release",
+  leaveNote: "Release with a note…",
+  withdraw: "Withdraw",
+  give: "Give…",
+  ask: "Ask…",
+  wait: "Wait in line",
+  unwait: "Stop waiting",
+  take: "Take over…",
+  versions: "Earlier versions…",
+  history: "History…",
 };
 
-const answerTimes = [["60", "1 minute"], ["120", "2 minutes"], ["300", "5 minutes"], ["900", "15 minutes"], ["3600", "1 hour"]];
+const answerTimes = [
+  ["60", "1 minute"],
+  ["120", "2 minutes"],
+  ["300", "5 minutes"],
+  ["900", "15 minutes"],
+  ["3600", "1 hour"],
+];
 
 /**
  * Sends a request about a lock, and says what became of it.
@@ -30,7 +48,8 @@ const answerTimes = [["60", "1 minute"], ["120", "2 minutes"], ["300", "5 minute
 export async function send(article, verb, body) {
   const answer = await onLock(article, verb, body);
   if (!answer.isDone) throw new Error(answer.text, { cause: answer.refusal });
-  const handover = answer.outcome === "held" && answer.lock?.handover?.state !== "unknown" && answer.lock?.handover?.text;
+  const handover =
+    answer.outcome === "held" && answer.lock?.handover?.state !== "unknown" && answer.lock?.handover?.text;
   const parts = [answer.text.replace(/^you hold /, "you now hold "), handover, answer.warning].filter(Boolean);
   say(parts.map((part) => words.plain(part, article)).join(" "), answer.warning ? "bad" : "good");
 }
@@ -39,7 +58,9 @@ export class Acts {
   #board;
 
   /** @param {() => Board} board returns the current state */
-  constructor(board) { this.#board = board; }
+  constructor(board) {
+    this.#board = board;
+  }
 
   /**
    * @param {string} verb
@@ -55,24 +76,51 @@ export class Acts {
         case "open":
           say(`Opening ${name}…`);
           return onDocument(article, "open", {});
-        case "merge": return openMerge(row, this.#board());
-        case "versions": return openVersions(row);
-        case "history": return this.#history(row);
-        case "note": return sheet(`Claim ${name}`).fill(claimFields(names),
-          [{ label: "Claim", run: (values) => send(article, "claim", values) }]);
-        case "confirm": return sheet(`Keep ${name}`).fill(
-          [paragraph("No colleague is in, and one may have taken it after you left. Check that you have the latest text.")],
-          [{ label: "It is the latest", run: () => send(article, "claim") }]);
-        case "leaveNote": return sheet(`Release ${name}`).fill(
-          [field("Note for whoever has it next", "note"), !row.isFile && field("Revision that you saved (optional)", "revision")],
-          [{ label: "Release", run: (values) => send(article, "release", values) }]);
-        case "ask": return sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
-          [field("Message (optional)", "message"), select("Time to answer", "seconds", answerTimes, "120")],
-          [{ label: "Ask", run: ({ message, seconds }) => send(article, "ask", { message, seconds: Number(seconds) }) }]);
-        case "give": return lock && this.#give(sheet(`Give ${name}`), lock);
-        case "take": return lock && this.#take(sheet(`Take over ${name}`), lock);
-        case "withdraw": return send(article, "release");
-        default: return send(article, verb, ["claim", "wait"].includes(verb) ? names : {});
+        case "merge":
+          return openMerge(row, this.#board());
+        case "versions":
+          return openVersions(row);
+        case "history":
+          return this.#history(row);
+        case "note":
+          return sheet(`Claim ${name}`).fill(claimFields(names), [
+            { label: "Claim", run: (values) => send(article, "claim", values) },
+          ]);
+        case "confirm":
+          return sheet(`Keep ${name}`).fill(
+            [
+              paragraph(
+                "No colleague is in, and one may have taken it after you left. Check that you have the latest text.",
+              ),
+            ],
+            [{ label: "It is the latest", run: () => send(article, "claim") }],
+          );
+        case "leaveNote":
+          return sheet(`Release ${name}`).fill(
+            [
+              field("Note for whoever has it next", "note"),
+              !row.isFile && field("Revision that you saved (optional)", "revision"),
+            ],
+            [{ label: "Release", run: (values) => send(article, "release", values) }],
+          );
+        case "ask":
+          return sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
+            [field("Message (optional)", "message"), select("Time to answer", "seconds", answerTimes, "120")],
+            [
+              {
+                label: "Ask",
+                run: ({ message, seconds }) => send(article, "ask", { message, seconds: Number(seconds) }),
+              },
+            ],
+          );
+        case "give":
+          return lock && this.#give(sheet(`Give ${name}`), lock);
+        case "take":
+          return lock && this.#take(sheet(`Take over ${name}`), lock);
+        case "withdraw":
+          return send(article, "release");
+        default:
+          return send(article, verb, ["claim", "wait"].includes(verb) ? names : {});
       }
     }, article);
   }
@@ -84,13 +132,18 @@ export class Acts {
    */
   reserve(article, onDone) {
     const about = "It has no file, so this protects no document. Colleagues see that the story is yours.";
-    new Sheet(`Reserve ${words.quoted(article)}`, { article }).fill([paragraph(about), ...claimFields({})], [{
-      label: "Reserve",
-      async run(values) {
-        await send(article, "claim", values);
-        onDone();
-      },
-    }]);
+    new Sheet(`Reserve ${words.quoted(article)}`, { article }).fill(
+      [paragraph(about), ...claimFields({})],
+      [
+        {
+          label: "Reserve",
+          async run(values) {
+            await send(article, "claim", values);
+            onDone();
+          },
+        },
+      ],
+    );
   }
 
   /**
@@ -101,15 +154,27 @@ export class Acts {
   #give(sheet, lock) {
     const line = lock.line.map(({ who }) => who.member);
     const place = (/** @type {{member: string}} */ { member }) => line.indexOf(member) + 1 || line.length + 1;
-    const options = this.#board().members.filter((one) => !one.self && one.state === "here")
+    const options = this.#board()
+      .members.filter((one) => !one.self && one.state === "here")
       .sort((a, b) => place(a) - place(b))
       .map((one) => [one.member, words.capital(words.holder(one)) + (line.includes(one.member) ? " (waiting)" : "")]);
     if (options.length === 0) return sheet.fill([paragraph("No colleague is in. Release it instead.")]);
     return sheet.fill(
-      [words.isUnsaved(lock) && paragraph("Save first: you may have unsaved changes."), select("To", "to", options),
-        field("Note (optional)", "note")],
+      [
+        words.isUnsaved(lock) && paragraph("Save first: you may have unsaved changes."),
+        select("To", "to", options),
+        field("Note (optional)", "note"),
+      ],
       // The strip must be seen while the holder has time to save.
-      [{ label: "Give", run: (values) => { attempt(() => send(lock.article, "give", values), lock.article); } }]);
+      [
+        {
+          label: "Give",
+          run: (values) => {
+            attempt(() => send(lock.article, "give", values), lock.article);
+          },
+        },
+      ],
+    );
   }
 
   /**
@@ -122,35 +187,54 @@ export class Acts {
     const isHere = lock.state === "held" && !this.#board().daemon.cutOff;
     const about = [
       `${who} has had it since ${words.time(lock.since)}${lock.activity === "active" && isHere ? ", and is working now" : ""}.`,
-      words.isUnsaved(lock) && (isHere ? `${who} gets 5 seconds to save first.` : "Unsaved changes would stay on that machine."),
+      words.isUnsaved(lock) &&
+        (isHere ? `${who} gets 5 seconds to save first.` : "Unsaved changes would stay on that machine."),
       `${who} is told ${isHere ? "at once" : "on returning"}.`,
     ];
     const terms = { from: lock.holder.member, confirmed: true, offline: false };
-    sheet.fill([paragraph(about.filter(Boolean).join(" ")), field("Reason (optional)", "reason")], [{
-      label: "Take over",
-      style: "danger",
-      run: ({ reason }) => send(lock.article, "take", { reason, ...terms }).catch((error) => {
-        // The refusal explains the risk, and a second press accepts it.
-        if (error.cause === "cutOff") terms.offline = true;
-        throw error;
-      }),
-    }]);
+    sheet.fill(
+      [paragraph(about.filter(Boolean).join(" ")), field("Reason (optional)", "reason")],
+      [
+        {
+          label: "Take over",
+          style: "danger",
+          run: ({ reason }) =>
+            send(lock.article, "take", { reason, ...terms }).catch((error) => {
+              // The refusal explains the risk, and a second press accepts it.
+              if (error.cause === "cutOff") terms.offline = true;
+              throw error;
+            }),
+        },
+      ],
+    );
   }
 
   /** @param {Row} row */
   #history({ article, name, lock }) {
     const history = new History(article, request);
     const seen = lock?.seenBy && !lock.seenBy.lowerBound && `seen by ${lock.seenBy.count} of ${lock.seenBy.of}`;
-    const facts = [`Article ${article}`, lock && `token ${lock.token}`, seen,
-      lock?.lastRevision && `last revision ${lock.lastRevision.revision}`];
-    new Sheet(`History of ${name}`, { isWide: true }).fill([history.element,
-      make("details", {}, make("summary", { text: "Details" }), paragraph(words.clean(facts.filter(Boolean).join(", "))))]);
+    const facts = [
+      `Article ${article}`,
+      lock && `token ${lock.token}`,
+      seen,
+      lock?.lastRevision && `last revision ${lock.lastRevision.revision}`,
+    ];
+    new Sheet(`History of ${name}`, { isWide: true }).fill([
+      history.element,
+      make(
+        "details",
+        {},
+        make("summary", { text: "Details" }),
+        paragraph(words.clean(facts.filter(Boolean).join(", "))),
+      ),
+    ]);
     return history.load();
   }
 }
 
 /** @type {(known: {title?: string, desk?: string}) => HTMLElement[]} */
 const claimFields = ({ title, desk }) => [
-  field("Note for colleagues (optional)", "note"), field("Headline (optional)", "title", { value: title }),
+  field("Note for colleagues (optional)", "note"),
+  field("Headline (optional)", "title", { value: title }),
   field("Desk (optional)", "desk", { value: desk, maxlength: 64 }),
 ];

@@ -12,9 +12,13 @@ export const menuAdvice = "Choose Byline in the application menu.";
  */
 export async function request(path, body) {
   const response = await fetch(path, {
-    method: body ? "POST" : "GET", body: JSON.stringify(body), cache: "no-store",
+    method: body ? "POST" : "GET",
+    body: JSON.stringify(body),
+    cache: "no-store",
     headers: { Authorization: `Bearer ${kept()}`, "Content-Type": "application/json" },
-  }).catch(() => { throw new Error(`Byline does not answer. ${menuAdvice}`); });
+  }).catch(() => {
+    throw new Error(`Byline does not answer. ${menuAdvice}`);
+  });
   const answer = await response.json();
   if (response.status === 401) throw new Error(`This page has expired. ${menuAdvice}`);
   if (answer.outcome) return { ...answer, isDone: response.ok };
@@ -26,14 +30,20 @@ export async function request(path, body) {
 export const onLock = (article, verb, body = {}) => request(`/v1/locks/${encodeURIComponent(article)}/${verb}`, body);
 
 /** @type {(article: string, verb: string, body?: object) => Promise<any>} */
-export const onDocument = (article, verb, body) => request(`/v1/documents/${encodeURIComponent(article)}/${verb}`, body);
+export const onDocument = (article, verb, body) =>
+  request(`/v1/documents/${encodeURIComponent(article)}/${verb}`, body);
 
 /** Redeems the code of the page's link, and returns why the page cannot be used; null if it can. */
 export async function signIn() {
   const code = takeCode();
   // A link that comes into a tab that shows the page changes only its fragment.
   window.addEventListener("hashchange", () => location.hash.startsWith("#code=") && location.reload());
-  const isRefused = code !== null && await redeem(code).then(() => false, () => true);
+  const isRefused =
+    code !== null &&
+    (await redeem(code).then(
+      () => false,
+      () => true,
+    ));
   if (kept() !== null) return null;
   return `This ${isRefused ? "link has been used, or has expired" : "bookmark has expired"}. ${menuAdvice}`;
 }

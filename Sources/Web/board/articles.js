@@ -28,8 +28,6 @@ export class Articles {
   #field = /** @type {HTMLInputElement} */ (element("find"));
   /** Whether rows are out of order, because the pointer is on one. */
   isHeld = false;
-  /** Until when the order follows the editor's own act. */
-  #actedUntil = 0;
 
   /**
    * @param {Acts} acts
@@ -50,17 +48,21 @@ export class Articles {
   render(board) {
     const { rows, hidden, mayReserve } = selectRows(board);
     const search = `${board.limit} ${board.query}`;
-    const items = rows.flatMap((row, index) =>
-      /** @type {Item[]} */ (rows[index - 1]?.group === row.group ? [row] : [{ heading: row.group }, row]));
-    const keepsOrder = search === this.#search && Date.now() > this.#actedUntil && isAimingAt("#rows");
-    this.#items = keepsOrder ? this.#inOldOrder(items) : items;
+    const items = rows.flatMap(
+      (row, index) =>
+        /** @type {Item[]} */ (rows[index - 1]?.group === row.group ? [row] : [{ heading: row.group }, row]),
+    );
+    const keepsOrder = search === this.#search && isAimingAt("#rows");
+    this.#items = keepsOrder && this.#items.length ? this.#inOldOrder(items) : items;
     this.isHeld = this.#items.map(keyOf).join() !== items.map(keyOf).join();
     this.#search = search;
     const focus = document.activeElement;
     const hadFocus = element("rows").contains(focus);
-    reconcile(element("rows"), this.#views, this.#items, keyOf, (/** @type {Item} */ item) => ("heading" in item
-      ? { element: make("li", { class: "group" }, make("h2", { text: headings[item.heading] })), update() {} }
-      : this.#rowView(item.article)));
+    reconcile(element("rows"), this.#views, this.#items, keyOf, (/** @type {Item} */ item) =>
+      "heading" in item
+        ? { element: make("li", { class: "group" }, make("h2", { text: headings[item.heading] })), update() {} }
+        : this.#rowView(item.article),
+    );
     // An element loses the focus when it moves.
     if (hadFocus && focus instanceof HTMLElement && focus !== document.activeElement) {
       (focus.isConnected ? focus : element("articles")).focus({ preventScroll: true });
@@ -76,9 +78,17 @@ export class Articles {
     const current = new Map(items.map((item) => [keyOf(item), item]));
     const old = new Set(this.#items.map(keyOf));
     const stay = this.#items.map((item) =>
-      current.get(keyOf(item)) ?? ("heading" in item ? item : { ...item, state: "", person: null, verbs: ["history"] }));
-    const added = items.filter((item) => !old.has(keyOf(item)));
-    return [...stay, ...added];
+      "heading" in item ? item : (current.get(keyOf(item)) ?? { ...item, state: "", person: null, verbs: ["history"] }),
+    );
+    let heading = "";
+    return [...stay, ...items.filter((item) => !("heading" in item) && !old.has(keyOf(item)))].map((item) => {
+      if ("heading" in item) heading = item.heading;
+      // Under another heading, the row itself must say whose it is.
+      const isMisplaced = !("heading" in item) && item.group !== heading && item.group !== "used";
+      return isMisplaced && !item.state.startsWith(item.group)
+        ? { ...item, state: `${item.group}; ${item.state}` }
+        : item;
+    });
   }
 
   /**
@@ -93,7 +103,7 @@ export class Articles {
       ? "Your folder has no articles yet. Save a document there, and it appears here."
       : "Your newsroom's articles appear here, each with the colleague who is working on it.";
     element("none").hidden = shown > 0;
-    setText(element("none"), query.trim() ? documents ? `No article matches ${name}.` : "Searching…" : empty);
+    setText(element("none"), query.trim() ? (documents ? `No article matches ${name}.` : "Searching…") : empty);
     setText(element("count"), query.trim() ? `${shown + hidden} found` : "");
     element("more").hidden = hidden === 0;
     setText(element("more"), `Show more (${hidden.toLocaleString("en")})`);
@@ -111,19 +121,29 @@ export class Articles {
   #rowView(article) {
     /** @type {Row} */
     let row;
-    const perform = (/** @type {string} */ verb) => {
-      if (["claim", "release"].includes(verb)) this.#actedUntil = Date.now() + 1000;
-      this.#acts.perform(verb, row);
-    };
+    const perform = (/** @type {string} */ verb) => this.#acts.perform(verb, row);
     const [name, about] = [make("span", { class: "name", dir: "auto" }), make("span", { class: "about", dir: "auto" })];
     const desk = button("", () => this.#find(row.desk), { class: "desk" });
     const [face, state] = [make("span", { hidden: true }), make("span")];
     const main = button("", () => perform(row.verbs[0]), { class: "main" });
-    const more = button("⋯", () => openMenu(more, row.name, row.verbs.slice(1)
-      .map((verb) => ({ verb, label: labels[verb], run: () => perform(verb) }))),
-    { class: "more quiet", "aria-haspopup": "dialog" });
-    const item = make("li", { class: "row", "data-key": article }, make("p", {}, name, desk, about),
-      make("p", { class: "state" }, face, state), main, more);
+    const more = button(
+      "⋯",
+      () =>
+        openMenu(
+          more,
+          row.name,
+          row.verbs.slice(1).map((verb) => ({ verb, label: labels[verb], run: () => perform(verb) })),
+        ),
+      { class: "more quiet", "aria-haspopup": "dialog" },
+    );
+    const item = make(
+      "li",
+      { class: "row", "data-key": article },
+      make("p", {}, name, desk, about),
+      make("p", { class: "state" }, face, state),
+      main,
+      more,
+    );
     let shown = "";
     return {
       element: item,
@@ -134,7 +154,13 @@ export class Articles {
         const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], person?.outerHTML].join("\n");
         if (look === shown) return;
         shown = look;
-        for (const [part, text] of [[name, now.name], [about, now.about], [desk, now.desk], [state, now.state]]) setText(part, text);
+        for (const [part, text] of [
+          [name, now.name],
+          [about, now.about],
+          [desk, now.desk],
+          [state, now.state],
+        ])
+          setText(part, text);
         desk.hidden = !now.desk;
         desk.setAttribute("aria-label", `Show the desk ${now.desk}`);
         face.replaceChildren(person ?? "");

@@ -39,16 +39,27 @@ function requestCard({ article = "", by, message, until, text }, { locks }) {
   const lock = locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
   const left = until === null ? 0 : secondsUntil(until);
-  const timed = `If you stay idle, it passes to ${who} in ${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}.`;
-  const reply = () => new Sheet(`Answer ${who}`, { article }).fill([field("Message", "message")], [
-    { label: "In 10 min", run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
-    { label: "Decline", run: (values) => answer({ answer: "decline", ...values }) },
-  ]);
+  const timed = `If you stay idle, it passes to ${who} in ${left < 100 ? `${left} s` : `${Math.round(left / 60)} min`}.`;
+  const reply = () =>
+    new Sheet(`Answer ${who}`, { article }).fill(
+      [field("Message", "message")],
+      [
+        { label: "In 10 min", run: (values) => answer({ answer: "later", seconds: 600, ...values }) },
+        { label: "Decline", run: (values) => answer({ answer: "decline", ...values }) },
+      ],
+    );
   return {
-    key: requestKey(article, by?.member ?? ""), kind: "request", editor: by?.editor, article,
+    key: requestKey(article, by?.member ?? ""),
+    kind: "request",
+    editor: by?.editor,
+    article,
     headline: `${who} would like ${name}.${message ? ` ${words.quoted(message)}` : ""}`,
-    advice: lock && words.isUnsaved(lock) ? "Save first: you may have unsaved changes."
-      : left > 0 && text.endsWith("passes to them") ? timed : "It stays yours unless you give it.",
+    advice:
+      lock && words.isUnsaved(lock)
+        ? "Save first: you may have unsaved changes."
+        : left > 0 && text.endsWith("passes to them")
+          ? timed
+          : "It stays yours unless you give it.",
     ended: `${who}'s request for ${name} has ended.`,
     choices: [
       { label: "Give", verb: "give", style: "primary", run: () => answer({ answer: "give" }) },
@@ -64,14 +75,21 @@ function requestCard({ article = "", by, message, until, text }, { locks }) {
  * @param {Board} board
  * @returns {Card[]}
  */
-const yieldCards = ({ yields, locks }) => [...yields]
-  .filter(([article, { until }]) => Date.now() < until + afterglow && locks.some((one) => one.article === article && one.holder.self))
-  .map(([article, { to, until }]) => ({
-    key: requestKey(article, to.member), kind: "yield", editor: to.editor, choices: [],
-    headline: `Save ${words.shortName(article)} now.`,
-    advice: `It goes to ${words.holder(to)} in ${secondsUntil(until)} s.`,
-    ended: `The time to save ${words.shortName(article)} is over.`,
-  }));
+const yieldCards = ({ yields, locks }) =>
+  [...yields]
+    .filter(
+      ([article, { until }]) =>
+        Date.now() < until + afterglow && locks.some((one) => one.article === article && one.holder.self),
+    )
+    .map(([article, { to, until }]) => ({
+      key: requestKey(article, to.member),
+      kind: "yield",
+      editor: to.editor,
+      choices: [],
+      headline: `Save ${words.shortName(article)} now.`,
+      advice: `It goes to ${words.holder(to)} in ${secondsUntil(until)} s.`,
+      ended: `The time to save ${words.shortName(article)} is over.`,
+    }));
 
 /**
  * @param {NewsroomEvent} event
@@ -83,7 +101,11 @@ function eventCard({ event, article, editorText, text, by, at }, key, choices) {
   const told = words.clean(editorText ?? words.plain(text, article));
   const name = article && words.shortName(article);
   return {
-    key, article, choices, editor: by?.editor, kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event) ? "note" : "alarm",
+    key,
+    article,
+    choices,
+    editor: by?.editor,
+    kind: ["answered", "fileNote", "fileArrived", "promoted"].includes(event) ? "note" : "alarm",
     headline: name && !told.includes(name) ? `${name}: ${told}` : told,
     advice: at && !/\d\d:\d\d/.test(told) ? words.capital(words.time(at)) : "",
   };
@@ -96,14 +118,24 @@ function eventCard({ event, article, editorText, text, by, at }, key, choices) {
  * @returns {Card[]}
  */
 function noticeCards(board, dispatch) {
-  const listed = new Set([...conflictsOf(board).map(({ article }) => article), ...board.documents ?? []]);
-  const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) => conflict && (!board.folders || listed.has(article));
-  const notices = board.notices.filter((notice) => !isListed(notice)).map((notice) => {
-    const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
-    const undo = { label: "Take back", verb: "undo", run: () => send(notice.article ?? "", "take", { undo: true }).then(see) };
-    const choices = [...Date.parse(notice.undoUntil) > Date.now() ? [undo] : [], { label: "OK", verb: "seen", run: see }];
-    return eventCard(notice, `notice\n${notice.notice}`, choices);
-  });
+  const listed = new Set([...conflictsOf(board).map(({ article }) => article), ...(board.documents ?? [])]);
+  const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) =>
+    conflict && (!board.folders || listed.has(article));
+  const notices = board.notices
+    .filter((notice) => !isListed(notice))
+    .map((notice) => {
+      const see = () => request("/v1/notices/seen", { notices: [notice.notice] });
+      const undo = {
+        label: "Take back",
+        verb: "undo",
+        run: () => send(notice.article ?? "", "take", { undo: true }).then(see),
+      };
+      const choices = [
+        ...(Date.parse(notice.undoUntil) > Date.now() ? [undo] : []),
+        { label: "OK", verb: "seen", run: see },
+      ];
+      return eventCard(notice, `notice\n${notice.notice}`, choices);
+    });
   const alerts = [...new Map(board.alerts.map((alert) => [alert.article, alert])).values()]
     .filter((alert) => !isListed(alert) && !notices.some(({ article }) => article === alert.article))
     .map((alert) => {
@@ -126,13 +158,17 @@ function tourCard({ locks, members, self }, dispatch) {
   const card = { key: "tour", kind: "note", editor: self.editor, choices: [done] };
   if (others.length === 0) {
     return {
-      ...card, headline: "Your newsroom is ready.", advice: "Invite a colleague, and you see each other's work here.",
+      ...card,
+      headline: "Your newsroom is ready.",
+      advice: "Invite a colleague, and you see each other's work here.",
       choices: [{ label: "Add a colleague", verb: "invite", style: "primary", run: openInvite }, done],
     };
   }
-  if (!own) return { ...card, headline: "Try it: open any article.", advice: "It becomes yours when you begin to work on it." };
+  if (!own)
+    return { ...card, headline: "Try it: open any article.", advice: "It becomes yours when you begin to work on it." };
   return {
-    ...card, headline: `${words.shortName(own.article)} is yours.`,
+    ...card,
+    headline: `${words.shortName(own.article)} is yours.`,
     advice: `${others.length > 3 ? "Your colleagues" : words.list(others)} can see that. Close it when you have finished.`,
   };
 }
@@ -146,17 +182,25 @@ export class Strip {
   count = 0;
 
   /** @param {Dispatch} dispatch */
-  constructor(dispatch) { this.#dispatch = dispatch; }
+  constructor(dispatch) {
+    this.#dispatch = dispatch;
+  }
 
   /** Whether it changes as time passes. */
-  get isTicking() { return this.#cards.some(({ kind }) => ["request", "yield", "ended"].includes(kind)); }
+  get isTicking() {
+    return this.#cards.some(({ kind }) => ["request", "yield", "ended"].includes(kind));
+  }
 
   /** @param {Board} board */
   render(board) {
     const notices = noticeCards(board, this.#dispatch);
     const seeAll = () => Promise.all(notices.map(({ choices }) => choices.at(-1)?.run()));
     /** @type {Card[]} */
-    const cards = [...board.questions.map((question) => requestCard(question, board)), ...yieldCards(board), ...notices];
+    const cards = [
+      ...board.questions.map((question) => requestCard(question, board)),
+      ...yieldCards(board),
+      ...notices,
+    ];
     this.count = new Set(cards.map(({ key }) => key)).size;
     if (notices.length > 2) {
       const choices = [{ label: "Mark all as seen", verb: "seeAll", run: seeAll }];
@@ -171,7 +215,8 @@ export class Strip {
     const hadFocus = element("strip").contains(document.activeElement);
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);
     // The focus must not land on another request's button.
-    if (hadFocus && !element("strip").contains(document.activeElement)) element("articles").focus({ preventScroll: true });
+    if (hadFocus && !element("strip").contains(document.activeElement))
+      element("articles").focus({ preventScroll: true });
   }
 
   /**
@@ -180,9 +225,17 @@ export class Strip {
    */
   #arrange(current) {
     const isAiming = isAimingAt("#work");
-    const old = this.#cards.map((card) => current.get(card.key) ?? {
-      ...card, kind: "ended", headline: card.ended ?? card.headline, advice: "", choices: [], endedAt: card.endedAt ?? Date.now(),
-    });
+    const old = this.#cards.map(
+      (card) =>
+        current.get(card.key) ?? {
+          ...card,
+          kind: "ended",
+          headline: card.ended ?? card.headline,
+          advice: "",
+          choices: [],
+          endedAt: card.endedAt ?? Date.now(),
+        },
+    );
     const known = new Set(old.map(({ key }) => key));
     this.#cards = [
       ...old.filter((card) => !("endedAt" in card) || isAiming || Date.now() - card.endedAt < afterglow),
@@ -201,16 +254,23 @@ function cardView() {
     element: item,
     /** @param {Card} card */
     update(card) {
-      if (item.isConnected && card.kind !== shown.kind) item.style.height = card.choices.length ? "" : `${item.getBoundingClientRect().height}px`;
+      if (item.isConnected && card.kind !== shown.kind)
+        item.style.height = card.choices.length ? "" : `${item.getBoundingClientRect().height}px`;
       if (card.editor !== shown?.editor) face.replaceChildren(card.editor ? avatar(card.editor) : "");
       setText(headline, card.headline);
       setText(advice, card.advice ?? "");
       item.dataset.kind = card.kind;
       const verbs = (/** @type {Card | undefined} */ one) => one?.choices.map(({ verb }) => verb).join();
       if (verbs(card) !== verbs(shown)) {
-        buttons.replaceChildren(...card.choices.map(({ label, verb, style }, index) => button(
-          label, () => attempt(shown.choices[index].run, card.article),
-          { class: style, "data-verb": verb, "aria-label": card.article && `${label}: ${words.shortName(card.article)}` })));
+        buttons.replaceChildren(
+          ...card.choices.map(({ label, verb, style }, index) =>
+            button(label, () => attempt(shown.choices[index].run, card.article), {
+              class: style,
+              "data-verb": verb,
+              "aria-label": card.article && `${label}: ${words.shortName(card.article)}`,
+            }),
+          ),
+        );
       }
       shown = card;
     },

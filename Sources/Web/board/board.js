@@ -23,8 +23,9 @@ import * as words from "./words.js";
 /** @import { Byline, NewsroomEvent } from "../redux/byline-redux.js" */
 /** @import { Board } from "./state.js" */
 
-/** Milliseconds after loading in which the page may open the choice of a folder by itself. */
-const greetingTime = 15_000;
+/** Once the editor has begun to use the page, it opens no dialog by itself. */
+const markGreeted = () => sessionStorage.setItem("greeted", "true");
+for (const type of ["click", "keydown"]) document.addEventListener(type, markGreeted, { once: true });
 
 class Page {
   // What applications emit is theirs.
@@ -52,7 +53,9 @@ class Page {
     rejoin: async () => location.assign(`${(await request("/v1/machine/setup", {})).url}&rejoin`),
     choose: () => {
       const isFirst = !this.#board().folders?.length;
-      return new FolderChooser(() => (isFirst ? this.#dispatch("board/toured", true) : say("The folder is added."))).suggest();
+      return new FolderChooser(() =>
+        isFirst ? this.#dispatch("board/toured", true) : say("The folder is added."),
+      ).suggest();
     },
   };
 
@@ -77,7 +80,7 @@ class Page {
 
   /** @param {NewsroomEvent} event */
   #hear(event) {
-    for (const text of this.#news.of(event, this.#store.getState().byline)) log(words.plain(text, event.article));
+    for (const news of this.#news.of(event, this.#store.getState().byline)) log(words.plain(news.text, news.article));
     if (!event.editorText) return;
     const text = words.clean(event.editorText);
     if (["given", "joined"].includes(event.event)) say(text);
@@ -116,7 +119,8 @@ class Page {
       renderDetails(board);
     });
     const count = this.#strip.count + conflictsOf(board).length;
-    const mark = !isLive || board.daemon?.cutOff && status.tone !== "neutral" ? "(!) " : count > 0 ? `(${count}) ` : "";
+    const mark =
+      !isLive || (board.daemon?.cutOff && status.tone !== "neutral") ? "(!) " : count > 0 ? `(${count}) ` : "";
     const title = mark + words.clean(board.daemon?.name ?? "Byline");
     if (document.title !== title) document.title = title;
     if (isLive) this.#greet(board);
@@ -127,11 +131,11 @@ class Page {
    * @param {Board} board
    */
   #greet(board) {
-    if (sessionStorage.getItem("greeted") || performance.now() > greetingTime || document.querySelector("dialog")) return;
+    if (sessionStorage.getItem("greeted")) return;
     if (board.folders?.length !== 0 || hasWarning(board, "watcherStopped") || hasWarning(board, "excluded")) return;
     const isUnused = board.members.length === 1 && board.locks.length === 0;
     if (!isUnused && missingFolders(board).length === 0 && !(this.#isFirstRun && board.isCaughtUp)) return;
-    sessionStorage.setItem("greeted", "true");
+    markGreeted();
     this.#commands.choose();
   }
 }
@@ -157,7 +161,9 @@ function refuse(text) {
 
 /** @param {any} error */
 const giveUp = (error) =>
-  refuse(`This page stopped working (${words.clean(error?.message ?? error)}). Reload it, and please report the error.`);
+  refuse(
+    `This page stopped working (${words.clean(error?.message ?? error)}). Reload it, and please report the error.`,
+  );
 
 // One without an error is of somebody else's script, such as a browser's extension.
 window.addEventListener("error", (event) => event.error && giveUp(event.error));

@@ -34,15 +34,26 @@ export const field = (label, name, properties = {}) =>
   make("label", {}, label, make("input", { name, maxlength: 256, autocomplete: "off", ...properties }));
 
 /** @type {(label: string, name: string, options: string[][], chosen?: string) => HTMLElement} */
-export const select = (label, name, options, chosen) => make("label", {}, label, make("select", { name, required: true },
-  ...options.map(([value, text]) => make("option", { value, text, selected: value === chosen }))));
+export const select = (label, name, options, chosen) =>
+  make(
+    "label",
+    {},
+    label,
+    make(
+      "select",
+      { name, required: true },
+      ...options.map(([value, text]) => make("option", { value, text, selected: value === chosen })),
+    ),
+  );
 
 /**
  * The fields of a form that are not empty.
  * @type {(form: HTMLFormElement) => Record<string, string>}
  */
-export const valuesOf = (form) => Object.fromEntries(
-  [...new FormData(form)].map(([name, value]) => [name, String(value).trim()]).filter(([, value]) => value));
+export const valuesOf = (form) =>
+  Object.fromEntries(
+    [...new FormData(form)].map(([name, value]) => [name, String(value).trim()]).filter(([, value]) => value),
+  );
 
 /**
  * Shows a modal dialog in place of any other. It leaves the page when it closes.
@@ -75,8 +86,14 @@ export class Sheet {
    */
   constructor(title, { article, isWide = false } = {}) {
     this.#article = article;
-    this.#form = make("form", { class: "stack" }, make("h2", { id: "dialog-title", dir: "auto", text: title }),
-      this.#body, this.#problem, this.#buttons);
+    this.#form = make(
+      "form",
+      { class: "stack" },
+      make("h2", { id: "dialog-title", dir: "auto", text: title }),
+      this.#body,
+      this.#problem,
+      this.#buttons,
+    );
     this.#dialog = make("dialog", { class: isWide && "wide", "aria-labelledby": "dialog-title" }, this.#form);
     this.#form.addEventListener("submit", (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -90,16 +107,21 @@ export class Sheet {
    * Replaces the content. The last action is the one that Enter performs.
    * @param {(Node | false | null | undefined | "")[]} body
    * @param {Action[]} [actions]
+   * @param {string} [closing] the label of the button that closes it
    */
-  fill(body, actions = []) {
+  fill(body, actions = [], closing = actions.length ? "Cancel" : "Close") {
     this.#actions = actions;
     this.#body.replaceChildren(...body.filter(Boolean));
     setText(this.#problem, "");
-    const buttons = actions.map(({ label, style, run }, index) => (index < actions.length - 1
-      ? button(label, () => this.run(run), { class: style })
-      : make("button", { type: "submit", text: label, class: style ?? "primary" })));
+    const buttons = actions.map(({ label, style, run }, index) =>
+      index < actions.length - 1
+        ? button(label, () => this.run(run), { class: style })
+        : make("button", { type: "submit", text: label, class: style ?? "primary" }),
+    );
     this.#buttons.replaceChildren(
-      button(actions.length ? "Cancel" : "Close", () => this.#dialog.close(), { "data-cancel": true }), ...buttons);
+      button(closing, () => this.#dialog.close(), { "data-cancel": true }),
+      ...buttons,
+    );
     (this.#body.querySelector("input:not([type=checkbox], [type=date]), select") ?? this.#body).focus();
     return this;
   }
@@ -127,7 +149,7 @@ export class Sheet {
     if (this.#isBusy) return;
     this.#setBusy(true);
     try {
-      if (await run(valuesOf(this.#form)) !== true) this.#dialog.close();
+      if ((await run(valuesOf(this.#form))) !== true) this.#dialog.close();
     } catch (error) {
       setText(this.#problem, causeOf(error, this.#article));
     } finally {
@@ -148,10 +170,16 @@ export class Sheet {
  * @param {{verb: string, label: string, run: () => unknown}[]} items
  */
 export function openMenu(anchor, label, items) {
-  const buttons = items.map((item) => button(item.label, () => {
-    menu.close();
-    item.run();
-  }, { "data-verb": item.verb }));
+  const buttons = items.map((item) =>
+    button(
+      item.label,
+      () => {
+        menu.close();
+        item.run();
+      },
+      { "data-verb": item.verb },
+    ),
+  );
   const menu = make("dialog", { class: "menu", "aria-label": label }, ...buttons);
   // A click on the backdrop has the dialog as its target.
   menu.addEventListener("click", (/** @type {Event} */ event) => event.target === menu && menu.close());

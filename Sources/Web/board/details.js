@@ -17,9 +17,14 @@ export function renderDetails(board) {
   const { daemon, self, members, folders } = board;
   const conflicts = new Set(conflictsOf(board).map(({ text }) => text));
   const warnings = [...new Set(daemon.warnings)].filter((text) => !conflicts.has(text));
-  setText(element("warning-count"), warnings.length ? ` (${warnings.length} warning${warnings.length > 1 ? "s" : ""})` : "");
-  reconcile(element("warnings"), warningViews, warnings, String,
-    (/** @type {string} */ text) => ({ element: make("li", { text: words.plain(text) }), update() {} }));
+  setText(
+    element("warning-count"),
+    warnings.length ? ` (${warnings.length} warning${warnings.length > 1 ? "s" : ""})` : "",
+  );
+  reconcile(element("warnings"), warningViews, warnings, String, (/** @type {string} */ text) => ({
+    element: make("li", { text: words.plain(text) }),
+    update() {},
+  }));
   reconcile(element("folders"), folderViews, folders ?? [], (/** @type {Folder} */ { path }) => path, folderView);
   const who = self ? `${self.editor} on ${self.device}. ` : "";
   setText(element("self"), words.clean(`${who}Byline ${daemon.version}, policy ${daemon.policy}.`));
@@ -30,8 +35,15 @@ export function renderDetails(board) {
 function folderView(first) {
   const about = make("p");
   return {
-    element: make("li", {}, about, button("Remove…", () => openRemoval(first),
-      { class: "quiet", "aria-label": `Remove ${words.clean(first.path)}` })),
+    element: make(
+      "li",
+      {},
+      about,
+      button("Remove…", () => openRemoval(first), {
+        class: "quiet",
+        "aria-label": `Remove ${words.clean(first.path)}`,
+      }),
+    ),
     /** @param {Folder} folder */
     update({ path, mode, fileCount }) {
       setText(about, `${words.clean(path)}: a ${mode} with ${fileCount} file${fileCount === 1 ? "" : "s"}`);
@@ -45,7 +57,9 @@ function folderView(first) {
  */
 export function log(text) {
   const [now, list] = [new Date(), element("events")];
-  list.prepend(make("li", {}, make("time", { datetime: now.toISOString(), text: words.clock(now) }), " ", make("span", { text })));
+  list.prepend(
+    make("li", {}, make("time", { datetime: now.toISOString(), text: words.clock(now) }), " ", make("span", { text })),
+  );
   if (list.children.length > keptEvents) list.lastElementChild?.remove();
   element("no-events").hidden = true;
 }

@@ -13,10 +13,22 @@ export const examining = "Examining this machine and its network, for up to 10 s
 export const examine = async () => (await request("/v1/machine/doctor")).findings;
 
 /** @type {(finding: Finding) => HTMLElement} */
-export const findingView = ({ code, cause, fix, commands }) => make("div", { class: "finding", "data-code": code },
-  paragraph(words.plain(cause)),
-  make("details", {}, make("summary", { text: "For whoever looks after this machine" }),
-    paragraph(`${words.clean(fix)}`), make("pre", { text: commands.join("\n") }), paragraph(`Code: ${code}`, "faint")));
+export function findingView({ code, cause, fix, commands }) {
+  const isTechnical = commands.length > 0 || fix.includes("`");
+  return make(
+    "div",
+    { class: "finding", "data-code": code },
+    paragraph(words.plain(isTechnical ? cause : `${cause} ${fix}`)),
+    make(
+      "details",
+      {},
+      make("summary", { text: "For whoever looks after this machine" }),
+      paragraph(words.clean(fix)),
+      make("pre", { text: commands.join("\n") }),
+      paragraph(`Code: ${code}`, "faint"),
+    ),
+  );
+}
 
 /** @param {() => Promise<unknown>} rejoin opens the set-up page */
 export function openDoctor(rejoin) {
@@ -24,7 +36,9 @@ export function openDoctor(rejoin) {
   sheet.load(examining, async () => {
     const findings = await examine();
     const isElsewhere = findings.some(({ code }) => code === "other-newsroom");
-    sheet.fill(findings.length ? findings.map(findingView) : [paragraph("No problems found.")],
-      isElsewhere ? [{ label: "Join another newsroom", run: rejoin }] : []);
+    sheet.fill(
+      findings.length ? findings.map(findingView) : [paragraph("No problems found.")],
+      isElsewhere ? [{ label: "Join another newsroom", run: rejoin }] : [],
+    );
   });
 }

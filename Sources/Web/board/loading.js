@@ -18,7 +18,9 @@ export class Loader {
   #locks = [];
 
   /** @param {(type: string, payload: unknown) => void} dispatch */
-  constructor(dispatch) { this.#dispatch = dispatch; }
+  constructor(dispatch) {
+    this.#dispatch = dispatch;
+  }
 
   /** @param {Board} board */
   follow(board) {
@@ -29,14 +31,19 @@ export class Loader {
     if (this.#hasHistory) return;
     this.#hasHistory = true;
     // Without a journal there is none, and the daemon's warnings say why.
-    request("/v1/history").then(({ tenures }) => this.#dispatch("board/historyLoaded", tenures), () => {});
+    request("/v1/history").then(
+      ({ tenures }) => this.#dispatch("board/historyLoaded", tenures),
+      () => {},
+    );
   }
 
   /** @param {ListedLock[]} locks */
   #noteEndedLocks(locks) {
     if (locks === this.#locks) return;
     const holders = new Set(locks.map(({ article, holder }) => article + holder.member));
-    const ended = this.#locks.filter((lock) => lock.state !== "pending" && !holders.has(lock.article + lock.holder.member));
+    const ended = this.#locks.filter(
+      (lock) => lock.state !== "pending" && !holders.has(lock.article + lock.holder.member),
+    );
     this.#locks = locks;
     if (ended.length) this.#dispatch("board/locksEnded", { locks: ended, at: new Date().toISOString() });
   }
@@ -46,8 +53,10 @@ export class Loader {
     const version = `${daemon.instance} ${daemon.foldersVersion}`;
     if (version === this.#foldersVersion) return;
     this.#foldersVersion = version;
-    const list = daemon.foldersVersion === undefined
-      ? { folders: [], openAlerts: [] } : await request("/v1/folders").catch(() => null);
+    const list =
+      daemon.foldersVersion === undefined
+        ? { folders: [], openAlerts: [] }
+        : await request("/v1/folders").catch(() => null);
     if (version !== this.#foldersVersion) return;
     if (list) this.#dispatch("board/foldersLoaded", list);
     else this.#foldersVersion = null;
@@ -67,7 +76,10 @@ export class Loader {
     if (isNeeded) {
       if (board.documents?.length === 0) this.#dispatch("board/documentsLoaded", null);
       await new Promise((resolve) => setTimeout(resolve, pause));
-      articles = await request("/v1/documents").then((list) => list.articles, () => board.documents ?? []);
+      articles = await request("/v1/documents").then(
+        (list) => list.articles,
+        () => board.documents ?? [],
+      );
     }
     this.#listing.isBusy = false;
     this.#dispatch("board/documentsLoaded", articles);

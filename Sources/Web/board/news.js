@@ -28,13 +28,13 @@ export class News {
     const isMissed = this.#before && !personal.has(event.event) && !event.lock?.holder.self;
     const isOld = event.at && Date.now() - Date.parse(event.at) > fresh;
     if (untold.has(event.event) || isMissed || isOld || this.#isKnown(event, last)) return [];
-    return [event.text];
+    return [event];
   }
 
   #resume(last, { daemon }) {
     this.#before ??= last;
     if (last.daemon.instance === daemon.instance) return [];
-    return ["Byline restarted. Any missed changes are listed next."];
+    return [{ text: "Byline restarted. Any missed changes are listed next." }];
   }
 
   #tellMissed(newsroom) {
@@ -59,10 +59,10 @@ function* lockChanges({ locks: before }, { locks: after }) {
     const [old, lock] = [find(before, article), find(after, article)];
     const isOld = old?.holder.member === lock.holder.member && old.state === lock.state;
     if (isOld || lock.holder.self || old?.holder.self) continue;
-    yield words.heldBy(lock) + (lock.state === "held" ? "" : `, ${lock.state}`);
+    yield { article, text: words.heldBy(lock) + (lock.state === "held" ? "" : `, ${lock.state}`) };
   }
   for (const article of before.ids) {
-    if (!find(after, article)) yield `${words.clean(article)} is free`;
+    if (!find(after, article)) yield { article, text: `${words.clean(article)} is free` };
   }
 }
 
@@ -70,6 +70,6 @@ function* memberChanges({ members: before }, { members: after }) {
   const isHere = (one) => (one?.state ?? "gone") !== "gone";
   for (const id of after.ids) {
     const one = after.entities[id];
-    if (isHere(one) !== isHere(before.entities[id])) yield `${words.holder(one)} is ${one.state}`;
+    if (isHere(one) !== isHere(before.entities[id])) yield { text: `${words.holder(one)} is ${one.state}` };
   }
 }

@@ -17,15 +17,20 @@ let colours = new Map();
 let newsroomName = "";
 
 /** @type {(editor: string) => number} */
-const preferredColour = (editor) => [...editor].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 0) % colourCount;
+const preferredColour = (editor) =>
+  [...editor].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 0) % colourCount;
 
 /** @type {(editor: string) => number} */
 export const colourOf = (editor) => colours.get(editor) ?? preferredColour(editor);
 
 /** @type {(editor: string) => HTMLElement} */
-export const avatar = (editor) => make("span", {
-  class: "avatar", "data-colour": String(colourOf(editor)), "aria-hidden": "true", text: words.capital([...words.clean(editor)][0]),
-});
+export const avatar = (editor) =>
+  make("span", {
+    class: "avatar",
+    "data-colour": String(colourOf(editor)),
+    "aria-hidden": "true",
+    text: words.capital([...words.clean(editor)][0]),
+  });
 
 /**
  * Gives each editor the same colour on every board, and one of their own while there are enough.
@@ -67,28 +72,42 @@ export class People {
     newsroomName = words.clean(daemon.name);
     const editors = [...new Set(members.map(({ editor }) => editor))];
     assignColours(editors);
-    const isHere = (/** @type {string} */ editor) => members.some((one) => one.editor === editor && one.state !== "gone");
+    const isHere = (/** @type {string} */ editor) =>
+      members.some((one) => one.editor === editor && one.state !== "gone");
     const shown = [...editors.filter(isHere), ...editors.filter((editor) => !isHere(editor))].slice(0, shownPeople);
-    const items = editors.filter((editor) => shown.includes(editor)).map((editor) => ({
-      editor, face: avatar(editor), isHere: isHere(editor),
-      label: `${words.clean(editor)}, ${members.filter((one) => one.editor === editor).map(whereabouts).join("; ")}`,
-    }));
+    const items = editors
+      .filter((editor) => shown.includes(editor))
+      .map((editor) => ({
+        editor,
+        face: avatar(editor),
+        isHere: isHere(editor),
+        label: `${words.clean(editor)}, ${members
+          .filter((one) => one.editor === editor)
+          .map(whereabouts)
+          .join("; ")}`,
+      }));
     if (editors.length > shown.length) {
       const face = make("span", { class: "avatar", text: `+${editors.length - shown.length}` });
       items.push({ editor: "", face, isHere: false, label: "Everybody" });
     }
     /** @typedef {typeof items[number]} Item */
-    reconcile(element("people"), this.#views, items, (/** @type {Item} */ { editor }) => editor, (/** @type {Item} */ { editor }) => {
-      const opener = button("", () => this.#open(editor), { "data-editor": editor });
-      return {
-        element: make("li", {}, opener),
-        /** @param {Item} item */
-        update({ face, label, isHere }) {
-          if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
-          Object.assign(opener, { title: label, ariaLabel: label }).dataset.here = String(isHere);
-        },
-      };
-    });
+    reconcile(
+      element("people"),
+      this.#views,
+      items,
+      (/** @type {Item} */ { editor }) => editor,
+      (/** @type {Item} */ { editor }) => {
+        const opener = button("", () => this.#open(editor), { "data-editor": editor });
+        return {
+          element: make("li", {}, opener),
+          /** @param {Item} item */
+          update({ face, label, isHere }) {
+            if (!face.isEqualNode(opener.firstChild)) opener.replaceChildren(face);
+            Object.assign(opener, { title: label, ariaLabel: label }).dataset.here = String(isHere);
+          },
+        };
+      },
+    );
     element("team").hidden = false;
     element("invite").hidden = self?.role !== "admin";
   }
@@ -98,7 +117,11 @@ export class People {
     const { members, self } = this.#board();
     const listed = members.filter((one) => !editor || one.editor === editor);
     const sheet = new Sheet(editor ? words.clean(editor) : "Everybody");
-    const list = make("ul", { class: "list" }, ...listed.map((one) => machineView(one, !editor, self.role === "admin")));
+    const list = make(
+      "ul",
+      { class: "list" },
+      ...listed.map((one) => machineView(one, !editor, self.role === "admin")),
+    );
     if (editor !== self.editor) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
       await request("/v1/presence/away", { note });
@@ -106,7 +129,11 @@ export class People {
     };
     return sheet.fill(
       [list, field("Away note", "note", { value: self.away?.note, placeholder: "back at 14:00", required: true })],
-      [...self.away ? [{ label: "I am back", run: () => setNote(undefined) }] : [], { label: "Set note", run: ({ note }) => setNote(note) }]);
+      [
+        ...(self.away ? [{ label: "I am back", run: () => setNote(undefined) }] : []),
+        { label: "Set note", run: ({ note }) => setNote(note) },
+      ],
+    );
   }
 }
 
@@ -116,18 +143,35 @@ export class People {
  * @param {boolean} mayChange
  */
 function machineView(one, isNamed, mayChange) {
-  const some = (/** @type {string[]} */ articles) => words.list(
-    [...articles.slice(0, 5).map(words.shortName), ...articles.length > 5 ? [`${articles.length - 5} more`] : []]);
+  const some = (/** @type {string[]} */ articles) =>
+    words.list([
+      ...articles.slice(0, 5).map(words.shortName),
+      ...(articles.length > 5 ? [`${articles.length - 5} more`] : []),
+    ]);
   const facts = [
-    one.role === "admin" && "admin", one.kind === "agent" && "agent", one.own && "your linked device",
-    one.editing.length > 0 && `has ${some(one.editing)}`, one.viewing.length > 0 && `reads ${some(one.viewing)}`,
+    one.role === "admin" && "admin",
+    one.kind === "agent" && "agent",
+    one.own && "your linked device",
+    one.editing.length > 0 && `has ${some(one.editing)}`,
+    one.viewing.length > 0 && `reads ${some(one.viewing)}`,
   ];
   const verbs = !mayChange || one.self ? [] : one.role === "admin" ? ["remove"] : ["promote", "remove"];
-  return make("li", {},
-    make("p", {}, words.clean(`${isNamed ? `${one.editor} on ` : ""}${one.device}: ${whereabouts(one)}`),
-      make("small", { text: facts.filter(Boolean).join(", ") })),
-    ...verbs.map((verb) => button(verb === "remove" ? "Remove…" : "Make admin…", () => openChange(one, verb),
-      { class: "quiet", "data-verb": verb })));
+  return make(
+    "li",
+    {},
+    make(
+      "p",
+      {},
+      words.clean(`${isNamed ? `${one.editor} on ` : ""}${one.device}: ${whereabouts(one)}`),
+      make("small", { text: facts.filter(Boolean).join(", ") }),
+    ),
+    ...verbs.map((verb) =>
+      button(verb === "remove" ? "Remove…" : "Make admin…", () => openChange(one, verb), {
+        class: "quiet",
+        "data-verb": verb,
+      }),
+    ),
+  );
 }
 
 /**
@@ -139,12 +183,18 @@ function openChange(one, verb) {
   const isRemoval = verb === "remove";
   const sheet = new Sheet(isRemoval ? `Remove ${words.holder(one)}` : `Make ${words.holder(one)} an admin`);
   const change = (/** @type {object} */ body) => request(`/v1/members/${verb}`, { member: one.member, ...body });
-  sheet.load("Loading…", async () => sheet.fill(
-    [paragraph(words.plain((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
-    [{
-      label: isRemoval ? "Remove permanently" : "Make admin", style: "danger",
-      run: async (values) => say(words.plain((await change({ ...values, confirmed: true })).text)),
-    }]));
+  sheet.load("Loading…", async () =>
+    sheet.fill(
+      [paragraph(words.plain((await change({})).text)), isRemoval && field("Reason, which all members see", "reason")],
+      [
+        {
+          label: isRemoval ? "Remove permanently" : "Make admin",
+          style: "danger",
+          run: async (values) => say(words.plain((await change({ ...values, confirmed: true })).text)),
+        },
+      ],
+    ),
+  );
 }
 
 export function openInvite() {
@@ -152,20 +202,37 @@ export function openInvite() {
   sheet.load("Making an invitation…", async () => {
     const { code, expires } = await request("/v1/invites", {});
     const text = [
-      `You are invited to ${newsroomName} on Byline.`, "",
-      "1. In the office, choose Byline in your application menu.", "2. Paste this whole message, and press Join.", "",
-      code, "", `It works once, until ${words.time(expires)}.`,
+      `You are invited to ${newsroomName} on Byline.`,
+      "",
+      "1. In the office, choose Byline in your application menu.",
+      "2. Paste this whole message, and press Join.",
+      "",
+      code,
+      "",
+      `It works once, until ${words.time(expires)}.`,
     ].join("\n");
     const message = make("textarea", { readonly: true, rows: 10, "aria-label": "Invitation", text });
-    const copied = make("p", { class: "faint", role: "status", text: "Keep this machine on until your colleague has joined." });
-    sheet.fill([paragraph("Send this to one colleague, privately: whoever has it can join."), message, copied], [{
-      label: "Copy message",
-      async run() {
-        message.select();
-        await navigator.clipboard.writeText(text).catch(() => { throw new Error("press Ctrl+C to copy the message"); });
-        setText(copied, "Copied. Byline tells you when your colleague has joined.");
-        return true;
-      },
-    }]);
+    const copied = make("p", {
+      class: "faint",
+      role: "status",
+      text: "Keep this machine on until your colleague has joined.",
+    });
+    sheet.fill(
+      [paragraph("Send this to one colleague, privately: whoever has it can join."), message, copied],
+      [
+        {
+          label: "Copy message",
+          async run() {
+            message.select();
+            await navigator.clipboard.writeText(text).catch(() => {
+              throw new Error("press Ctrl+C to copy the message");
+            });
+            setText(copied, "Copied. Byline tells you when your colleague has joined.");
+            return true;
+          },
+        },
+      ],
+      "Close",
+    );
   });
 }

@@ -5,13 +5,28 @@ import { element } from "./controls.js";
 /** Milliseconds for which a resting pointer holds the layout, and a button that has just come under it waits. */
 const [resting, settling] = [15_000, 700];
 
+/** Pixels that a hand moves without meaning to. */
+const tremor = 8;
+
 /** @type {{x: number, y: number, at: number} | null} */
 let pointer = null;
 
+/** Where the last click was. The page follows the editor's own act, until the pointer aims at something else. */
+let clicked = { x: -Infinity, y: -Infinity };
+
+document.addEventListener(
+  "click",
+  ({ clientX, clientY }) => {
+    clicked = { x: clientX, y: clientY };
+  },
+  true,
+);
 document.addEventListener("pointermove", ({ clientX, clientY, pointerType }) => {
   pointer = pointerType === "touch" ? null : { x: clientX, y: clientY, at: Date.now() };
 });
-document.documentElement.addEventListener("pointerleave", () => { pointer = null; });
+document.documentElement.addEventListener("pointerleave", () => {
+  pointer = null;
+});
 
 /** @param {string} selector */
 function under(selector) {
@@ -23,7 +38,11 @@ function under(selector) {
  * Whether the editor may be aiming at something in these elements.
  * @type {(selector: string) => boolean}
  */
-export const isAimingAt = (selector) => pointer !== null && Date.now() - pointer.at < resting && under(selector) !== null;
+export const isAimingAt = (selector) =>
+  pointer !== null &&
+  Date.now() - pointer.at < resting &&
+  Math.hypot(pointer.x - clicked.x, pointer.y - clicked.y) > tremor &&
+  under(selector) !== null;
 
 /**
  * Changes the page. If that brings another button under the pointer, the button ignores clicks for a moment.
@@ -34,7 +53,7 @@ export function guarded(change) {
   const label = before?.textContent;
   change();
   const after = under("button");
-  if (!after || after === before && after.textContent === label) return;
+  if (!after || (after === before && after.textContent === label)) return;
   after.classList.add("settling");
   setTimeout(() => after.classList.remove("settling"), settling);
 }

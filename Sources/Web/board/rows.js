@@ -55,12 +55,14 @@ function collect(board) {
     if (lock.state === "pending" && lock.holder.self) add(lock.article, { ownPending: lock });
   }
   for (const { article, conflict, by } of board.notices) {
-    if (conflict && article && all.get(article)?.isFile) add(article, { conflict: { authors: ["you", words.holder(by)] } });
+    if (conflict && article && all.get(article)?.isFile)
+      add(article, { conflict: { authors: ["you", words.holder(by)] } });
   }
   for (const conflict of conflictsOf(board)) add(conflict.article, { isFile: true, conflict });
   for (const [article, past] of board.past) {
     const isDeleted = !all.has(article) && folders.some(({ name }) => article.startsWith(`${name}/`));
-    if (board.query || all.has(article) || !isDeleted && Date.now() - Date.parse(past.at) < recent) add(article, { past });
+    if (board.query || all.has(article) || (!isDeleted && Date.now() - Date.parse(past.at) < recent))
+      add(article, { past });
   }
   return all;
 }
@@ -71,7 +73,8 @@ function collect(board) {
  */
 function matches({ article, lock, past }, terms) {
   const people = [lock?.holder, ...(lock?.line ?? []).map(({ who }) => who)].map((who) => who?.editor);
-  const more = (lock || past) && words.folded([(lock ?? past)?.title, (lock ?? past)?.desk, lock?.note, ...people].join(" "));
+  const more =
+    (lock || past) && words.folded([(lock ?? past)?.title, (lock ?? past)?.desk, lock?.note, ...people].join(" "));
   return terms.every((term) => foldedID(article).includes(term) || more?.includes(term));
 }
 
@@ -96,9 +99,15 @@ export function selectRows(board) {
   const exact = new Set(query ? found.filter((facts) => isNamed(query, facts)) : []);
   const rank = (/** @type {Facts} */ facts) =>
     `${Number(exact.has(facts))}${Number(Boolean(facts.conflict))}${facts.modified ?? facts.past?.at ?? ""}`;
-  const busy = found.filter((facts) => facts.lock || facts.outside).map((facts) => describe(facts, board))
-    .sort((a, b) => (a.group === b.group ? compare(foldedID(a.article), foldedID(b.article)) : compare(b.group, a.group)));
-  const free = found.filter((facts) => !facts.lock && !facts.outside).map((facts) => ({ facts, rank: rank(facts) }))
+  const busy = found
+    .filter((facts) => facts.lock || facts.outside)
+    .map((facts) => describe(facts, board))
+    .sort((a, b) =>
+      a.group === b.group ? compare(foldedID(a.article), foldedID(b.article)) : compare(b.group, a.group),
+    );
+  const free = found
+    .filter((facts) => !facts.lock && !facts.outside)
+    .map((facts) => ({ facts, rank: rank(facts) }))
     .sort((a, b) => compare(b.rank, a.rank) || compare(a.facts.article, b.facts.article));
   return {
     rows: [...busy, ...free.slice(0, board.limit).map(({ facts }) => describe(facts, board))],
@@ -119,13 +128,25 @@ function describe(facts, board) {
   const { article, lock, past, conflict, outside, isFile } = facts;
   const folders = board.folders ?? [];
   const isOwn = Boolean(lock?.holder.self);
-  const place = isFile ? article.split("/").slice(folders.length === 1 ? 1 : 0, -1).join(" › ") : "";
-  const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || isOwn && !lock?.context);
-  const state = [conflict && texts(conflict.authors), lock ? lockState(lock, board) : !conflict && freeState(facts, board)];
+  const place = isFile
+    ? article
+        .split("/")
+        .slice(folders.length === 1 ? 1 : 0, -1)
+        .join(" › ")
+    : "";
+  const hasNoFile = !isFile && board.documents !== null && (folders.length > 0 || (isOwn && !lock?.context));
+  const state = [
+    conflict && texts(conflict.authors),
+    lock ? lockState(lock, board) : !conflict && freeState(facts, board),
+  ];
   return {
     ...facts,
     name: isFile ? words.shortName(article) : words.clean(article),
-    about: words.clean([place, (lock ?? past)?.title, hasNoFile && "no file here"].filter(Boolean).join(" · ")),
+    about: words.clean(
+      [place, (lock ?? past)?.title, hasNoFile && (isOwn && !lock?.context ? "reserved, no file" : "no file here")]
+        .filter(Boolean)
+        .join(" · "),
+    ),
     desk: words.clean((lock ?? past)?.desk ?? ""),
     group: isOwn ? "yours" : lock || outside ? "used" : "free",
     state: state.filter(Boolean).join("; "),
@@ -140,9 +161,13 @@ function describe(facts, board) {
  * @param {string[]} authors
  */
 function texts(authors) {
-  const names = [...new Set(authors)].map((author) => (author === "you" ? "yours" : `${words.plain(author).slice(0, -1)}'s`));
+  const names = [...new Set(authors)].map((author) =>
+    author === "you" ? "yours" : `${words.plain(author).slice(0, -1)}'s`,
+  );
   const count = authors.length > 2 ? `${authors.length} texts` : "two texts";
-  return names.length > 1 ? `${count}: ${words.list(names.toSorted((a, b) => Number(b === "yours") - Number(a === "yours")))}` : count;
+  return names.length > 1
+    ? `${count}: ${words.list(names.toSorted((a, b) => Number(b === "yours") - Number(a === "yours")))}`
+    : count;
 }
 
 /**
@@ -150,9 +175,11 @@ function texts(authors) {
  * @param {Board} board
  */
 function freeState({ article, outside, past, modified }, { members }) {
-  if (outside) return words.clean(`open in ${outside.program}${outside.user ? ` (${outside.user})` : ""}, outside Byline`);
+  if (outside)
+    return words.clean(`open in ${outside.program}${outside.user ? ` (${outside.user})` : ""}, outside Byline`);
   const readers = members.filter(({ viewing }) => viewing.includes(article)).map(words.holder);
-  if (readers.length) return `${words.list(readers)} ${readers.length > 1 || readers[0] === "you" ? "are" : "is"} reading it`;
+  if (readers.length)
+    return `${words.list(readers)} ${readers.length > 1 || readers[0] === "you" ? "are" : "is"} reading it`;
   if (!modified) return past ? `${words.holder(past.by)} had it ${words.at(past.at)}` : "";
   const isKnown = past?.isSaved && Date.parse(modified) < Date.parse(past.at) + saveSlack;
   return `${isKnown ? `${words.holder(past.by)} saved it` : "changed"} ${words.at(modified)}`;
@@ -172,9 +199,12 @@ function lockState(lock, board) {
     lock.note && words.quoted(lock.note),
     handover?.note && `${words.holder(handover.from)} says ${words.quoted(handover.note)}`,
     handover?.state.toLowerCase().endsWith("unsaved") && `${words.holder(handover.from)} may have kept unsaved changes`,
-    place >= 0 && (lock.line[place].asks ? "you asked" : place === 0 ? "you are next" : `you are number ${place + 1} in line`),
+    place >= 0 &&
+      (lock.line[place].asks ? "you asked" : place === 0 ? "you are next" : `you are number ${place + 1} in line`),
     others.length > 0 && `${words.list(others)} ${others.length > 1 ? "are" : "is"} waiting`,
-  ].filter(Boolean).join("; ");
+  ]
+    .filter(Boolean)
+    .join("; ");
 }
 
 /** @param {ListedLock} lock */
@@ -193,7 +223,8 @@ function colleagueState(lock, { members, daemon }) {
   if (lock.state === "pending") return "claiming it";
   if (daemon.cutOff) return "when last seen";
   if (lock.away) return `away: ${words.quoted(lock.away.note)}`;
-  if (lock.state === "orphaned" || member?.state === "gone") return member?.lastHeard ? `left ${words.at(member.lastHeard)}` : "left";
+  if (lock.state === "orphaned" || member?.state === "gone")
+    return member?.lastHeard ? `left ${words.at(member.lastHeard)}` : "left";
   if (lock.activity === "idle" && lock.lastActive) return `idle since ${words.time(lock.lastActive)}`;
   return lock.activity === "active" && lock.changes ? "writing now" : `since ${words.time(lock.since)}`;
 }
@@ -205,7 +236,7 @@ function colleagueState(lock, { members, daemon }) {
 function verbsOf({ lock, ownPending, isFile, conflict }, { daemon }) {
   const open = isFile ? ["open"] : [];
   const merge = conflict ? ["merge"] : [];
-  const rest = [...isFile ? ["versions"] : [], "history"];
+  const rest = [...(isFile ? ["versions"] : []), "history"];
   if (ownPending) return ["withdraw", ...open, ...rest];
   if (!lock) return [...merge, ...open, "claim", "note", ...rest];
   if (lock.holder.self) {
@@ -214,7 +245,8 @@ function verbsOf({ lock, ownPending, isFile, conflict }, { daemon }) {
   }
   const line = lock.line.some(({ who }) => who.self) ? "unwait" : "wait";
   if (lock.state === "pending") return ["take", ...open, ...rest];
-  if (lock.state !== "orphaned") return [...line === "wait" ? ["ask", line] : [line, "ask"], "take", ...merge, ...open, ...rest];
+  if (lock.state !== "orphaned")
+    return [...(line === "wait" ? ["ask", line] : [line, "ask"]), "take", ...merge, ...open, ...rest];
   if (words.isUnsaved(lock) || daemon.cutOff) return ["take", line, ...merge, ...open, ...rest];
-  return [...merge, ...open, "claim", ...line === "unwait" ? [line] : [], ...rest];
+  return [...merge, ...open, "claim", ...(line === "unwait" ? [line] : []), ...rest];
 }

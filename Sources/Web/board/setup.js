@@ -55,7 +55,10 @@ async function follow(progress) {
   show("welcome", "textarea");
   for (const id of ["leaving", "stay"]) element(id).hidden = !isLeaving;
   element("to-founding").hidden = isLeaving || isJoining;
-  setText(element("leaving"), `Joining sets ${words.clean(standing?.newsroom)} aside. Your documents and their versions stay.`);
+  setText(
+    element("leaving"),
+    `Joining sets ${words.clean(standing?.newsroom)} aside. Your documents and their versions stay.`,
+  );
   complain("welcome", problem?.text ?? "");
   if (problem?.needsAddress) element("address").hidden = false;
   setText(element("joining"), isJoining ? "Looking for your colleagues…" : "");
@@ -87,7 +90,7 @@ async function finish() {
     setText(element("starting-title"), "Byline cannot start");
     element("findings").replaceChildren(paragraph(examining, "faint"));
     const findings = (await examine()).filter(({ code }) => code !== "no-daemon");
-    element("findings").replaceChildren(...findings.length ? findings.map(findingView) : [paragraph(causeOf(error))]);
+    element("findings").replaceChildren(...(findings.length ? findings.map(findingView) : [paragraph(causeOf(error))]));
     element("again").hidden = false;
   }
 }
@@ -102,7 +105,10 @@ function onSubmit(step, submit) {
     if (form(step).ariaBusy === "true") return;
     form(step).ariaBusy = "true";
     await submit(valuesOf(form(step))).catch((error) =>
-      (form(step).hidden || !form(step).querySelector(".problem") ? refuse(causeOf(error)) : complain(step, causeOf(error))));
+      form(step).hidden || !form(step).querySelector(".problem")
+        ? refuse(causeOf(error))
+        : complain(step, causeOf(error)),
+    );
     form(step).ariaBusy = "false";
   });
 }
@@ -118,14 +124,23 @@ async function start() {
   element("stay").addEventListener("click", finish);
   element("to-welcome").addEventListener("click", () => show("welcome", "textarea"));
   element("to-founding").addEventListener("click", () => {
-    /** @type {HTMLInputElement} */ (form("founding").elements.namedItem("name")).value = valuesOf(form("welcome")).name ?? "";
+    /** @type {HTMLInputElement} */ (form("founding").elements.namedItem("name")).value =
+      valuesOf(form("welcome")).name ?? "";
     show("founding");
   });
-  keeper = setInterval(() => request("/v1/setup").catch(() => refuse(`This page has expired. ${menuAdvice}`)), keepingPause);
+  keeper = setInterval(
+    () => request("/v1/setup").catch(() => refuse(`This page has expired. ${menuAdvice}`)),
+    keepingPause,
+  );
   const [progress, account] = await Promise.all([request("/v1/setup"), request("/v1/setup/account").catch(() => ({}))]);
   /** @type {HTMLInputElement} */ (form("welcome").elements.namedItem("name")).value = account.editor ?? "";
   if (!progress.hasNewsroom) {
-    request("/v1/setup/neighbours").then((hosts) => { element("neighbours").hidden = hosts.length === 0; }, () => {});
+    request("/v1/setup/neighbours").then(
+      (hosts) => {
+        element("neighbours").hidden = hosts.length === 0;
+      },
+      () => {},
+    );
   }
   return follow(progress);
 }

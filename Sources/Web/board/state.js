@@ -46,8 +46,16 @@ const pageSize = 30;
 
 /** @type {Page} */
 const initialPage = {
-  query: "", limit: pageSize, folders: null, alerts: [], documents: null, past: new Map(), yields: new Map(),
-  dismissed: JSON.parse(localStorage.getItem("dismissed") ?? "[]"), isCaughtUp: false, isTouring: false,
+  query: "",
+  limit: pageSize,
+  folders: null,
+  alerts: [],
+  documents: null,
+  past: new Map(),
+  yields: new Map(),
+  dismissed: JSON.parse(localStorage.getItem("dismissed") ?? "[]"),
+  isCaughtUp: false,
+  isTouring: false,
 };
 
 /**
@@ -57,14 +65,22 @@ const initialPage = {
  */
 export function pageReducer(page = initialPage, { type, payload, meta }) {
   switch (type) {
-    case "board/searched": return { ...page, query: payload, limit: pageSize };
-    case "board/extended": return { ...page, limit: page.limit + 3 * pageSize };
-    case "board/foldersLoaded": return { ...page, folders: payload.folders, alerts: payload.openAlerts };
-    case "board/documentsLoaded": return { ...page, documents: payload };
-    case "board/dismissed": return { ...page, dismissed: [...page.dismissed, payload].slice(-100) };
-    case "board/toured": return { ...page, isTouring: payload };
-    case "board/historyLoaded": return { ...page, past: new Map([...payload.map(pastOfTenure), ...page.past]) };
-    case "byline/caughtUp": return { ...page, isCaughtUp: true };
+    case "board/searched":
+      return { ...page, query: payload, limit: pageSize };
+    case "board/extended":
+      return { ...page, limit: page.limit + 3 * pageSize };
+    case "board/foldersLoaded":
+      return { ...page, folders: payload.folders, alerts: payload.openAlerts };
+    case "board/documentsLoaded":
+      return { ...page, documents: payload };
+    case "board/dismissed":
+      return { ...page, dismissed: [...page.dismissed, payload].slice(-100) };
+    case "board/toured":
+      return { ...page, isTouring: payload };
+    case "board/historyLoaded":
+      return { ...page, past: new Map([...payload.map(pastOfTenure), ...page.past]) };
+    case "byline/caughtUp":
+      return { ...page, isCaughtUp: true };
     case "byline/yieldRequested": {
       const until = meta.at + payload.seconds * 1000;
       return { ...page, yields: new Map(page.yields).set(payload.article, { to: payload.to, until }) };
@@ -75,17 +91,22 @@ export function pageReducer(page = initialPage, { type, payload, meta }) {
       const ended = payload.locks.map((/** @type {Lock} */ lock) => pastOfLock(lock, payload.at));
       return { ...page, yields, past: new Map([...page.past, ...ended]) };
     }
-    default: return page;
+    default:
+      return page;
   }
 }
 
 /** @type {(tenure: any) => [string, Past]} */
-const pastOfTenure = ({ article, title, desk, holder, since, end }) =>
-  [article, { title, desk, by: holder, at: end?.at ?? since, isSaved: end?.handover?.state === "saved" }];
+const pastOfTenure = ({ article, title, desk, holder, since, end }) => [
+  article,
+  { title, desk, by: holder, at: end?.at ?? since, isSaved: end?.handover?.state === "saved" },
+];
 
 /** @type {(lock: Lock, at: string) => [string, Past]} */
-const pastOfLock = ({ article, title, desk, holder, changes }, at) =>
-  [article, { title, desk, by: holder, at, isSaved: changes?.state === "saved" }];
+const pastOfLock = ({ article, title, desk, holder, changes }, at) => [
+  article,
+  { title, desk, by: holder, at, isSaved: changes?.state === "saved" },
+];
 
 const newsroom = new Newsroom();
 /** @type {{state: NewsroomState | null, room: any}} */
@@ -112,6 +133,6 @@ export const conflictsOf = ({ folders }) => (folders ?? []).flatMap((folder) => 
  * @param {Board} board
  */
 export function missingFolders({ members, self, folders }) {
-  const own = [...self?.folders ?? [], ...(folders ?? []).map(({ name }) => name)];
+  const own = [...(self?.folders ?? []), ...(folders ?? []).map(({ name }) => name)];
   return [...new Set(members.flatMap((member) => member.folders ?? []))].filter((name) => !own.includes(name));
 }

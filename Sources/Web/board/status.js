@@ -8,7 +8,15 @@ import * as words from "./words.js";
 /** @typedef {{tone: string, text: string, label?: string, verb?: string}} Status */
 
 /** The warnings under which Byline may not protect an article. The others are only under Details. */
-const serious = ["copiedKey", "diskFailing", "cannotSync", "syncStalled", "outdatedMember", "votersLost", "logicalClock"];
+const serious = [
+  "copiedKey",
+  "diskFailing",
+  "cannotSync",
+  "syncStalled",
+  "outdatedMember",
+  "votersLost",
+  "logicalClock",
+];
 
 const why = { label: "Find out why", verb: "examine" };
 
@@ -32,6 +40,7 @@ export function selectStatus(board) {
   if (daemon.cutOff) return { tone: "neutral", text: "Looking for colleagues…" };
   if (serious.some((code) => hasWarning(board, code))) return { tone: "warning", text: "Byline has a problem", ...why };
   if (hasWarning(board, "watcherStopped")) {
+    if (board.isTouring) return { tone: "neutral", text: "Reading your folder…" };
     return { tone: "warning", text: "Your folders are not protected", label: "Start", verb: "start" };
   }
   if (folders.some(({ name }) => !name)) return { tone: "warning", text: "Your folder cannot be reached", ...why };
@@ -41,5 +50,8 @@ export function selectStatus(board) {
   if (missing.length) return { ...choose, text: `Colleagues also work in ${words.list(missing)}`, label: "Add…" };
   const here = [...new Set(members.filter((one) => !one.self && one.state !== "gone").map(({ editor }) => editor))];
   if (here.length === 0) return { tone: "good", text: "Only you are in" };
-  return { tone: "good", text: `Connected to ${here.length === 1 ? words.clean(here[0]) : `${here.length} colleagues`}` };
+  return {
+    tone: "good",
+    text: `Connected to ${here.length === 1 ? words.clean(here[0]) : `${here.length} colleagues`}`,
+  };
 }

@@ -19,8 +19,11 @@ const context = 15;
 
 /** @type {Record<string, string>} */
 const reasons = {
-  opened: "as you opened it", saved: "as you saved it", replaced: "before it was replaced or deleted",
-  unsaved: "your unsaved text", conflicting: "written over the holder's text",
+  opened: "as you opened it",
+  saved: "as you saved it",
+  replaced: "before it was replaced or deleted",
+  unsaved: "your unsaved text",
+  conflicting: "written over the holder's text",
 };
 
 /** @param {Run} run */
@@ -35,9 +38,11 @@ function runView({ change, text }) {
  * @param {string} unchanged what to say if no word differs
  */
 const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
-  ...paragraphs.map(({ runs }) => make("p", { dir: "auto" }, ...runs.flatMap((run) => [run.joined ? "" : " ", runView(run)]))),
-  ...paragraphs.length ? [] : [paragraph(unchanged, "faint")],
-  ...otherDifferences.length ? [paragraph(`Other differences: ${otherDifferences.join(", ")}.`, "faint")] : [],
+  ...paragraphs.map(({ runs }) =>
+    make("p", { dir: "auto" }, ...runs.flatMap((run) => [run.joined ? "" : " ", runView(run)])),
+  ),
+  ...(paragraphs.length ? [] : [paragraph(unchanged, "faint")]),
+  ...(otherDifferences.length ? [paragraph(`Other differences: ${otherDifferences.join(", ")}.`, "faint")] : []),
 ];
 
 /**
@@ -47,11 +52,18 @@ const changesView = ({ paragraphs, otherDifferences }, unchanged) => [
  */
 function sideView(side, { members, self }) {
   const author = side.label.startsWith("your ")
-    ? self : members.find(({ editor, device }) => side.label.includes(`of ${editor} on ${device}`));
+    ? self
+    : members.find(({ editor, device }) => side.label.includes(`of ${editor} on ${device}`));
   const time = side.label.match(/ \([^(]*\)$/)?.[0] ?? "";
-  const title = author ? `${author.self ? "Your" : `${words.holder(author)}'s`} changes${time}` : words.plain(side.label).slice(0, -1);
-  return make("section", { class: "changes", "data-colour": author && String(colourOf(author.editor)) },
-    make("h3", {}, author ? avatar(author.editor) : "", title), ...changesView(side, "No words changed."));
+  const title = author
+    ? `${author.self ? "Your" : `${words.holder(author)}'s`} changes${time}`
+    : words.plain(side.label).slice(0, -1);
+  return make(
+    "section",
+    { class: "changes", "data-colour": author && String(colourOf(author.editor)) },
+    make("h3", {}, author ? avatar(author.editor) : "", title),
+    ...changesView(side, "No words changed."),
+  );
 }
 
 /**
@@ -83,18 +95,26 @@ export function openMerge({ article, name }, board) {
     const resolve = {
       label: "Mark as resolved",
       async run() {
-        sheet.fill([paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
-          [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }]);
+        sheet.fill(
+          [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
+          [{ label: "Mark as resolved", run: () => onDocument(article, "resolve", { text }) }],
+        );
         return true;
       },
     };
-    const verdict = mergeable ? "The changes do not overlap, so the article can have all of them."
-      : overlaps.length ? `Both texts changed ${words.list(overlaps.map(words.quoted))}. Choose between them in LibreOffice.`
+    const verdict = mergeable
+      ? "The changes do not overlap, so the article can have all of them."
+      : overlaps.length
+        ? `Both texts changed ${words.list(overlaps.map(words.quoted))}. Choose between them in LibreOffice.`
         : `${words.plain(`Byline cannot merge them, because ${reason}`)} Compare them in LibreOffice.`;
-    sheet.fill([
-      paragraph(verdict), ...changes.map((/** @type {any} */ side) => sideView(side, board)),
-      holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
-    ], holder ? [compare] : mergeable ? [compare, accept] : [resolve, compare]);
+    sheet.fill(
+      [
+        paragraph(verdict),
+        ...changes.map((/** @type {any} */ side) => sideView(side, board)),
+        holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
+      ],
+      holder ? [compare] : mergeable ? [compare, accept] : [resolve, compare],
+    );
   });
 }
 
@@ -106,26 +126,53 @@ export function openVersions(row) {
     const { path } = await onDocument(article, "restore", { revision });
     say(`The version is beside the article, as ${words.shortName(path)}. The article has not changed.`);
   };
-  const show = (/** @type {Version} */ version) => sheet.load("Comparing the texts…", async () => {
-    const changes = await onDocument(article, "diff", { revision: version.revision });
-    sheet.fill([
-      paragraph(`Changes since ${words.time(version.at)}: new words are underlined, and removed ones struck out.`),
-      make("section", { class: "changes" }, ...changesView(changes, "The words are the same.")),
-    ], [{ label: "Back", run: () => list().then(() => true) }, { label: "Restore as a copy", run: () => restore(version) }]);
-  });
-  const list = () => sheet.load("Loading…", async () => {
-    /** @type {Version[]} */
-    const versions = await onDocument(article, "versions");
-    const items = versions.toReversed().map((version) => {
-      const when = words.capital(words.time(version.at));
-      return make("li", { "data-revision": version.revision },
-        make("p", {}, when, make("small", { text: reasons[version.reason] ?? "" })),
-        button("Differences", () => show(version), { class: "quiet", "data-verb": "diff", "aria-label": `Differences since ${when}` }),
-        button("Restore", () => sheet.run(() => restore(version)), { "data-verb": "restore", "aria-label": `Restore ${when}` }));
+  const show = (/** @type {Version} */ version) =>
+    sheet.load("Comparing the texts…", async () => {
+      const changes = await onDocument(article, "diff", { revision: version.revision });
+      sheet.fill(
+        [
+          paragraph(`Changes since ${words.time(version.at)}: new words are underlined, and removed ones struck out.`),
+          make("section", { class: "changes" }, ...changesView(changes, "The words are the same.")),
+        ],
+        [
+          { label: "Back", run: () => list().then(() => true) },
+          { label: "Restore as a copy", run: () => restore(version) },
+        ],
+      );
     });
-    sheet.fill(items.length
-      ? [paragraph("Restoring writes a copy beside the article, and changes nothing else.", "faint"), make("ul", { class: "list" }, ...items)]
-      : [paragraph("There are none yet. Byline keeps a version whenever you open or save this article.")]);
-  });
+  const list = () =>
+    sheet.load("Loading…", async () => {
+      /** @type {Version[]} */
+      const versions = await onDocument(article, "versions");
+      // A text is listed once, with the occasion on which it was first kept.
+      const texts = versions.filter(
+        ({ revision }, index) => index === versions.findIndex((one) => one.revision === revision),
+      );
+      const items = texts.toReversed().map((version) => {
+        const when = words.capital(words.time(version.at));
+        return make(
+          "li",
+          { "data-revision": version.revision },
+          make("p", {}, when, make("small", { text: reasons[version.reason] ?? "" })),
+          button("Differences", () => show(version), {
+            class: "quiet",
+            "data-verb": "diff",
+            "aria-label": `Differences since ${when}`,
+          }),
+          button("Restore", () => sheet.run(() => restore(version)), {
+            "data-verb": "restore",
+            "aria-label": `Restore ${when}`,
+          }),
+        );
+      });
+      sheet.fill(
+        items.length
+          ? [
+              paragraph("Restoring writes a copy beside the article, and changes nothing else.", "faint"),
+              make("ul", { class: "list" }, ...items),
+            ]
+          : [paragraph("There are none yet. Byline keeps a version whenever you open or save this article.")],
+      );
+    });
   return list();
 }

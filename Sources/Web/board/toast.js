@@ -7,7 +7,9 @@ import { setText } from "./dom.js";
 const shownFor = 8000;
 let timer = 0;
 
-element("toast-close").addEventListener("click", () => { element("toast").hidden = true; });
+element("toast-close").addEventListener("click", () => {
+  element("toast").hidden = true;
+});
 
 /**
  * @param {string} text
@@ -18,7 +20,10 @@ export function say(text, kind = "good") {
   setText(element("outcome"), text);
   setText(element(kind === "good" ? "news" : "alarm"), text);
   Object.assign(element("toast"), { hidden: false }).dataset.kind = kind;
-  if (kind === "good") timer = setTimeout(() => { element("toast").hidden = true; }, shownFor);
+  if (kind === "good")
+    timer = setTimeout(() => {
+      element("toast").hidden = true;
+    }, shownFor);
 }
 
 /**

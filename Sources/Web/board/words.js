@@ -35,8 +35,12 @@ const letters = { ß: "ss", ø: "o", ł: "l", đ: "d", æ: "ae", œ: "oe", ı: "
  * A text without accents and capitals, for searching.
  * @type {(text: string) => string}
  */
-export const folded = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase()
-  .replace(/[ßøłđæœı’]/g, (letter) => letters[letter]);
+export const folded = (text) =>
+  text
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .toLowerCase()
+    .replace(/[ßøłđæœı’]/g, (letter) => letters[letter]);
 
 // MARK: Times
 
@@ -70,7 +74,10 @@ export function time(time) {
  * "at 14:03", "yesterday at 14:03" or "on 23 Nov at 14:03".
  * @type {(moment: string) => string}
  */
-export const at = (moment) => time(moment).replace(/\d\d:\d\d$/, "at $&").replace(/^\d/, "on $&");
+export const at = (moment) =>
+  time(moment)
+    .replace(/\d\d:\d\d$/, "at $&")
+    .replace(/^\d/, "on $&");
 
 // MARK: People
 
@@ -113,7 +120,9 @@ export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock
 
 /** @type {[RegExp, string][]} */
 const replacements = [
-  [/ \(token \d+[^)]*\)/g, ""], [/\bunverified\b/g, "not confirmed"], [/\bthe lock passes\b/g, "it passes"],
+  [/ \(token \d+[^)]*\)/g, ""],
+  [/\bunverified\b/g, "not confirmed"],
+  [/\bthe lock passes\b/g, "it passes"],
   [/\b(?:(?:the|your) (?:daemon|folder watcher)|bylined)\b/gi, "Byline"],
 ];
 
@@ -135,7 +144,8 @@ export function plain(message, article) {
     return keep(found.startsWith('"') ? quoted(found.slice(1, -1)) : shortName(found));
   });
   for (const [pattern, words] of replacements) text = text.replace(pattern, words);
-  const sentences = text.split(/[;.] /)
+  const sentences = text
+    .split(/[;.] /)
     .filter((sentence) => sentence && !sentence.includes("`") && !sentence.startsWith("the last revision is"))
     .map((sentence) => `${capital(sentence.replace(/\.$/, ""))}.`);
   return (sentences.join(" ") || "Byline could not do that.").replace(/\ufffc(\d+)\ufffc/g, (_, index) => kept[index]);

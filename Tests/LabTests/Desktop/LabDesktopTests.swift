@@ -43,7 +43,7 @@ extension LabSuite {
         func losing() async throws {
             try await desktops("--no-notify") { lab, ada, grace in
                 #expect(try lab[2].take(Self.article).outcome == "held")
-                try await shown(ada, ["You lost front-page: Grace on host-2 took it over"])
+                try await shown(ada, ["Grace took over at "])
                 #expect(try lab[1].take(Self.article).outcome == "held")
                 let watch = try await lab[2].watch()
                 try await eventually("Grace knows", within: .seconds(5)) {
@@ -59,18 +59,18 @@ extension LabSuite {
             try await desktops { lab, ada, grace in
                 try lab[2].succeed("ask", Self.article, "only a comma", "--within", "10m")
                 let question =
-                    "Grace on host-2 asks you for front-page, \"only a comma\"; if you stay idle "
-                    + "and don't answer within 10 min, the lock passes to them."
+                    "Grace would like front-page, \"only a comma\". If you stay idle and don't "
+                    + "answer within 10 min, it passes to them."
                 try await shown(ada, [question])
                 try lab[1].succeed(
                     "answer", Self.article, "--in", "20m", "--message", "after the print run")
                 let answer =
-                    "Ada on host-1 will hand over front-page in 20 min, \"after the print run\"; "
-                    + "you stay in line."
+                    "Ada will hand over front-page in 20 min, \"after the print run\". You stay in "
+                    + "line."
                 try await shown(grace, [answer])
                 try await eventually("the answered request is withdrawn") { ada.open.isEmpty }
                 try lab[1].succeed("release", Self.article)
-                try await shown(grace, [answer, "Ada on host-1 handed front-page over to you."])
+                try await shown(grace, [answer, "Ada handed front-page over to you."])
                 #expect(ada.shown.count == 1, "what Ada did herself needs no word")
             }
         }
@@ -87,8 +87,8 @@ extension LabSuite {
                 try await shown(
                     grace,
                     [
-                        "You waited for front-page, and it is your turn; it is unknown "
-                            + "whether Ada on host-1 had unsaved changes."
+                        "You waited for front-page, and it is your turn. It is unknown "
+                            + "whether Ada had unsaved changes."
                     ])
             }
         }

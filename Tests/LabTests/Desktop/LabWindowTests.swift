@@ -92,7 +92,7 @@ extension GuestSuite {
 }
 
 extension Lab {
-    fileprivate static let hasDesktop =
+    static let hasDesktop =
         hasEditors
         && ["Xvfb", "openbox", "xdotool", "xterm", "nautilus"].allSatisfy {
             FileManager.default.isExecutableFile(atPath: "/usr/bin/\($0)")

@@ -17,18 +17,31 @@ extension LabSuite {
             return block.split(separator: "\n").map(String.init)
         }
 
+        private func install(on machine: Machine) throws {
+            // The test does not need the recommended packages.
+            try machine.administer(
+                #"""
+                printf 'APT::%s "%s";\n' Install-Recommends 0 Get::Assume-Yes 1 \
+                    >/etc/apt/apt.conf.d/99test
+                """#)
+            let steps = try commands()
+            try #require(steps.count > 1)
+            for command in steps { try machine.administer(command) }
+        }
+
+        @Test(
+            .enabled(if: Lab.hasDesktop && Browser.problem == nil, "needs a desktop and a browser"))
+        func `the menu entry leads to the first article`() async throws {
+            try await Machine.with { machine in
+                try install(on: machine)
+                try await machine.play("first_run_installed")
+            }
+        }
+
         @Test("an editor has the daemon at every login, through an upgrade, until it is removed")
         func life() async throws {
             try await Machine.with { machine in
-                // The test does not need the recommended packages.
-                try machine.administer(
-                    #"""
-                    printf 'APT::%s "%s";\n' Install-Recommends 0 Get::Assume-Yes 1 \
-                        >/etc/apt/apt.conf.d/99test
-                    """#)
-                let steps = try commands()
-                try #require(steps.count > 1)
-                for command in steps { try machine.administer(command) }
+                try install(on: machine)
                 try checkPackage(on: machine)
 
                 let before = try machine.login("ada", "byline; systemctl --user is-failed bylined")

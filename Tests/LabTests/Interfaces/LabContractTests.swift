@@ -39,7 +39,8 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
                 // Excluded: streams never end, a page cannot request links or change peers or
-                // networks, and a recovery code cannot be generated.
+                // networks, a recovery code cannot be generated, and generated requests must not
+                // reach this machine's files.
                 let left = [
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
                     "/v1/members/recover",
@@ -47,6 +48,7 @@ extension LabSuite {
                 try await check(
                     on: lab[1], port: 7948,
                     ["--header", "Authorization: Bearer \(token)"]
+                        + ["--exclude-path-regex", "^/v1/(documents|machine)"]
                         + left.flatMap { ["--exclude-path", $0] })
             }
         }

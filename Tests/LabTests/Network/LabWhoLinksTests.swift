@@ -56,8 +56,9 @@ extension LabSuite {
                 defer { browser.end() }
                 try browser.open(lab[1].succeed("board", "--print").lastWord)
                 try await eventually("the board is live") {
-                    try browser.text("#connection") == "Live"
+                    try browser.showsLiveBoard
                 }
+                try await browser.press("#details > summary")
                 #expect(try !asksForLinks(browser))
                 try await browser.press("#links summary")
                 try await eventually("all paths are multicast", within: .seconds(30)) {
@@ -69,7 +70,7 @@ extension LabSuite {
                     try browser.text("#link-findings").contains("directly from Grace to Linus")
                         && browser.text("#links tr:nth-child(3) td:nth-child(3)") == "relayed"
                 }
-                #expect(try browser.text("#link-findings").contains("byline doctor"))
+                #expect(try !browser.text("#link-findings").contains("byline doctor"))
                 #expect(try browser.text("#link-legend").contains("only through other members"))
                 #expect(try Accessibility.complaints(of: browser) == [])
 

@@ -125,6 +125,11 @@ final class Browser {
         return Int(count) ?? -1
     }
 
+    /// Whether the board has heard from its daemon, and can be used.
+    var showsLiveBoard: Bool {
+        get throws { try count("#board:not([hidden]) #work:enabled") == 1 }
+    }
+
     /// The tab's title.
     var title: String {
         get throws { try run("return document.title") }

@@ -56,6 +56,16 @@ struct Machine {
             errors: output)
     }
 
+    /// Runs a script in `integrations`, outside the machine.
+    func play(_ script: String) async throws {
+        let path = "Tests/LabTests/integrations/\(script).py"
+        let outcome = try await Command(
+            ["timeout", "400", "/usr/bin/python3", "-B", path], in: Command.root,
+            environment: environment
+        ).result()
+        guard outcome.status == 0 else { throw NotAsExpected(description: "\(outcome)") }
+    }
+
     private var environment: [String: String] {
         ProcessInfo.processInfo.environment.merging([
             "LAB_NAME": name, "BYLINE_BIN": Programs.directory.path,

@@ -7,60 +7,52 @@ extension LabSuite.BoardPage {
     func finding() async throws {
         try await withBoard { lab, browser, _ in
             #expect(try lab[1].claim("budget").outcome == "held")
-            try await browser.type("r42", into: "\(row("budget")) .revision")
-            try await press("release", "budget", in: browser)
+            try await choose("leaveNote", "budget", in: browser)
+            try await browser.type("r42", into: "dialog [name=revision]")
+            try await browser.press("dialog [type=submit]")
+            try await eventually("it is released") { try lab[1].lock("budget") == nil }
             try await browser.type("budg", into: "#find")
-            try await browser.press("#free-articles [data-verb=history]")
+            try await choose("history", "budget", in: browser)
             try await eventually("its day is drawn and told", within: .seconds(5)) {
-                try browser.text("#free-articles .past").contains("released, revision r42")
-                    && browser.count("#free-articles .day .own") == 1
+                try browser.text("dialog .past").contains("released, revision r42")
+                    && browser.count("dialog .day .own") == 1
             }
             #expect(try Accessibility.complaints(of: browser) == [])
-            try await browser.press("#free-articles [data-verb=claim]")
+            try await browser.press("dialog [data-cancel]")
+            try await browser.press("\(row("budget")) [data-verb=claim]")
             let lock = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
             #expect(lock.holder.editor == "Ada" && lock.lastRevision?.revision == "r42")
-            try await eventually("it is free no more", within: .seconds(5)) {
-                try browser.count("#free[hidden]") == 1 && browser.count(row("budget")) == 1
-            }
-            #expect(try Accessibility.complaints(of: browser) == [])
             let complaints = try browser.console()
             #expect(complaints == [])
         }
     }
 
-    @Test("a folder's files are listed, found and claimed")
-    func folders() async throws {
+    @Test("an admin appoints another, after a question")
+    func promoting() async throws {
         try await withBoard { lab, browser, _ in
-            let root = lab[1].directory.path + "/Articles"
-            try Command.run("sh", "-c", "mkdir \(root); cd \(root); touch '<b>.md' budget.odt")
-            try lab[1].succeed("folder", "add", root, "--share")
-            let watcher = try Background(lab[1], "folder", "watch")
-            defer { watcher.send(SIGTERM) }
-            try await eventually("they are listed", within: .seconds(15)) {
-                try browser.texts(".files [dir=auto]").sorted() == ["<b>.md", "budget.odt"]
+            try await browser.press("[data-editor=Grace]")
+            try await browser.press("dialog [data-verb=promote]")
+            try await eventually("it explains", within: .seconds(5)) {
+                try browser.text("dialog").contains("Grace would become an admin")
             }
-            #expect(try Accessibility.complaints(of: browser) == [])
-            try await browser.type("budg", into: "#find")
-            try await browser.press(".files [data-verb=claim]")
-            _ = try await lab.agreeOnLock(of: "Articles/budget.odt", within: .seconds(5))
-            try await eventually("its row says so") {
-                try browser.text(".files").contains("Held by you")
-            }
-            #expect(try browser.console() == [])
+            try await browser.press("dialog [type=submit]")
+            try await eventually("she can invite") { try lab[2].byline("invite").status == 0 }
         }
     }
 
     @Test("the board shows events without sending any request")
     func silence() async throws {
         try await withBoard { lab, browser, _ in
-            _ = try browser.requests()
+            try await eventually("the history is loaded") {
+                try browser.requests().contains { $0.hasSuffix("/v1/history") }
+            }
             for article in ["budget", "front-page", "weather"] {
                 try lab[2].succeed("claim", article)
             }
             try lab[2].succeed("release", "weather")
             try await eventually("all is shown", within: .seconds(5)) {
-                try browser.text("#count") == "2 held"
-                    && browser.text("#events").contains("weather was released")
+                try browser.count("[data-group=used]") == 2
+                    && events(in: browser).contains { $0.contains("weather was released") }
             }
             let requests = try browser.requests()
             #expect(requests == [])

@@ -37,7 +37,7 @@ extension LabSuite {
                 #expect(!link.contains(":7948/"))
                 try browser.open(link)
                 try await eventually("the board is live", within: .seconds(10)) {
-                    try browser.text("#connection") == "Live"
+                    try browser.showsLiveBoard
                 }
             }
         }

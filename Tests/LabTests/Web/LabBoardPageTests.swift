@@ -10,8 +10,32 @@ extension LabSuite {
         /// An article's row.
         func row(_ article: String) -> String { "#rows [data-key=\"\(article)\"]" }
 
-        func press(_ verb: String, _ article: String, in browser: Browser) async throws {
-            try await browser.press("\(row(article)) [data-verb=\(verb)]")
+        /// The cards of the strip that have not ended.
+        let cards = ".card:not([data-kind=ended])"
+
+        /// Chooses an act in a row's menu.
+        func choose(_ verb: String, _ article: String, in browser: Browser) async throws {
+            try await browser.press("\(row(article)) .more")
+            try await browser.press(".menu [data-verb=\(verb)]")
+        }
+
+        func reserve(_ article: String, title: String = "", in browser: Browser) async throws {
+            try await browser.type(article, into: "#find")
+            try await browser.press("#reserve")
+            try await browser.type(title, into: "dialog [name=title]")
+            try await browser.press("dialog [type=submit]")
+            try await eventually("the page says so", within: .seconds(5)) {
+                try browser.text("#outcome").contains("You now hold \(article)")
+            }
+        }
+
+        /// The lines of the log under Details, which need not be open.
+        func events(in browser: Browser) throws -> [String] {
+            try browser.finish(
+                """
+                arguments[0]([...document.querySelectorAll("#events span")]
+                  .map((one) => one.textContent))
+                """)
         }
 
         /// Runs `body` with two editors, the first of whom has the board open.
@@ -24,7 +48,7 @@ extension LabSuite {
                 let link = try lab[1].succeed("board", "--print").lastWord
                 try browser.open(link)
                 try await eventually("the board is live", within: .seconds(10)) {
-                    try browser.text("#connection") == "Live"
+                    try browser.showsLiveBoard
                 }
                 try await body(lab, browser, link)
             }
@@ -37,34 +61,28 @@ extension LabSuite {
                 let note = "<img src=x onerror=\"document.title='owned'\">"
                 try lab[2].succeed("claim", "front-page", "--desk", "politics", "--note", note)
                 try await eventually("a colleague's claim appears by itself", within: .seconds(5)) {
-                    try browser.text(row("front-page")).contains("Grace on host-2")
+                    try browser.text(row("front-page")).contains("Grace, since")
                 }
-                #expect(try browser.text("\(row("front-page")) .note").contains(note))
+                #expect(try browser.text("\(row("front-page")) .state").contains(note))
                 #expect(try browser.count("img") == 0, "a note is text")
 
-                try await browser.type("budget", into: "#claim [name=article]")
-                try await browser.type("Budget passes", into: "#claim [name=title]")
-                try await browser.press("#claim button")
+                try await reserve("budget", title: "Budget passes", in: browser)
                 let lock = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
                 #expect(lock.holder.editor == "Ada")
                 #expect(try lab[2].succeed("locks").output.contains("Budget passes"))
-                try await eventually("the form says so", within: .seconds(5)) {
-                    try browser.text("#outcome").contains("You hold budget")
-                }
 
                 try lab[2].succeed("take", "budget", "--yes", "--reason", "deadline")
                 try await eventually("the loss is told first", within: .seconds(5)) {
-                    try browser.text("main section h2") == "Notices and requests"
-                        && browser.text("#notices").contains("deadline")
+                    try browser.text(cards).contains("deadline")
                 }
                 #expect(try browser.title == "(1) The Daily Example")
-                try await browser.press("#notices button")
+                try await browser.press(".card [data-verb=seen]")
                 try await eventually("it was seen", within: .seconds(5)) {
-                    try lab[1].notices("--keep").isEmpty && browser.count("#notices li") == 0
+                    try lab[1].notices("--keep").isEmpty && browser.count(cards) == 0
                 }
                 #expect(try browser.title == "The Daily Example")
-                let happened = try browser.texts("#events span")
-                #expect(happened.contains { $0.hasPrefix("you lost budget") }, "\(happened)")
+                let happened = try events(in: browser)
+                #expect(happened.contains { $0.hasPrefix("You lost budget") }, "\(happened)")
                 let complaints = try browser.console()
                 #expect(complaints == [])
             }
@@ -81,85 +99,79 @@ extension LabSuite {
 
                 try lab[2].succeed("ask", "story", "only a comma", "--within", "5m")
                 try await eventually("the question is shown", within: .seconds(5)) {
-                    try browser.text("#questions").contains("Grace on host-2 asks you for story")
+                    try browser.text(cards).contains("Grace would like story")
                 }
-                #expect(try browser.text("#questions").contains("only a comma"))
-                try await browser.type("not before six", into: "#questions input")
-                try await browser.press("[data-answer=decline]")
+                #expect(try browser.text(cards).contains("only a comma"))
+                try await browser.press(".card [data-verb=reply]")
+                try await browser.type("not before six", into: "dialog [name=message]")
+                try await browser.press("dialog [type=submit]")
                 try await eventually("the asker has the answer", within: .seconds(5)) {
                     try watch.events("answered", "story").first?.message == "not before six"
                 }
                 try await eventually("the question is gone", within: .seconds(5)) {
-                    try browser.count("#questions li") == 0
+                    try browser.count(cards) == 0
                 }
 
-                try await press("ask", "other", in: browser)
-                try await browser.type("for five minutes", into: "#ask-dialog [name=message]")
-                try await browser.press("#ask-dialog [type=submit]")
+                try await browser.press("\(row("other")) [data-verb=ask]")
+                try await browser.type("for five minutes", into: "dialog [name=message]")
+                try await browser.press("dialog [type=submit]")
                 try await eventually("the holder is asked", within: .seconds(5)) {
                     try watch.events("asked", "other").first?.message == "for five minutes"
                 }
                 try lab[2].succeed("answer", "other", "--in", "20m", "--message", "after print")
                 try await eventually("the answer is shown", within: .seconds(5)) {
-                    let text = try browser.text("#notices")
+                    let text = try browser.text(cards)
                     return text.contains("other in 20 min") && text.contains("after print")
                 }
-                try await browser.press("#notices button")
+                try await browser.press(".card [data-verb=seen]")
                 try await eventually("and was seen", within: .seconds(5)) {
-                    try lab[1].notices("--keep").isEmpty && browser.count("#notices li") == 0
+                    try lab[1].notices("--keep").isEmpty && browser.count(cards) == 0
                 }
                 let complaints = try browser.console()
                 #expect(complaints == [])
             }
         }
 
-        @Test("a take-over asks for confirmation, and a refused claim is shown in the form")
+        @Test("a take-over asks for confirmation, and a gift and the history follow")
         func taking() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[2].claim("story").outcome == "held")
                 _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
-                try await browser.type("story", into: "#claim [name=article]")
-                try await browser.press("#claim button")
-                try await eventually("the form says who has it", within: .seconds(5)) {
-                    try browser.text("#outcome").contains("Grace on host-2 holds story")
-                }
-                try await press("take", "story", in: browser)
-                #expect(try browser.text("#take-dialog").contains("Grace on host-2"))
-                try await browser.type("deadline", into: "#take-dialog [name=reason]")
-                try await browser.press("#take-dialog [type=submit]")
+                try await choose("take", "story", in: browser)
+                #expect(try browser.text("dialog").contains("Grace has had it since"))
+                try await browser.type("deadline", into: "dialog [name=reason]")
+                try await browser.press("dialog [type=submit]")
                 try await eventually("it is taken", within: .seconds(5)) {
-                    try browser.text(row("story")).contains("You")
+                    try browser.count("\(row("story"))[data-group=yours]") == 1
                         && lab[2].notices("--keep").first?.why == "deadline"
                 }
-                try await press("give", "story", in: browser)
-                try await browser.press("#give-dialog [type=submit]")
+                try await choose("give", "story", in: browser)
+                try await browser.press("dialog [type=submit]")
                 try await eventually("it is given back", within: .seconds(5)) {
                     try lab[2].lock("story")?.holder.isSelf == true
                 }
-                try await press("history", "story", in: browser)
+                try await choose("history", "story", in: browser)
                 try await eventually("its history tells", within: .seconds(5)) {
-                    try browser.text("\(row("story")) .past").contains("taken over by you")
+                    try browser.text("dialog .past").contains("taken over by you")
                 }
             }
         }
 
-        @Test("a cut-off machine shows a warning, and its locks as unverified")
+        @Test("a cut-off machine says so, and that its locks are not confirmed")
         func cutOff() async throws {
             try await withBoard { lab, browser, _ in
                 #expect(try lab[1].claim("story").outcome == "held")
                 _ = try await lab.agreeOnLock(of: "story", within: .seconds(5))
                 try lab.unplug(1)
                 try await eventually("the page doubts", within: .seconds(15)) {
-                    let said = try browser.texts("#warnings li").joined()
-                    return try said.contains("cannot reach any other member")
-                        && said.contains("cannot confirm that you still hold story")
-                        && browser.text("\(row("story")) .state") == "unverified"
+                    try browser.text("#status").contains("Offline")
+                        && browser.text("\(row("story")) .state") == "not confirmed"
                 }
-                #expect(try browser.title.hasPrefix("(2) "))
+                #expect(try browser.title.hasPrefix("(!) "))
                 try lab.plug(1)
                 try await eventually("and is sure again", within: .seconds(15)) {
-                    try browser.count("#warnings li") == 0
-                        && browser.text("\(row("story")) .state") == "held"
+                    try !browser.text("#status").contains("Offline")
+                        && browser.text("\(row("story")) .state").hasPrefix("since")
                 }
             }
         }
@@ -172,21 +184,17 @@ extension LabSuite {
                     try await browser.openWindow()
                     try browser.open(link)
                     try await eventually("window \(number) is live", within: .seconds(10)) {
-                        try browser.text("#connection") == "Live"
+                        try browser.showsLiveBoard
                     }
                 }
                 try lab[2].succeed("claim", "story")
                 for (number, window) in try browser.windows().enumerated() {
                     try browser.show(window)
                     try await eventually("each window hears of it", within: .seconds(5)) {
-                        try browser.text("#events").contains("Grace on host-2 claimed story")
-                            && browser.text("#connection") == "Live"
+                        try events(in: browser).contains("Grace claimed story.")
+                            && browser.showsLiveBoard
                     }
-                    try await browser.type("own-\(number)", into: "#claim [name=article]")
-                    try await browser.press("#claim button")
-                    try await eventually("each window claims", within: .seconds(5)) {
-                        try browser.text("#outcome").contains("You hold own-\(number)")
-                    }
+                    try await reserve("own-\(number)", in: browser)
                 }
                 let streams = try lab[1].run(
                     "sh", "-c", "ss -Htn state established 'sport = :7948' | wc -l")
@@ -203,35 +211,39 @@ extension LabSuite {
                 try lab[2].succeed("claim", "old")
                 try lab[2].succeed("claim", "kept")
                 try await eventually("all are shown", within: .seconds(5)) {
-                    try browser.text(row("story")).contains("You")
+                    try browser.count("\(row("story"))[data-group=yours]") == 1
                         && browser.count(row("old")) + browser.count(row("kept")) == 2
                 }
                 lab[1].crash()
                 try await eventually("the page says that it is alone", within: .seconds(5)) {
-                    try browser.text("#away").contains("does not answer")
+                    try browser.text("#status").contains("Byline is not running")
                         && browser.count("\(row("story")) button:enabled") == 0
                 }
-                #expect(try browser.text(row("story")).contains("You"), "the last known stays")
+                #expect(
+                    try browser.count("\(row("story"))[data-group=yours]") == 1,
+                    "the last known stays")
                 try lab[2].succeed("release", "old")
                 try lab[2].succeed("claim", "new")
                 try lab[2].succeed("take", "mine", "--yes")
                 try await lab[1].start()
                 try await eventually("it is back by itself", within: .seconds(15)) {
-                    try browser.text("#connection") == "Live" && browser.count("#away[hidden]") == 1
+                    try browser.showsLiveBoard
                 }
                 try await eventually("it tells what was missed, once", within: .seconds(15)) {
-                    let told = try browser.texts("#events span")
-                    return told.filter { $0.contains("The daemon restarted") }.count == 1
-                        && told.filter { $0.hasPrefix("new is held by Grace on host-2") }.count == 1
-                        && told.filter { $0 == "old is free" }.count == 1
+                    let told = try events(in: browser)
+                    return told.filter { $0.contains("Byline restarted") }.count == 1
+                        && told.filter { $0.hasPrefix("new is held by Grace") }.count == 1
+                        && told.filter { $0 == "old is free." }.count == 1
                 }
-                let told = try browser.texts("#events span")
+                let told = try events(in: browser)
                 // A page that reconnects before the daemon has synced also sees it unverified.
-                let kept = told.filter { $0.contains("kept") && !$0.contains("verified") }
+                let kept = told.filter {
+                    $0.contains("kept") && !$0.contains("verified") && !$0.contains("confirmed")
+                }
                 #expect(kept.count == 1, "\(told)")
-                #expect(told.filter { $0.contains("you lost mine") }.count == 1, "\(told)")
+                #expect(told.filter { $0.contains("You lost mine") }.count == 1, "\(told)")
                 #expect(!told.contains { $0.hasPrefix("mine is") }, "it was told as a loss")
-                try await press("release", "story", in: browser)
+                try await browser.press("\(row("story")) [data-verb=release]")
                 try await eventually("it can be used", within: .seconds(5)) {
                     try lab[1].lock("story") == nil
                 }
@@ -244,9 +256,14 @@ extension LabSuite {
                 try await browser.openWindow()
                 try browser.open(link)
                 try await eventually("a used link is refused", within: .seconds(5)) {
-                    try browser.text("#away").contains("Could not open the board with this link")
+                    try browser.text("#gate").contains("has been used")
                 }
                 #expect(try browser.count("#board[hidden]") == 1)
+                try await browser.openWindow()
+                try browser.open(String(link.prefix { $0 != "#" }))
+                try await eventually("a bookmark leads to the menu", within: .seconds(5)) {
+                    try browser.text("#gate").contains("Choose Byline in the application menu")
+                }
             }
         }
     }

@@ -43,19 +43,26 @@ extension LabSuite {
                     return true
                 }
                 try await eventually("the board is live", within: .seconds(10)) {
-                    try text("#connection", on: lab[1]) == "Live"
+                    try text("#newsroom", on: lab[1]) == "The Daily Example"
                 }
                 try lab[2].succeed("claim", "front-page")
                 try await eventually("a colleague's claim appears", within: .seconds(5)) {
-                    try text("#rows", on: lab[1]).contains("Grace on host-2")
+                    try text("#rows", on: lab[1]).contains("Grace")
                 }
-                let claim = """
+                let find = """
                     () => {
-                      document.querySelector("#claim [name=article]").value = "budget";
-                      document.querySelector("#claim button").click();
+                      document.querySelector("#find").value = "budget";
+                      document.querySelector("#find").dispatchEvent(new Event("input"));
                     }
                     """
-                _ = try ask(lab[1], "run", claim)
+                _ = try ask(lab[1], "run", find)
+                try await eventually("it offers a reservation", within: .seconds(5)) {
+                    try text("#reserve:not([hidden])", on: lab[1]).contains("budget")
+                }
+                for button in ["#reserve", "dialog [type=submit]"] {
+                    _ = try ask(
+                        lab[1], "run", "(one) => document.querySelector(one).click()", button)
+                }
                 let lock = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
                 #expect(lock.holder.editor == "Ada")
             }

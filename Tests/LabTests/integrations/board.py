@@ -15,7 +15,9 @@ def use_recording_program(machine):
     kinds = ("plain", "markdown", "x-shellscript")
     opened = record_opening(machine.scratch, *(f"text/{kind}" for kind in kinds), "application/x-desktop")
     machine.stop_daemon()
-    machine.start_daemon({**machine.environment, "DISPLAY": ":99", "BYLINE_ALLOW_ORIGIN": "https://cms.example"})
+    machine.start_daemon(
+        {**machine.environment, "DISPLAY": ":99", "BYLINE_ALLOW_ORIGIN": "https://cms.example"}
+    )
     return opened
 
 
@@ -39,7 +41,7 @@ def finding(page, ada, grace):
 
 def articles(ada, grace):
     opened = use_recording_program(ada)
-    page = Page(ada)
+    page = Page.on(ada)
     page.sees("#status[data-tone=warning]", "Choose your folder of articles")
     page.check("empty")
     (ada.folder / "2026").mkdir()
@@ -78,7 +80,7 @@ def articles(ada, grace):
 
 def requests(ada, grace):
     ada.watch_folder()
-    page = Page(ada)
+    page = Page.on(ada)
     for article in (STORY, "ferry"):
         ada.byline("claim", article, "--wait")
         grace.sees("Ada", article=article)
@@ -124,13 +126,15 @@ def texts(ada, grace):
         eventually("the first text is kept", lambda one=machine: one.byline("versions", "plan.odt"))
         (machine.folder / "plan.odt").write_bytes(document(*words))
         for one in (ada, grace):
-            eventually("the save is known", lambda one=one, words=words: revision(*words) in str(one.lock(PLAN)))
+            eventually(
+                "the save is known", lambda one=one, words=words: revision(*words) in str(one.lock(PLAN))
+            )
         machine.byline("release", "plan.odt")
     (ada.folder / ".download").write_bytes(document("debates", markup))
     (ada.folder / ".download").rename(ada.folder / "plan.sync-conflict-20260115-091200-ABCDEFG.odt")
     eventually("the conflict file is found", lambda: "conflictFile" in json.dumps(ada.byline("conflicts")))
 
-    page = Page(ada)
+    page = Page.on(ada)
     page.sees(row(PLAN), "two texts: yours and Grace's", "Merge")
     page.sees_no(".card")
     assert page.run("() => document.querySelector('main').innerText.match(/plan/g).length") == 1
@@ -138,7 +142,8 @@ def texts(ada, grace):
     page.click(f"{row(PLAN)} [data-verb=merge]")
     page.sees(".changes", "Your changes", "approves")
     page.sees(".changes", "Grace's changes", "<img src=x>Friday")
-    assert len(set(page.run("() => [...document.querySelectorAll('ins')].map((one) => getComputedStyle(one).color)"))) == 2
+    colours = "() => [...document.querySelectorAll('ins')].map((one) => getComputedStyle(one).color)"
+    assert len(set(page.run(colours))) == 2
     assert page.run("() => document.images.length") == 0
     page.check("merge")
     page.click("dialog button", "Use this text")
@@ -179,17 +184,32 @@ def limits(ada, _grace):
     (ada.folder / "outside").symlink_to(ada.scratch)
     (ada.folder / ".private").mkdir()
     launcher = "[Desktop Entry]\nType=Application\nExec=true\n"
-    programs = {"run.sh": "#!/bin/sh\n", "run.md": "#!/bin/sh\n", "run.desktop": launcher, "run.txt": launcher, "run": ""}
+    programs = {
+        "run.sh": "#!/bin/sh\n",
+        "run.md": "#!/bin/sh\n",
+        "run.desktop": launcher,
+        "run.txt": launcher,
+        "run": "",
+    }
     for name, text in {**programs, ".private/a.md": "A secret.\n"}.items():
         (ada.folder / name).write_text(text)
         (ada.folder / name).chmod(0o755)
     ada.watch_folder()
     version = {"revision": "0" * 16, "text": "0"}
-    routes = [("versions", None), ("merge", None), *((verb, version) for verb in (
-        "open", "diff", "restore", "merge", "compare", "resolve"))]
+    routes = [
+        ("versions", None),
+        ("merge", None),
+        *((verb, version) for verb in ("open", "diff", "restore", "merge", "compare", "resolve")),
+    ]
 
-    for article in ("Articles/link.md", "Articles/outside/secret.md", "Articles/../secret.md", "Articles/.private/a.md",
-                    str(secret), "secret.md"):
+    for article in (
+        "Articles/link.md",
+        "Articles/outside/secret.md",
+        "Articles/../secret.md",
+        "Articles/.private/a.md",
+        str(secret),
+        "secret.md",
+    ):
         for verb, body in routes:
             status, text = ask(ada, on_document(article, verb), body)
             assert status == 403 and "A secret" not in text, (article, verb, status, text)
@@ -212,10 +232,16 @@ def limits(ada, _grace):
     own = ("-H", f"Authorization: Bearer {token}")
     other = (*own, "-H", "Origin: https://cms.example")
     assert ask(ada, "/v1/locks", None, *other)[0] == 200
-    machine_routes = [("doctor", None), ("suggestions", None), *((name, {}) for name in (
-        "browse", "folders/add", "folders/remove", "start", "setup"))]
-    for path, body in [("/v1/documents", None), *((on_document(STORY, verb), body) for verb, body in routes),
-                       *((f"/v1/machine/{name}", body) for name, body in machine_routes)]:
+    machine_routes = [
+        ("doctor", None),
+        ("suggestions", None),
+        *((name, {}) for name in ("browse", "folders/add", "folders/remove", "start", "setup")),
+    ]
+    for path, body in [
+        ("/v1/documents", None),
+        *((on_document(STORY, verb), body) for verb, body in routes),
+        *((f"/v1/machine/{name}", body) for name, body in machine_routes),
+    ]:
         assert ask(ada, path, body, *other)[0] == 403, path
     assert not opened.exists()
     assert ask(ada, on_document(STORY, "open"), {}, *own)[0] == 200

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import re
+import select
 import shlex
 import signal
 import subprocess
@@ -28,7 +29,10 @@ class Desktop:
         (self.folder / ".stfolder").mkdir(parents=True)
         (self.folder / "budget.odt").write_bytes(document("debates"))
         self.environment = {
-            "DISPLAY": ":99", **dict(environment), "PATH": f"{PROGRAMS}:/usr/bin:/bin", "LANG": "C.UTF-8",
+            "DISPLAY": ":99",
+            **dict(environment),
+            "PATH": f"{PROGRAMS}:/usr/bin:/bin",
+            "LANG": "C.UTF-8",
             "HOME": str(self.home),
         }
         self.environment.pop("BYLINE_HOME", None)
@@ -48,11 +52,13 @@ class Desktop:
     def choose_in_menu(self):
         self.links.unlink(missing_ok=True)
         self.run_entry(ROOT / "scripts/package.d/byline.desktop")
-        link = eventually("the browser gets a link", lambda: self.links.exists() and self.links.read_text().strip())
+        link = eventually(
+            "the browser gets a link", lambda: self.links.exists() and self.links.read_text().strip()
+        )
         if self.page:
             self.page.new_tab(link)
         else:
-            self.page = Page(self.machine, link)
+            self.page = Page.on(self.machine, link)
         self.page.clicks += 1
         return self.page
 
@@ -61,8 +67,11 @@ class Desktop:
         return result.returncode == 0 and json.loads(result.stdout)
 
     def stop_daemon(self):
-        os.kill(self.status()["pid"], signal.SIGTERM)
-        eventually("the daemon ends", lambda: not (self.home / ".local/state/byline/byline.sock").exists())
+        pid = self.status()["pid"]
+        process = os.pidfd_open(pid)
+        os.kill(pid, signal.SIGTERM)
+        assert select.select([process], [], [], 30)[0], "the daemon does not end"
+        os.close(process)
 
     def invite(self, *options):
         return json.loads(self.run("byline", "invite", "--json", *options).stdout)["code"]
@@ -118,7 +127,9 @@ def clicks(*machines):
         page.paste(message)
         page.click("#welcome [type=submit]")
         ada.page.sees("#outcome", "Root has joined the newsroom")
-        page.sees("dialog", "Your colleagues work in Articles", "in Documents, synced by Syncthing", ".stignore")
+        page.sees(
+            "dialog", "Your colleagues work in Articles", "in Documents, synced by Syncthing", ".stignore"
+        )
         assert not (grace.folder / ".stignore").exists()
         assert "You lack the folder Articles" in grace.run("byline").stdout
         page.check("setup-folder")
@@ -143,7 +154,9 @@ def clicks(*machines):
         page.click("#folders button")
         page.click("dialog [type=submit]")
         page.sees("#status", "Choose your folder of articles")
-        result = grace.run("byline", "join", "-", "--name", "Grace", "--home", grace.home / "other", input=sheet)
+        result = grace.run(
+            "byline", "join", "-", "--name", "Grace", "--home", grace.home / "other", input=sheet
+        )
         assert "recovery code" in result.stderr, result
 
 
@@ -227,6 +240,7 @@ def wrong_turn(*machines):
     # The same mistake, mended in the browser.
     grace.found("Grace")
     page = grace.choose_in_menu()
+    page.sees("dialog", "Choose the folder")
     page.click("dialog [data-cancel]")
     page.click("#details > summary")
     page.click("#examine")

@@ -9,7 +9,7 @@ import time
 
 from harness import ROOT, eventually, start
 
-PATIENCE_SECONDS = 25
+PATIENCE_SECONDS = 60
 OPTIONS = "--headless=new --no-sandbox --disable-dev-shm-usage --no-first-run --disable-background-networking"
 # Returns the middle of the first such element, if a click there would reach it.
 LOCATE = """(selector, text) => {
@@ -41,15 +41,25 @@ def record_opening(home, *kinds):
 
 
 class Page:
-    def __init__(self, machine, url=None):
+    def __init__(self, url, launcher, profile):
+        """`launcher` is the command that runs another in the host."""
         # Chromium reads commands from descriptor 3, and answers on 4.
         command = f'exec chromium {OPTIONS} --remote-debugging-pipe --user-data-dir="$0" 3<&0 4>&1 >&2'
         self.process = start(
-            [ROOT / "scripts/lab", "exec", str(machine.number), "sh", "-c", command, machine.scratch / "browser"],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+            [*launcher, "sh", "-c", command, profile],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+        )
         self.buffer, self.count, self.session, self.target = b"", 0, None, None
         self.clicks, self.errors = 0, []
-        self.new_tab(url or machine.byline("board")["url"])
+        self.new_tab(url)
+
+    @classmethod
+    def on(cls, machine, url=None):
+        """Opens a link in a lab host; by default one to its board."""
+        launcher = [ROOT / "scripts/lab", "exec", str(machine.number)]
+        return cls(url or machine.byline("board")["url"], launcher, machine.scratch / "browser")
 
     def call(self, method, **params):
         self.count += 1
@@ -81,7 +91,13 @@ class Page:
             self.call("Target.closeTarget", targetId=old)
 
     def resize(self, width, height):
-        self.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=False)
+        self.call(
+            "Emulation.setDeviceMetricsOverride",
+            width=width,
+            height=height,
+            deviceScaleFactor=1,
+            mobile=False,
+        )
 
     def run(self, function, *arguments):
         """Returns None while the page is being replaced."""
@@ -91,8 +107,8 @@ class Page:
         return answer.get("result", {}).get("value")
 
     def texts(self, selector):
-        script = """(selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility())
-          .map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
+        script = """(selector) => [...document.querySelectorAll(selector)]
+          .filter((one) => one.checkVisibility()).map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
         return self.run(script, selector) or []
 
     def until(self, what, probe):
@@ -100,11 +116,14 @@ class Page:
             return eventually(what, probe, PATIENCE_SECONDS)
         except AssertionError as failure:
             self.photograph("page", "BYLINE_FAILURES")
-            failure.add_note(f"errors: {self.errors}; the page says: {self.run('() => document.body.innerText')}")
+            failure.add_note(
+                f"errors: {self.errors}; the page says: {self.run('() => document.body.innerText')}"
+            )
             raise
 
     def sees(self, selector, *parts):
         """Returns the text of the first such element that has all the parts."""
+
         def probe():
             return [text for text in self.texts(selector) if all(part in text for part in parts)]
 

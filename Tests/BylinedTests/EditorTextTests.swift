@@ -19,6 +19,7 @@ import Testing
     ) throws {
         let simulation = Simulation(Options(seed: 1, faults: .none))
         simulation.found(members: 2)
+        simulation.run(.seconds(5))
         let views = Views(state: try #require(simulation.hosts[0].process?.state))
         #expect(views.editorText(message, about: "News/a.md") == expected)
     }

@@ -206,6 +206,7 @@ import Testing
     @Test func `each announcement has its message, and openapi.yaml lists its event`() throws {
         var names: Set = ["snapshot", "session", "overflow", "pending", "refreshed"]
         names.formUnion(FileAlert.names.map(\.rawValue))
+        names.insert(views.arrival(of: claim.member).name.rawValue)
         var last: Announcement?
         while let (announcement, text) = next(after: last) {
             let event = views.event(announcement)

@@ -48,7 +48,8 @@ struct Overview {
             return []
         }
         return FolderNaming.missing(among: members, settings).map {
-            "You lack the folder \($0.name), used by \($0.editors): add it with `byline folder add DIR`."
+            "You lack the folder \($0.name), used by \($0.editors): add it with "
+                + "`byline folder add DIR`."
         }
     }
 

@@ -338,7 +338,7 @@ paths:
   /v1/machine/folders/add:
     post:
       summary: Adds a folder, like `byline folder add`, and starts the folder watcher.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' }, name: { type: [string, 'null'] }, mode: { type: [string, 'null'], enum: [share, copy, null] }, writeIgnores: { type: [boolean, 'null'], default: false, description: Whether to add ignore rules to the sync tool's file } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/Done' }
@@ -346,7 +346,7 @@ paths:
   /v1/machine/folders/remove:
     post:
       summary: Stops watching a folder, like `byline folder remove`.
-      requestBody: { required: true, content: { application/json: { schema: { type: object, properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [path], properties: { path: { $ref: '#/components/schemas/Directory' } } } } } }
       responses:
         default: { $ref: '#/components/responses/Error' }
         '200': { $ref: '#/components/responses/Done' }
@@ -875,7 +875,7 @@ components:
         openOutside: { type: array, description: 'Files with a marker of another user or machine, and no lock', items: { type: object, required: [article, program], properties: { article: { type: string }, program: { type: string }, user: { type: [string, 'null'] } } } }
         warnings: { type: array, items: { type: string } }
         conflicts: { type: [array, 'null'], description: 'The open conflicts, newest first; absent if there are none. Since 0.10.0', items: { type: object, required: [article, authors, text], properties: { article: { type: string }, authors: { type: array, items: { type: string }, description: The known authors of the texts }, text: { type: string, description: The sentence that reports it in `warnings` } } } }
-    Directory: { type: [string, 'null'], pattern: '^/[^\x00]*$', description: 'An absolute path; default is the user''s home directory' }
+    Directory: { type: [string, 'null'], pattern: '^/[^\x00]*$', description: 'An absolute path; browsing begins in the user''s home directory' }
     DirectoryReport:
       type: object
       required: [path, rulesFiles]

@@ -15,6 +15,10 @@ enum DaemonLimits {
     static let setupJoin = Duration.seconds(15)
     /// The set-up's server ends after this time without a request. An open page sends some.
     static let setupIdleSeconds = 15 * 60
+    /// The same while it has a recovery code that the founder may not have printed: a working day.
+    static let setupSheet = Duration.seconds(8 * 3_600)
+    /// The interval at which that server looks for work, and for its end.
+    static let setupPause = Duration.milliseconds(200)
     /// The maximum number of discovered services passed to the node per tick. A large newsroom is
     /// found within seconds, and a flood costs at most one or two dials per service.
     static let servicesAtOnce = 64

@@ -233,10 +233,12 @@ function colleagueState(lock, { members, daemon }) {
  * @param {Facts} facts
  * @param {Board} board
  */
-function verbsOf({ lock, ownPending, isFile, conflict }, { daemon }) {
+function verbsOf({ article, lock, ownPending, isFile, conflict }, { daemon, folders }) {
   const open = isFile ? ["open"] : [];
   const merge = conflict ? ["merge"] : [];
-  const rest = [...(isFile ? ["versions"] : []), "history"];
+  // A deleted file has versions too.
+  const hasVersions = isFile || folders?.some(({ name }) => article.startsWith(`${name}/`));
+  const rest = [...(hasVersions ? ["versions"] : []), "history"];
   if (ownPending) return ["withdraw", ...open, ...rest];
   if (!lock) return [...merge, ...open, "claim", "note", ...rest];
   if (lock.holder.self) {

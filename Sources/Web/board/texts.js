@@ -94,6 +94,7 @@ export function openMerge({ article, name }, board) {
     /** @type {Action} */
     const resolve = {
       label: "Mark as resolved",
+      style: "quiet",
       async run() {
         sheet.fill(
           [paragraph(`${name} stays as it is, without the changes of the other text. No file is deleted.`)],
@@ -113,7 +114,7 @@ export function openMerge({ article, name }, board) {
         ...changes.map((/** @type {any} */ side) => sideView(side, board)),
         holder && paragraph(`${words.capital(words.holder(holder))} has it now, so you can only look.`, "finding"),
       ],
-      holder ? [compare] : mergeable ? [compare, accept] : [resolve, compare],
+      holder ? [compare] : mergeable ? [resolve, compare, accept] : [resolve, compare],
     );
   });
 }

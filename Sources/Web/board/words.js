@@ -137,7 +137,7 @@ export function plain(message, article) {
   const kept = [];
   const keep = (/** @type {string} */ words) => `\ufffc${kept.push(words) - 1}\ufffc`;
   let text = clean(message).replaceAll("\ufffc", "");
-  for (const member of members) text = text.replaceAll(`${member.editor} on ${member.device}`, () => name(member));
+  for (const member of members) text = text.replaceAll(`${member.editor} on ${member.device}`, () => keep(name(member)));
   const own = article ? `|${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
   text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own.replace("|", "|(?<!\\w)")}`, "g"), (found) => {
     if (found.startsWith("`")) return "`";
@@ -148,5 +148,7 @@ export function plain(message, article) {
     .split(/[;.] /)
     .filter((sentence) => sentence && !sentence.includes("`") && !sentence.startsWith("the last revision is"))
     .map((sentence) => `${capital(sentence.replace(/\.$/, ""))}.`);
-  return (sentences.join(" ") || "Byline could not do that.").replace(/\ufffc(\d+)\ufffc/g, (_, index) => kept[index]);
+  // A quotation may contain a name.
+  const restore = (/** @type {string} */ words) => words.replace(/\ufffc(\d+)\ufffc/g, (_, index) => kept[index]);
+  return restore(restore(sentences.join(" ") || "Byline could not do that."));
 }

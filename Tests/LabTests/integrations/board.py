@@ -216,6 +216,7 @@ def limits(ada, _grace):
     for name in programs:
         assert ask(ada, on_document(f"Articles/{name}", "open"), {})[0] == 403, name
     assert ask(ada, on_document(STORY, "diff"), {"revision": str(secret)})[0] == 400
+    assert ask(ada, "/v1/machine/folders/add", {"mode": "share"})[0] == 400
     listed = json.loads(ask(ada, "/v1/documents")[1])["articles"]
     assert sorted(listed) == sorted([STORY, *(f"Articles/{name}" for name in programs)]), listed
 

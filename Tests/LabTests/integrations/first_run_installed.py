@@ -65,7 +65,7 @@ def main():
         """ip link add eth0 type veth peer name eth1
         ip address add 10.77.0.1/24 dev eth0; ip link set eth0 up; ip link set eth1 up""",
     )
-    start([MACHINE, "exec", "Xvfb", ":99", "-ac"], stderr=subprocess.DEVNULL)
+    start([MACHINE, "exec", "Xvfb", ":99", "-ac"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     ada, grace = Account("ada", "Ada Quist"), Account("grace", "Grace Okafor")
     message, _ = found_in_browser(ada)
     page = grace.choose_in_menu()

@@ -85,8 +85,9 @@ struct JoinCommand: AsyncParsableCommand {
             guard standing.isOnlyMember else { return }
             throw Failure(
                 .other,
-                "\(home.state) already belongs to the newsroom \(standing.newsroom.withoutControls), "
-                    + "whose only member you are; run `byline leave\(home.option)`, and join again")
+                "\(home.state) already belongs to the newsroom "
+                    + "\(standing.newsroom.withoutControls), whose only member you are; run "
+                    + "`byline leave\(home.option)`, and join again")
         }
         guard ["y", "yes"].contains(answer.lowercased()) else {
             throw Failure(.other, "nothing changed")

@@ -24,9 +24,10 @@ struct LeaveCommand: AsyncParsableCommand {
             let member = standing.member
         else { return try await daemon.change(.leave, consent) { _ in } }
         if !consent.yes { try consent.confirm(standing.consequence) }
+        let aside = try await home.setAside()
         let text =
-            "you left \(standing.newsroom.withoutControls), which is now in \(try await home.setAside()); "
-            + "to join another newsroom, run `byline join\(home.option)`"
+            "you left \(standing.newsroom.withoutControls), which is now in \(aside); to join "
+            + "another newsroom, run `byline join\(home.option)`"
         if daemon.json { return try Output.json(MemberAnswer(.done, text, member: member)) }
         try Output.lines([text.asSentence])
     }

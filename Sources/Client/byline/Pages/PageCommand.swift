@@ -24,7 +24,10 @@ struct PageCommand: AsyncParsableCommand {
         case .documents: try Output.json(await DocumentList(in: location))
         case .doctor: try await run(DoctorCommand.self, ["--json"])
         case .suggestions: try Output.json(await FolderSuggestions(in: location))
-        case .browse: try Output.json(DirectoryReport(browsing: request.directory))
+        case .browse:
+            try Output.json(
+                DirectoryReport(
+                    browsing: request.path == nil ? FolderSuggestions.userHome : request.directory))
         case .addFolder: try await add(request, in: location)
         case .removeFolder: try await run(FolderRemoveCommand.self, ["--", request.directory])
         case .names:
@@ -91,9 +94,8 @@ struct PageCommand: AsyncParsableCommand {
 extension PageRequest {
     fileprivate var directory: String {
         get throws(Failure) {
-            let path = path ?? FolderSuggestions.userHome
-            guard path.hasPrefix("/"), !path.contains("\0") else {
-                throw Failure(.usage, "the path is not absolute; begin it with a slash")
+            guard let path, path.hasPrefix("/"), !path.contains("\0") else {
+                throw Failure(.usage, "the request has no absolute path; begin it with a slash")
             }
             return path
         }

@@ -69,9 +69,9 @@ struct Startup {
             NoDisplay=true
 
             """
+        let name = "byline" + (home.named?.replacing("/", with: "-") ?? "") + ".desktop"
         try Files.makeDirectory(settings + "/autostart")
-        try Files.replace(
-            settings + "/autostart/byline.desktop", with: Array(entry.utf8), mode: 0o644)
+        try Files.replace(settings + "/autostart/" + name, with: Array(entry.utf8), mode: 0o644)
     }
 
     /// Follows the Desktop Entry Specification, "The Exec key".

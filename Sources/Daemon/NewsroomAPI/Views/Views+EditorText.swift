@@ -75,13 +75,18 @@ extension Views {
         return text.split(separator: "; ", omittingEmptySubsequences: false)
     }
 
-    /// Leaves out the machine of each editor who has only one.
+    /// Leaves out the machine of each editor who has only one. An initial does not end a sentence.
     private func withShortNames(_ text: String) -> String {
-        let machines = Dictionary(grouping: state.roster.members.values.map(\.names), by: \.editor)
-        // order-free: the result is sorted, the longest name first
-        let names = machines.values.filter { $0.count == 1 }
-            .map { ("\($0[0].editor) on \($0[0].device)", "\($0[0].editor)") }
-            .sorted { ($1.0.count, $0.0) < ($0.0.count, $1.0) }
-        return names.reduce(text) { $0.replacing($1.0, with: $1.1) }
+        // order-free: it is sorted, the longest name first
+        let all = state.roster.members.values.map { ("\($0.names.editor)", "\($0.names.device)") }
+            .sorted {
+                ($1.0.count + $1.1.count, $0.0, $0.1) < ($0.0.count + $0.1.count, $1.0, $1.1)
+            }
+        let machines = Dictionary(all.map { ($0.0, 1) }, uniquingKeysWith: +)
+        return all.reduce(text) { text, names in
+            let whole = "\(names.0) on \(names.1)"
+            let name = machines[names.0] == 1 ? names.0 : whole
+            return text.replacing(whole, with: name.replacing(". ", with: ".\u{A0}"))
+        }
     }
 }

@@ -25,7 +25,9 @@ struct SetAsideCommand: AsyncParsableCommand {
         commandName: "set-aside", abstract: "Make room for another newsroom.", shouldDisplay: false)
 
     /// The key comes first, so that no new newsroom can get it.
-    private static let moved = ["identity.key", "board.json", "journal.sqlite", "byline.sqlite"]
+    private static let moved = [
+        "identity.key", "backup-before-", "board.json", "journal.sqlite", "byline.sqlite",
+    ]
 
     @ParentCommand var daemon: Bylined
 

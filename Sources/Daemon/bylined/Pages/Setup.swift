@@ -31,6 +31,7 @@ final class Setup: Service {
 
     private struct State {
         var progress = Progress()
+        var nextJoin: (JoinAttempt, address: String?)?
         var lastUse = ContinuousClock.now
         var isOver = false
     }
@@ -68,11 +69,19 @@ final class Setup: Service {
 
     func run() async throws {
         try? await cancelWhenGracefulShutdown { [self] in
-            while state.withLock({
-                !$0.isOver && ($0.progress.isJoining || $0.lastUse + idleTime > .now)
-            }) {
-                try await Task.sleep(for: .milliseconds(250))
+            while !hasEnded {
+                if let (attempt, address) = state.withLock({ $0.nextJoin.take() }) {
+                    await complete(attempt, keeping: address)
+                }
+                try await Task.sleep(for: DaemonLimits.setupPause)
             }
+        }
+    }
+
+    private var hasEnded: Bool {
+        state.withLock { state in
+            let patience = state.progress.founded == nil ? idleTime : DaemonLimits.setupSheet
+            return state.isOver || state.lastUse + patience < .now
         }
     }
 
@@ -110,10 +119,12 @@ final class Setup: Service {
             state.withLock { $0.progress.problem = JoinProblem(error) }
             return progress()
         }
-        let wasJoining = state.withLock {
-            exchange(&$0.progress, with: Progress(isJoining: true)).isJoining
+        state.withLock { state in
+            guard !state.progress.isJoining else { return }
+            (state.progress, state.nextJoin) = (
+                Progress(isJoining: true), (attempt, request.address)
+            )
         }
-        if !wasJoining { Task.detached { await self.complete(attempt, keeping: request.address) } }
         return progress()
     }
 

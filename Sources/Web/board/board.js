@@ -80,11 +80,12 @@ class Page {
 
   /** @param {NewsroomEvent} event */
   #hear(event) {
+    if (event.event === "snapshot") words.learn(this.#board().members);
     for (const news of this.#news.of(event, this.#store.getState().byline)) log(words.plain(news.text, news.article));
     if (!event.editorText) return;
     const text = words.clean(event.editorText);
-    if (["given", "joined"].includes(event.event)) say(text);
-    else setText(element(["lost", "yield", "fileChanged"].includes(event.event) ? "alarm" : "news"), text);
+    if (["given", "joined", "yield"].includes(event.event)) say(text);
+    else setText(element(["lost", "fileChanged"].includes(event.event) ? "alarm" : "news"), text);
   }
 
   /** Renders once for all the actions that come together. */

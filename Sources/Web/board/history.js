@@ -44,7 +44,7 @@ export class History {
   #show({ tenures }) {
     this.#tenures = tenures;
     const newest = tenures.slice(-told).reverse();
-    const lines = newest.map((past) => make("li", { text: words.plain(past.text, this.#article) }));
+    const lines = newest.map((past) => make("li", { text: words.plain(past.text, this.#article).replaceAll(`${words.day(new Date())} `, "") }));
     const more = tenures.length - newest.length;
     if (more > 0) lines.push(make("li", { text: `${more} earlier ones. Choose a day to see them.` }));
     if (lines.length === 0) lines.push(make("li", { text: "No previous holders." }));

@@ -106,7 +106,7 @@ export function openMerge({ article, name }, board) {
     const verdict = mergeable
       ? "The changes do not overlap, so the article can have all of them."
       : overlaps.length
-        ? `Both texts changed ${words.list(overlaps.map(words.quoted))}. Choose between them in LibreOffice.`
+        ? `Both texts changed ${words.list(overlaps.map((/** @type {string} */ passage) => words.quoted(passage.replace(/\.$/, ""))))}. Choose between them in LibreOffice.`
         : `${words.plain(`Byline cannot merge them, because ${reason}`)} Compare them in LibreOffice.`;
     sheet.fill(
       [

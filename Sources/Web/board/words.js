@@ -121,6 +121,8 @@ export const heldBy = (lock) => `${clean(lock.article)} is held by ${holder(lock
 /** @type {[RegExp, string][]} */
 const replacements = [
   [/ \(token \d+[^)]*\)/g, ""],
+  [/, revision [0-9a-f]{16}\b/g, " after a save"],
+  [/, [0-9a-f]{16},/g, ""],
   [/\bunverified\b/g, "not confirmed"],
   [/\bthe lock passes\b/g, "it passes"],
   [/\b(?:(?:the|your) (?:daemon|folder watcher)|bylined)\b/gi, "Byline"],
@@ -137,7 +139,8 @@ export function plain(message, article) {
   const kept = [];
   const keep = (/** @type {string} */ words) => `\ufffc${kept.push(words) - 1}\ufffc`;
   let text = clean(message).replaceAll("\ufffc", "");
-  for (const member of members) text = text.replaceAll(`${member.editor} on ${member.device}`, () => keep(name(member)));
+  for (const member of members)
+    text = text.replaceAll(`${member.editor} on ${member.device}`, () => keep(name(member)));
   const own = article ? `|${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
   text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own.replace("|", "|(?<!\\w)")}`, "g"), (found) => {
     if (found.startsWith("`")) return "`";

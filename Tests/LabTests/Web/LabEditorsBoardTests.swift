@@ -4,7 +4,7 @@ extension LabSuite {
     /// The board with a folder of articles, used with real clicks.
     @Suite(.enabled(if: Browser.problem == nil && Lab.hasDesktop, "needs a browser and a desktop"))
     struct EditorsBoard {
-        @Test(arguments: ["articles", "requests", "texts"])
+        @Test(arguments: ["articles", "requests", "texts", "overlap"])
         func `an editor needs no terminal`(scenario: String) async throws {
             try await Lab.play(scenario, of: "board")
         }

@@ -3,9 +3,11 @@
 import json
 import subprocess
 
+import compare_window
 from conflicts import document, revision, words_of
 from harness import ROOT, STORY, eventually, main, steadily
 from page import Page, record_opening, row
+from screen import Screen
 
 LEAD, CAFE, PLAN = "Articles/lead.md", "Articles/2026/Café.md", "Articles/plan.odt"
 
@@ -116,24 +118,51 @@ def requests(ada, grace):
     grace.sees("Ada", article="ferry")
 
 
-def texts(ada, grace):
+def fork(ada, grace, own, other):
+    """Both save another text of the plan, and a sync tool puts Grace's beside Ada's."""
     for machine in (ada, grace):
         (machine.folder / "plan.odt").write_bytes(document("debates"))
         machine.watch_folder()
-    markup = "&lt;img src=x&gt;Friday"
-    for machine, words in ((ada, ["approves"]), (grace, ["debates", markup])):
+    for machine, words in ((ada, own), (grace, other)):
         machine.byline("claim", "plan.odt", "--wait")
         eventually("the first text is kept", lambda one=machine: one.byline("versions", "plan.odt"))
         (machine.folder / "plan.odt").write_bytes(document(*words))
+        saved = revision(*words)
         for one in (ada, grace):
-            eventually(
-                "the save is known", lambda one=one, words=words: revision(*words) in str(one.lock(PLAN))
-            )
+            eventually("the save is known", lambda one=one, saved=saved: saved in str(one.lock(PLAN)))
         machine.byline("release", "plan.odt")
-    (ada.folder / ".download").write_bytes(document("debates", markup))
+    (ada.folder / ".download").write_bytes(document(*other))
     (ada.folder / ".download").rename(ada.folder / "plan.sync-conflict-20260115-091200-ABCDEFG.odt")
     eventually("the conflict file is found", lambda: "conflictFile" in json.dumps(ada.byline("conflicts")))
 
+
+def overlap(ada, grace):
+    with Screen(ada.scratch, ada.environment) as screen:
+        ada.stop_daemon()
+        ada.start_daemon(screen.environment)
+        for machine in (ada, grace):
+            eventually("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+        fork(ada, grace, ["approves"], ["rejects"])
+        page = Page.on(ada)
+        page.click(f"{row(PLAN)} [data-verb=merge]")
+        page.sees("dialog", "Both texts changed")
+        assert "Use this text" not in page.texts("dialog button")
+        page.click("dialog button", "Compare")
+        screen.sees_window(compare_window.TITLE)
+        grace.sees("Ada", article=PLAN)
+
+        page.sees_no("dialog")
+        page.click(f"{row(PLAN)} [data-verb=merge]")
+        page.click("dialog button", "Mark as resolved")
+        page.sees("dialog", "stays as it is")
+        page.click("dialog [type=submit]")
+        page.sees(f"{row(PLAN)} .main", "Open")
+        page.sees_no(".card")
+        assert "approves" in words_of(ada.folder / "plan.odt") and ada.byline("conflicts") == []
+
+
+def texts(ada, grace):
+    fork(ada, grace, ["approves"], ["debates", "&lt;img src=x&gt;Friday"])
     page = Page.on(ada)
     page.sees(row(PLAN), "two texts: yours and Grace's", "Merge")
     page.sees_no(".card")
@@ -250,4 +279,4 @@ def limits(ada, _grace):
 
 
 if __name__ == "__main__":
-    main({scenario.__name__: scenario for scenario in (articles, requests, texts, limits)})
+    main({scenario.__name__: scenario for scenario in (articles, requests, texts, overlap, limits)})

@@ -48,6 +48,14 @@ import Testing
         #expect(Set(objects) == Set((contents.suffix(2) + [inUse]).map(\.digest)))
     }
 
+    @Test func `the texts of an open conflict outlast the age limit`() throws {
+        let texts = try ["ours", "theirs", "unrelated"].map { try save($0, daysAgo: 15).revision }
+        let conflicts = ConflictStore(in: scratch.root + "/state")
+        try conflicts.update("a") { $0.add(texts.prefix(2).map { ConflictText($0, author: $0) }) }
+        store.prune(sparing: [])
+        #expect(Set(store.versions(of: "a").map(\.revision)) == Set(texts.prefix(2)))
+    }
+
     @Test mutating func `a file over the limit has a revision but no copy`() throws {
         store.limits.fileMiB = 0
         let content = try store.capture(try scratch.write("a.md", "abc"), size: 3)

@@ -20,6 +20,11 @@ new MutationObserver((changes) => {
 }).observe(document.getElementById("rows"), { childList: true });
 performance.clearResourceTimings();
 """
+# The number of articles, with those behind "Show more".
+KNOWN = """
+const more = document.getElementById("more").textContent.replace(/[^0-9]/g, "");
+return document.querySelectorAll(".row").length + Number(more);
+"""
 FILES = 5000
 # Types a name letter by letter, and returns the milliseconds until each result was drawn.
 FIND = """
@@ -64,13 +69,13 @@ def is_up():
 
 
 def finding(page, processes):
+    locks = page.run(KNOWN)
     with tempfile.TemporaryDirectory() as scratch:
         for number in range(FILES):
             pathlib.Path(scratch, f"café-{number}.md").touch()
         on(1, "byline", "folder", "add", scratch, "--share", "--name", "Articles")
         processes.append(begin(1, "byline", "folder", "watch"))
-        more = "return document.getElementById('more').textContent"
-        wait("the board knows all files", lambda: page.run(more) == f"Show more ({FILES - 30:,})")
+        wait("the board knows all files", lambda: page.run(KNOWN) == locks + FILES)
         times = [one for number in range(10) for one in page.run(FIND, f"cafe-{1234 + number}")]
     print(f"a letter typed into Find shows its results among {FILES} files after p50 "
           f"{percentile(times, .5):.0f} ms, p99 {percentile(times, .99):.0f} ms")
@@ -87,8 +92,7 @@ def bench(chosen):
         processes.append(begin(1, "chromedriver", f"--port={PORT}"))
         wait("chromedriver answers", is_up)
         page = Page(newsroom.daemons[0].ask("/v1/board/links", {})["url"])
-        count = "return document.querySelectorAll('.row').length"
-        wait("the board shows all", lambda: page.run(count) == chosen.locks)
+        wait("the board knows all", lambda: page.run(KNOWN) == chosen.locks)
         page.run(WATCH)
         sent = {}
         for number in range(chosen.claims):

@@ -3,7 +3,7 @@
 import { labels } from "./acts.js";
 import { button, element, openMenu } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
-import { avatar } from "./people.js";
+import { avatar, colourOf } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { selectRows } from "./rows.js";
 import * as words from "./words.js";
@@ -150,8 +150,8 @@ export class Articles {
       /** @param {Row} now */
       update(now) {
         row = now;
-        const person = now.person && avatar(now.person.editor);
-        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], person?.outerHTML].join("\n");
+        const person = now.person && `${now.person.editor} ${colourOf(now.person.editor)}`;
+        const look = [now.name, now.about, now.desk, now.state, now.group, now.verbs[0], person].join("\n");
         if (look === shown) return;
         shown = look;
         for (const [part, text] of [
@@ -163,7 +163,7 @@ export class Articles {
           setText(part, text);
         desk.hidden = !now.desk;
         desk.setAttribute("aria-label", `Show the desk ${now.desk}`);
-        face.replaceChildren(person ?? "");
+        face.replaceChildren(now.person ? avatar(now.person.editor) : "");
         face.hidden = !person;
         const label = labels[now.verbs[0]].replace("…", "");
         setText(main, label);

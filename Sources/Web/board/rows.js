@@ -23,6 +23,8 @@ import * as words from "./words.js";
 
 /** A released article without a file stays in the list for so many milliseconds. */
 const recent = 86_400_000;
+/** So many times more of the articles in use are shown than of the free ones. */
+const usedFactor = 4;
 /** A file that was written later than this after a tenure has another author. */
 const saveSlack = 60_000;
 
@@ -89,7 +91,7 @@ function isNamed(query, { article }) {
 }
 
 /**
- * The rows to show, how many free ones are left out, and whether the search may be reserved as a story.
+ * The rows to show, how many are left out, and whether the search may be reserved as a story.
  * @param {Board} board
  */
 export function selectRows(board) {
@@ -99,19 +101,23 @@ export function selectRows(board) {
   const exact = new Set(query ? found.filter((facts) => isNamed(query, facts)) : []);
   const rank = (/** @type {Facts} */ facts) =>
     `${Number(exact.has(facts))}${Number(Boolean(facts.conflict))}${facts.modified ?? facts.past?.at ?? ""}`;
+  const isUrgent = (/** @type {Facts} */ { lock, conflict }) =>
+    Boolean(conflict || lock?.line.some(({ who }) => who.self));
   const busy = found
     .filter((facts) => facts.lock || facts.outside)
-    .map((facts) => describe(facts, board))
-    .sort((a, b) =>
-      a.group === b.group ? compare(foldedID(a.article), foldedID(b.article)) : compare(b.group, a.group),
-    );
+    .sort((a, b) => compare(foldedID(a.article), foldedID(b.article)));
+  const own = busy.filter(({ lock }) => lock?.holder.self);
+  const used = busy
+    .filter(({ lock }) => !lock?.holder.self)
+    .filter((facts, index) => index < usedFactor * board.limit || isUrgent(facts) || exact.has(facts));
   const free = found
     .filter((facts) => !facts.lock && !facts.outside)
     .map((facts) => ({ facts, rank: rank(facts) }))
     .sort((a, b) => compare(b.rank, a.rank) || compare(a.facts.article, b.facts.article));
+  const shown = [...own, ...used, ...free.slice(0, board.limit).map(({ facts }) => facts)];
   return {
-    rows: [...busy, ...free.slice(0, board.limit).map(({ facts }) => describe(facts, board))],
-    hidden: Math.max(0, free.length - board.limit),
+    rows: shown.map((facts) => describe(facts, board)),
+    hidden: found.length - shown.length,
     mayReserve: query !== "" && exact.size === 0 && board.documents !== null,
   };
 }

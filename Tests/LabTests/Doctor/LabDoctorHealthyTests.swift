@@ -79,7 +79,7 @@ extension LabSuite {
                 lab[2].environment = ["BYLINE_HOME=\(second)"]
                 try await lab[2].awaitFindings()
                 #expect(try lab[3].run("nft", "list", "ruleset").output.contains("packets 0 "))
-                try await lab[3].awaitFinding("other-newsroom")
+                try await lab[3].awaitFinding("(other-newsroom)")
             }
         }
     }

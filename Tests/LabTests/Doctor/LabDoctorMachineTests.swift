@@ -116,7 +116,13 @@ extension LabSuite {
                         try lab[1].succeed("invite").lastWord,
                     ], lab: lab.name, output: lab[2].log, errors: lab[2].log)
                 defer { node.send(SIGKILL) }
-                let note = try await lab[1].awaitFinding("(mixed-versions)")
+                try await eventually("Bo is here", within: .seconds(40)) {
+                    try lab[1].sees("Bo") == "here"
+                }
+                // This node has no listener, which the doctor may report too.
+                let diagnosis = try lab[1].doctor()
+                let note = diagnosis.findings[
+                    try #require(diagnosis.codes.firstIndex(of: "(mixed-versions)"))]
                 #expect(note.cause.contains("Bo on ") && note.cause.contains("runs python"))
             }
         }

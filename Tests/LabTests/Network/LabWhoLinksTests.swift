@@ -7,15 +7,19 @@ extension LabSuite {
     @Suite struct WhoLinks {
         private static let editors = ["Ada", "Grace", "Linus"]
 
-        /// Waits until Ada's table has these rows for Grace and Linus, and returns the output.
-        private func shown(in lab: Lab, grace: String, linus: String) async throws -> String {
-            try await eventually("the rows are \(grace); \(linus)", within: .seconds(30)) {
+        /// Waits until Ada's table has these rows, which change at different times, and returns it.
+        private func shown(
+            in lab: Lab, ada: String = "- multicast multicast", grace: String, linus: String
+        ) async throws -> String {
+            try await eventually("the rows are \(ada); \(grace); \(linus)", within: .seconds(30)) {
                 let output = try lab[1].succeed("who", "--links").output
-                let rows = output.split(separator: "\n")[2...3].map { row in
-                    row.replacing(/, \d+% lost/, with: "").replacing("lossy", with: "multicast")
-                        .split(separator: " ").dropFirst(3).joined(separator: " ")
+                let rows = output.split(separator: "\n")[1...3].map { row in
+                    row.replacing(" (you)", with: "").replacing(/, \d+% lost/, with: "").replacing(
+                        "lossy", with: "multicast"
+                    )
+                    .split(separator: " ").dropFirst(3).joined(separator: " ")
                 }
-                guard rows == [grace, linus] else { throw NotAsExpected(description: output) }
+                guard rows == [ada, grace, linus] else { throw NotAsExpected(description: output) }
                 return output
             }
         }
@@ -38,11 +42,13 @@ extension LabSuite {
 
                 try lab.cut(2, 3)
                 try lab.run("multicast", "off")
-                let hub = try await shown(in: lab, grace: "TCP - relayed", linus: "TCP relayed -")
+                let hub = try await shown(
+                    in: lab, ada: "- TCP TCP", grace: "TCP - relayed", linus: "TCP relayed -")
                 #expect(hub.contains("That is normal over a VPN. On one network, run"), "\(hub)")
 
                 try await lab[3].stop()
-                let gone = try await shown(in: lab, grace: "TCP - gone", linus: "unknown unknown -")
+                let gone = try await shown(
+                    in: lab, ada: "- TCP gone", grace: "TCP - gone", linus: "unknown unknown -")
                 #expect(gone.contains("Linus: gone"))
             }
         }

@@ -108,7 +108,8 @@ class Page:
 
     def texts(self, selector):
         script = """(selector) => [...document.querySelectorAll(selector)]
-          .filter((one) => one.checkVisibility()).map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
+          .filter((one) => one.checkVisibility())
+          .map((one) => one.value || one.textContent.replace(/\\s+/g, " "))"""
         return self.run(script, selector) or []
 
     def until(self, what, probe):

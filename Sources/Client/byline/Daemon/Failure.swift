@@ -12,8 +12,6 @@ enum ExitStatus: Int32 {
     case usage = 64
     /// `EX_IOERR`: writing to standard output failed.
     case output = 74
-    /// `EX_NOPERM`: the board may not reach a file.
-    case forbidden = 77
 }
 
 struct Failure: Error {

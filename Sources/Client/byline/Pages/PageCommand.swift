@@ -39,8 +39,13 @@ struct PageCommand: AsyncParsableCommand {
         case .setup: try Output.json(await Startup(home: location).setup())
         case .setAside: _ = try await location.setAside()
         case let action?:
-            let document = try await WatchedDocument(request.article ?? "", in: location)
-            try await perform(action, on: document, request)
+            do {
+                let document = try await WatchedDocument(request.article ?? "", in: location)
+                try await perform(action, on: document, request)
+            } catch let error as WatchedDocument.Forbidden {
+                Output.error("byline: \(error.message)")
+                throw ExitCode(PageRequest.forbiddenStatus)
+            }
         case nil: throw Failure(.other, "byline has another version; install it again")
         }
     }

@@ -4,6 +4,9 @@ internal import Documents
 
 /// A file that the board may reach: a document inside a watched folder, after links are resolved.
 struct WatchedDocument {
+    /// The board may not reach a file.
+    struct Forbidden: Error { let message: String }
+
     /// The kinds of file that a desktop opens in a program, and does not run.
     private static let openedKinds = Set(
         """
@@ -18,7 +21,7 @@ struct WatchedDocument {
     private let home: HomeLocation
 
     init(_ article: String, in home: HomeLocation) async throws {
-        let outside = Failure(.forbidden, "\(article) is no document in one of your folders")
+        let outside = Forbidden(message: "\(article) is no document in one of your folders")
         let folders = try await home.watchedFolders()
         guard let folder = folders.first(where: { $0.remainder(of: article) != nil }) else {
             throw outside
@@ -40,7 +43,7 @@ struct WatchedDocument {
         guard let dispute = try await Dispute.named(path, in: home) else { return }
         let paths = [dispute.path] + dispute.rivalry.rivals.map(dispute.entry.conflictFile)
         guard paths.compactMap(\.self).allSatisfy(contains) else {
-            throw Failure(.forbidden, "a text of \(article) is outside its folder")
+            throw Forbidden(message: "a text of \(article) is outside its folder")
         }
     }
 
@@ -62,8 +65,8 @@ struct WatchedDocument {
         guard Self.openedKinds.contains(Path.split(path).name.fileExtension),
             !Self.isProgram(try Files.read(path, limit: FolderLimits.markerBytes))
         else {
-            throw Failure(
-                .forbidden, "Byline does not open this kind of file; open it in your file manager")
+            throw Forbidden(
+                message: "Byline does not open this kind of file; open it in your file manager")
         }
         do {
             try await Desktop.open(path, with: "a program for it")

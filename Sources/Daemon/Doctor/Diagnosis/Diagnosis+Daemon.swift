@@ -66,7 +66,10 @@ extension Diagnosis {
     }
 
     var otherNewsroom: [Finding] {
-        guard !seen.otherNewsroomHosts.isEmpty else { return [] }
+        // The other daemon may have joined during the examination.
+        guard !seen.otherNewsroomHosts.isEmpty, seen.view?.status.members ?? 1 == 1 else {
+            return []
+        }
         let finding = Finding(
             .otherNewsroom, .note,
             cause: "You are the only member of your newsroom, and another newsroom is on this "

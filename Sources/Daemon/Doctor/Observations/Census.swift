@@ -70,8 +70,9 @@ struct Census {
     /// The machines on which other daemons run, if this newsroom has no other member.
     var otherNewsroomHosts: [String] {
         guard let ownPrefix, members.isEmpty else { return [] }
-        return Set(beaconHosts.keys).union(answers.keys).subtracting([ownPrefix]).sorted()
+        let hosts = Set(beaconHosts.keys).union(answers.keys).subtracting([ownPrefix])
             .compactMap { located(Entry(machine: Machine(name: ""), prefix: $0)).known.first?.host }
+        return Set(hosts).sorted()
     }
 
     /// The addresses to probe.

@@ -93,6 +93,7 @@ def bench(chosen):
         wait("chromedriver answers", is_up)
         page = Page(newsroom.daemons[0].ask("/v1/board/links", {})["url"])
         wait("the board knows all", lambda: page.run(KNOWN) == chosen.locks)
+        time.sleep(3)  # The page is still loading the history.
         page.run(WATCH)
         sent = {}
         for number in range(chosen.claims):

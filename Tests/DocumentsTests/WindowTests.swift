@@ -37,6 +37,12 @@ import Testing
         #expect(result.alerts == [[], []] && result.holder == 0 && !result.isUnsaved)
     }
 
+    @Test func `a save that is reported after the limit counts as an overwrite`() {
+        var scenario = Scenario(.nfs, [.window, .window], ada(.open, .type, .save))
+        scenario.windowReportDelay = .seconds(20)
+        #expect(DocumentRun(scenario).result.alerts.joined().contains { $0.event == .fileChanged })
+    }
+
     @Test func `a write over a changed window is still reported`() {
         let result = play(.nfs, [.window, .window], ada(.open, .type, .sed))
         #expect(result.texts(of: 0).contains { $0.contains("overwritten") })

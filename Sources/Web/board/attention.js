@@ -1,4 +1,4 @@
-// The strip of requests and notices: who, what, their words, and what to do.
+// The cards for requests and notices, above the list of articles.
 
 import { send } from "./acts.js";
 import { request } from "./api.js";
@@ -118,9 +118,10 @@ function eventCard({ event, article, editorText, text, by, at }, key, choices) {
  * @returns {Card[]}
  */
 function noticeCards(board, dispatch) {
-  const listed = new Set([...conflictsOf(board).map(({ article }) => article), ...(board.documents ?? [])]);
+  const hasRow = (/** @type {string} */ article) =>
+    conflictsOf(board).some((one) => one.article === article) || board.documents?.includes(article);
   const isListed = (/** @type {NewsroomEvent} */ { conflict, article = "" }) =>
-    conflict && (!board.folders || listed.has(article));
+    conflict && (!board.folders || hasRow(article));
   const notices = board.notices
     .filter((notice) => !isListed(notice))
     .map((notice) => {

@@ -1,6 +1,6 @@
 // Buttons, fields, dialogs and menus.
 
-import { make, setText } from "./dom.js";
+import { byID, make, setText } from "./dom.js";
 import * as words from "./words.js";
 
 /**
@@ -8,8 +8,7 @@ import * as words from "./words.js";
  * @typedef {{label: string, style?: string, run: (values: Record<string, string>) => unknown}} Action
  */
 
-/** @type {(id: string) => HTMLElement} */
-export const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+export const element = /** @type {(id: string) => HTMLElement} */ (byID);
 
 /** @type {(text: string, className?: string) => HTMLElement} */
 export const paragraph = (text, className) => make("p", { text, class: className, dir: "auto" });

@@ -1,4 +1,4 @@
-// The list of articles as data: one row for each file, lock and conflict, with its words and its acts.
+// Derives the list of articles from the state: one row for each, with its labels and available actions.
 
 import { conflictsOf } from "./state.js";
 import * as words from "./words.js";

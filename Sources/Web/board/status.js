@@ -40,7 +40,6 @@ export function selectStatus(board) {
   if (daemon.cutOff) return { tone: "neutral", text: "Looking for colleagues…" };
   if (serious.some((code) => hasWarning(board, code))) return { tone: "warning", text: "Byline has a problem", ...why };
   if (hasWarning(board, "watcherStopped")) {
-    if (board.isTouring) return { tone: "neutral", text: "Reading your folder…" };
     return { tone: "warning", text: "Your folders are not protected", label: "Start", verb: "start" };
   }
   if (folders.some(({ name }) => !name)) return { tone: "warning", text: "Your folder cannot be reached", ...why };

@@ -141,8 +141,8 @@ export function plain(message, article) {
   let text = clean(message).replaceAll("\ufffc", "");
   for (const member of members)
     text = text.replaceAll(`${member.editor} on ${member.device}`, () => keep(name(member)));
-  const own = article ? `|${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
-  text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own.replace("|", "|(?<!\\w)")}`, "g"), (found) => {
+  const own = article ? `|(?<!\\w)${clean(article).replace(/[^\w\s]/g, "\\$&")}(?!\\w)` : "";
+  text = text.replace(new RegExp(`"[^"]*"|\`[^\`]*\`${own}`, "g"), (found) => {
     if (found.startsWith("`")) return "`";
     return keep(found.startsWith('"') ? quoted(found.slice(1, -1)) : shortName(found));
   });

@@ -10,7 +10,7 @@ import signal
 import subprocess
 
 from conflicts import document
-from harness import PROGRAMS, ROOT, eventually, main, start
+from harness import PROGRAMS, ROOT, eventually, main, start, steadily
 from page import Page, record_opening, row
 from screen import Screen, patiently
 
@@ -254,10 +254,14 @@ def wrong_turn(*machines):
 
     # After leaving, she joins again at a terminal, which asks for her name.
     assert grace.run("byline", "leave", "--yes").returncode == 0
-    assert grace.status()["peers"] >= 0
+    ada.stop_daemon()
+    steadily("she counts no fewer than no colleagues", lambda: grace.status()["peers"] >= 0, 2)
+    assert ada.run("byline", "board").returncode == 0
     answers = "Grace Okafor\ny\n"
     result = grace.run("script", "-qec", f"byline join {ada.invite()}", "/dev/null", input=answers)
     assert "You are Grace Okafor" in result.stdout and "byline.left-3" in result.stdout, result
+    result = grace.run("byline", "folder", "add", grace.folder, stdin=subprocess.DEVNULL)
+    assert "a copy" in result.stdout and not (grace.folder / ".stignore").exists(), result
 
 
 if __name__ == "__main__":

@@ -7,18 +7,16 @@ enum CommandName {
     static func check(_ arguments: [String]) throws(Obstacle) {
         let isHelp = arguments.first == "help"
         guard let word = isHelp ? arguments.dropFirst().first : arguments.first,
-            !word.hasPrefix("-"), word != "help", word != PageCommand.configuration.commandName,
-            !all.contains(word)
+            !word.hasPrefix("-"), word != "help",
+            !commands.contains(where: { $0.commandName == word })
         else { return }
         let typed = word.prefix(64)
         let guess = suggestion(by: word).map { "did you mean `byline \($0)`? " } ?? ""
         throw Obstacle("there is no command \"\(typed)\"; \(guess)`byline help` lists all commands")
     }
 
-    static let all = Byline.configuration.subcommands.map { $0.configuration }.filter(
-        \.shouldDisplay
-    )
-    .compactMap(\.commandName)
+    private static let commands = Byline.configuration.subcommands.map { $0.configuration }
+    static let all = commands.filter(\.shouldDisplay).compactMap(\.commandName)
 
     /// Returns the command that `word` is a synonym, a prefix or a misspelling of.
     static func suggestion(by word: String) -> String? {

@@ -70,7 +70,8 @@ struct PageCommand: AsyncParsableCommand {
         case .compare: try await run(CompareCommand.self, file)
         case .resolve:
             try await run(ConflictsCommand.self, ["--resolved=" + document.path, request.rival])
-        default: try await document.open()
+        case .open: try await document.open()
+        default: throw Failure(.usage, "\(action) is not an action on a document")
         }
     }
 

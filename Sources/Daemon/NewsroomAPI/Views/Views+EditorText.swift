@@ -50,7 +50,7 @@ extension Views {
         -> String?
     {
         guard notice.reason == .takenOver, let taker, let time else { return nil }
-        let verb = direction(of: notice.winner) == "back" ? "took it back" : "took over"
+        let verb = notice.winner?.takesBack == true ? "took it back" : "took over"
         let isSaved = own?.id == notice.claim && own?.changes?.state == .saved
         return "\(taker) \(verb) at \(time.minute(now: timestamp(state.now.wall)))"
             + saying(notice.winner?.reason)

@@ -348,7 +348,7 @@ extension Views {
 
     // MARK: Formatting
 
-    func direction(of takeover: Claim?) -> String {
+    private func direction(of takeover: Claim?) -> String {
         takeover?.takesBack == true ? "back" : "over"
     }
 

@@ -21,7 +21,8 @@ extension WatchedFolder {
             listed = (tree.recent.version, files)
         }
         report.files = listed?.files ?? []
-        report.conflicts = openConflicts.isEmpty ? nil : openConflicts
+        let open = openConflicts
+        report.conflicts = open.isEmpty ? nil : open
         return report
     }
 

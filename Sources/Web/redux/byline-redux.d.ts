@@ -46,6 +46,8 @@ export interface Member extends Omit<Holder, "agent"> {
   /** Whether it is another machine of this editor. */
   own: boolean;
   away?: AwayNote;
+  /** For a guest, the member whose machine has her seat. */
+  host?: string;
 }
 export interface Lock {
   article: string;
@@ -89,7 +91,8 @@ export interface Connection {
   cause: string | null;
   /**
    * The daemon's error code, such as `unauthorized`; or `timeout`, `localNetworkDenied`,
-   * `localNetworkPrompt`, `insecureOrigin` or `originNotAllowed`.
+   * `localNetworkPrompt`, `insecureOrigin`, `originNotAllowed`, `gatewayUnreachable` or
+   * `gatewayOriginNotAllowed`.
    */
   code: string | null;
 }
@@ -280,3 +283,20 @@ export function causeOf(error: unknown): string;
 
 /** Exchanges the code of a link of `byline board --print` for a token. */
 export function redeem(url: string, code: string, fetch?: typeof globalThis.fetch): Promise<string>;
+
+/** The options `url` and `token` of `createByline`. */
+export interface Credentials { url: string; token: string }
+export interface SignInOptions {
+  /** The address of the seats' gateway, for editors without a daemon. */
+  gateway?: string;
+  /** The code of a link of `byline board --print`, for the local daemon. */
+  code?: string | null;
+  /** The local daemon's address; by default `http://127.0.0.1:7948`. */
+  local?: string;
+}
+/**
+ * Chooses the local daemon if there is one, and the editor's seat otherwise. It keeps the token in
+ * `localStorage`. A guest without a token leaves the page for the gateway, which sends her back.
+ * Rejects if a code cannot be exchanged.
+ */
+export function signIn(options?: SignInOptions): Promise<Credentials>;

@@ -9,3 +9,4 @@ export { converge } from "./src/converge.js";
 export { Refused, causeOf } from "./src/errors.js";
 export { redeem } from "./src/http.js";
 export { initialState, reducer } from "./src/reducer.js";
+export { signIn } from "./src/sign-in.js";

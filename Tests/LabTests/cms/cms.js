@@ -1,14 +1,14 @@
 // A small CMS on the newsroom's bus: its home page marks what colleagues edit, which can be read and not
 // edited meanwhile. It is plain Redux, and all that it needs of Byline is in the first lines.
 
-import { converge, createByline, emitAction, redeem, startEditingArticle, stopEditingArticle }
-  from "http://127.0.0.1:7948/byline-redux.js";
+import { converge, createByline, emitAction, signIn, startEditingArticle, stopEditingArticle }
+  from "./byline/byline-redux.js";
 
-const daemon = "http://127.0.0.1:7948";
-const code = location.hash.slice(1);
-history.replaceState(null, "", location.pathname);
-if (code) sessionStorage.setItem("token", await redeem(daemon, code));
-const byline = createByline({ url: daemon, token: sessionStorage.getItem("token"), onYield: save });
+// An editor with a daemon brings its code once, as `#CODE`. A guest signs in through the gateway.
+const code = location.hash.match(/^#(\w+)$/)?.[1];
+if (code) history.replaceState(null, "", location.pathname);
+const { gateway } = await (await fetch("/settings")).json();
+const byline = createByline({ ...await signIn({ gateway, code }), onYield: save });
 
 const articles = ["budget", "mayor", "weather"];
 
@@ -27,8 +27,13 @@ const store = createStore(
 
 /** Opens an article for editing, or, where a colleague has it, for reading. It is loaded after the claim. */
 async function open(article, take = false) {
-  const { lock } = await store.dispatch(startEditingArticle(article, { title: `About ${article}`, take }));
-  const { text } = await (await fetch(`/articles/${article}`)).json();
+  const { isDone, lock } = await store.dispatch(startEditingArticle(article, { title: `About ${article}`, take }));
+  const { text, revision } = await (await fetch(`/articles/${article}`)).json();
+  if (isDone) {
+    // A stop and a start at once keep the lock. Without the revision, a tab that had an older text stays stale.
+    store.dispatch(stopEditingArticle(article));
+    store.dispatch(startEditingArticle(article, { revision }));
+  }
   byID("page").querySelector("textarea").value = text;
   byID("message").textContent = lock?.holder.self && lock.handover?.text || "";
   byline.setUnsaved(article, false);
@@ -81,6 +86,7 @@ function render() {
   const state = store.getState();
   const { changesOf, isLocked, holderOf } = byline.selectors;
   byID("status").textContent = state.byline.connection.status;
+  byID("cause").textContent = state.byline.connection.cause;
   for (const { article, mark, edit, take, flagged } of rows) {
     const by = state.flags.present[article];
     const unsaved = changesOf(state, article)?.state === "unsaved" ? ", with unsaved changes" : "";

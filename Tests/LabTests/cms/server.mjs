@@ -1,11 +1,16 @@
-// The example CMS's server: node server.mjs PORT SITE STORE
+// The example CMS's server: node server.mjs PORT SITE STORE [GATEWAY]
 // It serves the files in SITE, and keeps articles in STORE, a directory that all its machines share.
+// GATEWAY is the address of the guests' seats.
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
 
-const [port, site, store] = process.argv.slice(2);
+const [port, site, store, gateway] = process.argv.slice(2);
+
+/** A guest has no daemon to import the module from, so the CMS serves a copy. */
+const library = fileURLToPath(new URL("../../../Sources/Web/redux", import.meta.url));
 
 async function article(request, id) {
   const path = `${store}/${id}.json`;
@@ -20,10 +25,15 @@ async function article(request, id) {
   return [200, saved];
 }
 
+function answer(request, [name, ...rest]) {
+  if (name === "articles") return article(request, rest[0]);
+  if (name === "settings") return [200, JSON.stringify({ gateway })];
+  const file = name === "byline" ? [library, ...rest].join("/") : `${site}/${name || "index.html"}`;
+  return existsSync(file) ? [200, readFileSync(file)] : [404, ""];
+}
+
 createServer(async (request, response) => {
-  const [, name, id] = new URL(request.url, "http://site").pathname.split("/");
-  const file = `${site}/${name || "index.html"}`;
-  const [status, body] = name === "articles"
-    ? await article(request, id) : existsSync(file) ? [200, readFileSync(file)] : [404, ""];
-  response.writeHead(status, { "Content-Type": name.endsWith(".js") ? "text/javascript" : "text/html" }).end(body);
+  const { pathname } = new URL(request.url, "http://site");
+  const [status, body] = await answer(request, pathname.split("/").slice(1));
+  response.writeHead(status, { "Content-Type": pathname.endsWith(".js") ? "text/javascript" : "text/html" }).end(body);
 }).listen(Number(port), "127.0.0.1");

@@ -195,7 +195,8 @@ export class Article {
   /** Why the daemon does not agree yet. */
   get cause() {
     if (!this.#context.isStarted()) return "Byline is not running; call byline.start()";
-    return this.#context.link.status.cause ?? causeOf(this.#error);
+    const { http, link } = this.#context;
+    return link.status.cause ?? causeOf(this.#error ?? http.attribute(new Error("no answer")));
   }
 
   get #patience() {

@@ -29,7 +29,19 @@ const causes = {
     + "HTTPS. Serve the page over HTTPS, and check that bylined runs",
   originNotAllowed: "The daemon does not accept requests from this page. Start bylined with "
     + `--allow-origin ${globalThis.location?.origin}`,
+  gatewayUnreachable: "Byline cannot be reached. Check that you are on the office's network, and that your "
+    + "Byline board opens in this browser",
+  gatewayOriginNotAllowed: "Your newsroom does not allow this page to use Byline. Ask your administrator to "
+    + `allow ${globalThis.location?.origin}`,
 };
+
+const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
+
+/**
+ * A daemon listens on loopback only, so any other HTTPS address is a gateway of seats.
+ * @type {(url: string) => boolean}
+ */
+const isGateway = (url) => url.startsWith("https://") && !loopbackHost.test(new URL(url).hostname);
 
 /**
  * The codes that `diagnose` found. Errors keep their type, which callers of `request` may test.
@@ -58,6 +70,17 @@ export const statusOf = (error) => ({
 });
 
 /**
+ * Keeps advice about bylined from a guest, who has none.
+ * @template Failure
+ * @param {Failure} error why `url` did not answer
+ * @param {string} url
+ */
+export function attribute(error, url) {
+  if (error instanceof Object && isGateway(url) && !diagnoses.has(error)) diagnoses.set(error, "gatewayUnreachable");
+  return error;
+}
+
+/**
  * Finds out whether the browser caused a failure, which `fetch` does not reveal.
  * @param {unknown} error
  * @param {string} url the daemon's
@@ -66,10 +89,15 @@ export const statusOf = (error) => ({
 export async function diagnose(error, url, answersOtherOrigins) {
   // The daemon's own pages need no permission.
   if (!url || !(error instanceof Object)) return;
+  const isDisallowed = error instanceof TypeError && await answersOtherOrigins();
+  if (isGateway(url)) {
+    diagnoses.set(error, isDisallowed ? "gatewayOriginNotAllowed" : "gatewayUnreachable");
+    return;
+  }
   const host = globalThis.location?.hostname;
-  const isRemotePage = host !== undefined && !/^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(host);
+  const isRemotePage = host !== undefined && !loopbackHost.test(host);
   const permission = await localNetworkPermission();
-  if (error instanceof TypeError && await answersOtherOrigins()) diagnoses.set(error, "originNotAllowed");
+  if (isDisallowed) diagnoses.set(error, "originNotAllowed");
   else if (isRemotePage && !globalThis.isSecureContext) diagnoses.set(error, "insecureOrigin");
   else if (permission === "denied") diagnoses.set(error, "localNetworkDenied");
   else if (permission === "prompt" && isRemotePage) diagnoses.set(error, "localNetworkPrompt");

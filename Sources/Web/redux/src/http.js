@@ -1,7 +1,10 @@
 // Requests to the daemon.
 
 import { abortable } from "./async.js";
-import { Refused, diagnose, timeoutError } from "./errors.js";
+import { Refused, attribute, diagnose, timeoutError } from "./errors.js";
+
+/** Milliseconds for a first request, which may wait while the browser asks the editor for permission. */
+export const permissionTimeout = 120_000;
 
 /**
  * A response's JSON, or null if something other than the daemon answered.
@@ -85,6 +88,12 @@ export class HTTPClient {
     });
   }
 
+  /**
+   * Prepares a failure that `send` has not seen for `causeOf`.
+   * @param {unknown} error
+   */
+  attribute(error) { return attribute(error, this.#url); }
+
   /** Whether a daemon that has never answered this page answers a request without CORS. */
   async #probe() {
     if (this.#hasConnected || !globalThis.location) return false;
@@ -102,7 +111,6 @@ export class HTTPClient {
  * @returns {Promise<string>}
  */
 export async function redeem(url, code, fetch = globalThis.fetch) {
-  // The first request may wait while the browser asks the editor for permission.
-  const http = new HTTPClient(url, "", fetch, 120_000);
+  const http = new HTTPClient(url, "", fetch, permissionTimeout);
   return (await http.request("POST", "/v1/board/token", { code })).token;
 }

@@ -59,6 +59,8 @@ export async function* readStream(http, { after, sessions, signal }) {
       yield { events, id, isCurrent, freshUntil: Date.now() + lifetime };
       events = [];
     }
+  } catch (error) {
+    throw http.attribute(error);
   } finally {
     signal.removeEventListener("abort", abort);
     abort();

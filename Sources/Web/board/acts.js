@@ -3,6 +3,7 @@
 import { onDocument, onLock, request } from "./api.js";
 import { Sheet, field, paragraph, select } from "./controls.js";
 import { make } from "./dom.js";
+import { changesField, isGuestFile, withChanges } from "./guest-files.js";
 import { History } from "./history.js";
 import { openMerge, openVersions } from "./texts.js";
 import { attempt, say } from "./toast.js";
@@ -71,6 +72,13 @@ export class Acts {
     // An article keeps its desk and title, whoever has it next.
     const names = { desk: (lock ?? past)?.desk ?? undefined, title: (lock ?? past)?.title ?? undefined };
     const sheet = (/** @type {string} */ title) => new Sheet(title, { article });
+    const mustAsk = isGuestFile(lock, this.#board());
+    /** @param {(HTMLElement | false)[]} fields */
+    const release = (...fields) =>
+      sheet(`Release ${name}`).fill(
+        [mustAsk && changesField(), ...fields],
+        [{ label: "Release", run: (all) => withChanges(article, all, (values) => send(article, "release", values)) }],
+      );
     attempt(async () => {
       switch (verb) {
         case "open":
@@ -95,13 +103,12 @@ export class Acts {
             ],
             [{ label: "It is the latest", run: () => send(article, "claim") }],
           );
+        case "release":
+          return mustAsk ? release() : send(article, "release");
         case "leaveNote":
-          return sheet(`Release ${name}`).fill(
-            [
-              field("Note for whoever has it next", "note"),
-              !row.isFile && field("Revision that you saved (optional)", "revision"),
-            ],
-            [{ label: "Release", run: (values) => send(article, "release", values) }],
+          return release(
+            field("Note for whoever has it next", "note"),
+            !row.isFile && !mustAsk && field("Revision that you saved (optional)", "revision"),
           );
         case "ask":
           return sheet(`Ask ${words.holder(lock?.holder)} for ${name}`).fill(
@@ -161,7 +168,9 @@ export class Acts {
     if (options.length === 0) return sheet.fill([paragraph("No colleague is in. Release it instead.")]);
     return sheet.fill(
       [
-        words.isUnsaved(lock) && paragraph("Save first: you may have unsaved changes."),
+        isGuestFile(lock, this.#board())
+          ? changesField()
+          : words.isUnsaved(lock) && paragraph("Save first: you may have unsaved changes."),
         select("To", "to", options),
         field("Note (optional)", "note"),
       ],
@@ -169,8 +178,9 @@ export class Acts {
       [
         {
           label: "Give",
-          run: (values) => {
-            attempt(() => send(lock.article, "give", values), lock.article);
+          run: (all) => {
+            const { article } = lock;
+            attempt(() => withChanges(article, all, (values) => send(article, "give", values)), article);
           },
         },
       ],

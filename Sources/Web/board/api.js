@@ -1,14 +1,23 @@
 // How a page signs in, and sends the requests that may take longer than the Redux module waits.
 
-import { kept, redeem, takeCode } from "./connection.js";
+import { isSeat, kept, redeem, takeCode } from "./connection.js";
 
-export const menuAdvice = "Choose Byline in the application menu.";
+const signInAdvice = isSeat
+  ? "Ask the colleague who invited you for a new link."
+  : "Choose Byline in the application menu.";
+
+export const signedOut = `${isSeat ? "You are not signed in" : "This page has expired"}. ${signInAdvice}`;
+
+export const unreachable = isSeat
+  ? "Byline cannot be reached. Check that you are on the office's network."
+  : `Byline is not running. ${signInAdvice}`;
 
 /**
  * Returns the response's JSON. A refused request about an article is a response, with `isDone` false.
  * @param {string} path
  * @param {object} [body] makes it a POST
  * @returns {Promise<any>}
+ * @throws an error whose `cause` is the response's status, if there is one
  */
 export async function request(path, body) {
   const response = await fetch(path, {
@@ -17,12 +26,15 @@ export async function request(path, body) {
     cache: "no-store",
     headers: { Authorization: `Bearer ${kept()}`, "Content-Type": "application/json" },
   }).catch(() => {
-    throw new Error(`Byline does not answer. ${menuAdvice}`);
+    throw new Error(unreachable);
   });
-  const answer = await response.json();
-  if (response.status === 401) throw new Error(`This page has expired. ${menuAdvice}`);
+  if (response.status === 401) throw new Error(signedOut, { cause: 401 });
+  // A reverse proxy answers in HTML while the gateway is down.
+  const answer = await response.json().catch(() => {
+    throw new Error(unreachable);
+  });
   if (answer.outcome) return { ...answer, isDone: response.ok };
-  if (!response.ok) throw new Error(answer.detail);
+  if (!response.ok) throw new Error(answer.detail, { cause: response.status });
   return answer;
 }
 
@@ -38,12 +50,10 @@ export async function signIn() {
   const code = takeCode();
   // A link that comes into a tab that shows the page changes only its fragment.
   window.addEventListener("hashchange", () => location.hash.startsWith("#code=") && location.reload());
-  const isRefused =
-    code !== null &&
-    (await redeem(code).then(
-      () => false,
-      () => true,
-    ));
+  const failure = code === null ? null : await redeem(code).catch((error) => error);
   if (kept() !== null) return null;
-  return `This ${isRefused ? "link has been used, or has expired" : "bookmark has expired"}. ${menuAdvice}`;
+  if (!failure) return isSeat ? signedOut : `This bookmark has expired. ${signInAdvice}`;
+  const isUnused = isSeat && !(failure.status < 429);
+  if (isUnused) return "Byline cannot sign you in now. Open your link again in a few minutes.";
+  return `This link has been used, or has expired. ${signInAdvice}`;
 }

@@ -1,6 +1,7 @@
 // Shows the list of articles.
 
 import { labels } from "./acts.js";
+import { isSeat } from "./connection.js";
 import { button, element, openMenu } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
 import { avatar, colourOf } from "./people.js";
@@ -99,7 +100,8 @@ export class Articles {
    */
   #renderEnd({ query, folders, documents }, shown, hidden, mayReserve) {
     const name = words.quoted(query.trim());
-    const empty = folders?.length
+    const hasOwnFolder = !isSeat && folders?.length;
+    const empty = hasOwnFolder
       ? "Your folder has no articles yet. Save a document there, and it appears here."
       : "Your newsroom's articles appear here, each with the colleague who is working on it.";
     element("none").hidden = shown > 0;

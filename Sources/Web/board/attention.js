@@ -2,10 +2,13 @@
 
 import { send } from "./acts.js";
 import { request } from "./api.js";
-import { version } from "./connection.js";
+import { isSeat, version } from "./connection.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
-import { avatar, openInvite } from "./people.js";
+import { changesField, isGuestFile, withChanges } from "./guest-files.js";
+import { guestCards } from "./guest.js";
+import { openInvite } from "./invite.js";
+import { avatar } from "./people.js";
 import { isAimingAt } from "./pointer.js";
 import { conflictsOf } from "./state.js";
 import { attempt } from "./toast.js";
@@ -34,12 +37,18 @@ const requestKey = (article, member) => `request\n${article}\n${member}`;
  * @param {Board} board
  * @returns {Card}
  */
-function requestCard({ article = "", by, message, until, text }, { locks }) {
+function requestCard({ article = "", by, message, until, text }, board) {
   const [who, name] = [words.capital(words.holder(by)), words.shortName(article)];
-  const lock = locks.find((one) => one.article === article);
+  const lock = board.locks.find((one) => one.article === article);
   const answer = (/** @type {object} */ body) => send(article, "answer", { to: by?.member, ...body });
   const left = until === null ? 0 : secondsUntil(until);
   const timed = `If you stay idle, it passes to ${who} in ${left < 100 ? `${left} s` : `${Math.round(left / 60)} min`}.`;
+  const give = () => answer({ answer: "give" });
+  const giveFile = () =>
+    new Sheet(`Give ${name} to ${words.holder(by)}`, { article }).fill(
+      [changesField()],
+      [{ label: "Give", run: (values) => withChanges(article, values, give) }],
+    );
   const reply = () =>
     new Sheet(`Answer ${who}`, { article }).fill(
       [field("Message", "message")],
@@ -62,7 +71,7 @@ function requestCard({ article = "", by, message, until, text }, { locks }) {
           : "It stays yours unless you give it.",
     ended: `${who}'s request for ${name} has ended.`,
     choices: [
-      { label: "Give", verb: "give", style: "primary", run: () => answer({ answer: "give" }) },
+      { label: "Give", verb: "give", style: "primary", run: isGuestFile(lock, board) ? giveFile : give },
       { label: "In 10 min", verb: "later", run: () => answer({ answer: "later", seconds: 600 }) },
       { label: "Decline", verb: "decline", run: () => answer({ answer: "decline" }) },
       { label: "Reply…", verb: "reply", style: "quiet", run: reply },
@@ -212,6 +221,7 @@ export class Strip {
       cards.push({ key: "upgrade", kind: "note", headline: "Byline has been updated.", choices });
     }
     if (board.isTouring) cards.push(tourCard(board, this.#dispatch));
+    if (isSeat) cards.push(...guestCards(board, this.#dispatch));
     this.#arrange(new Map(cards.map((card) => [card.key, card])));
     const hadFocus = element("strip").contains(document.activeElement);
     reconcile(element("strip"), this.#views, this.#cards, (/** @type {Card} */ { key }) => key, cardView);

@@ -1,18 +1,21 @@
 // The board: a Redux store with the newsroom and the page's own state, and the views of it.
 
 import { Acts } from "./acts.js";
-import { request, signIn } from "./api.js";
+import { request, signIn, signedOut } from "./api.js";
 import { Articles } from "./articles.js";
 import { Strip } from "./attention.js";
-import { createByline, kept } from "./connection.js";
+import { createByline, isSeat, kept } from "./connection.js";
 import { element } from "./controls.js";
 import { log, renderDetails } from "./details.js";
 import { openDoctor } from "./doctor.js";
 import { setText } from "./dom.js";
 import { FolderChooser } from "./folders.js";
+import { markGuestFiles } from "./guest-files.js";
+import { openDeviceLink, returnTo } from "./guest.js";
 import { Links } from "./links.js";
-import { Loader } from "./loading.js";
+import { Loader, foldersPeriod } from "./loading.js";
 import { News } from "./news.js";
+import { askToNotify, notify } from "./notifications.js";
 import { People } from "./people.js";
 import { guarded } from "./pointer.js";
 import { conflictsOf, hasWarning, missingFolders, pageReducer, selectBoard } from "./state.js";
@@ -49,6 +52,8 @@ class Page {
   #commands = {
     retry: () => this.#byline.restart(),
     start: () => request("/v1/machine/start", {}),
+    addDevice: openDeviceLink,
+    notify: () => askToNotify().then(() => this.#plan()),
     examine: () => openDoctor(async () => this.#commands.rejoin()),
     rejoin: async () => location.assign(`${(await request("/v1/machine/setup", {})).url}&rejoin`),
     choose: () => {
@@ -62,7 +67,14 @@ class Page {
   /** @param {boolean} isFirstRun whether the set-up page has led here */
   constructor(isFirstRun) {
     this.#isFirstRun = isFirstRun;
-    const buttons = { "status-action": "", "add-folder": "choose", examine: "examine", rejoin: "rejoin" };
+    const buttons = {
+      "status-action": "",
+      "add-folder": "choose",
+      "add-device": "addDevice",
+      examine: "examine",
+      notify: "notify",
+      rejoin: "rejoin",
+    };
     for (const [id, verb] of Object.entries(buttons)) {
       element(id).addEventListener("click", () => attempt(this.#commands[verb || (element(id).dataset.verb ?? "")]));
     }
@@ -72,16 +84,30 @@ class Page {
     this.#byline.listen(({ payload }) => this.#hear(payload));
     this.#store.subscribe(() => this.#plan());
     this.#byline.start();
-    new Links(request).start();
+    if (isSeat) this.#followSeat();
+    else new Links(request).start();
     // Times go on, and the pointer leaves, without an action.
     setInterval(() => !document.hidden && (this.#strip.isTicking || this.#articles.isHeld) && this.#render(), 500);
     setInterval(() => !document.hidden && this.#render(), 30_000);
   }
 
+  #followSeat() {
+    setInterval(() => this.#plan(), foldersPeriod);
+    // A phone that returns should not wait for the next attempt to connect.
+    document.addEventListener("visibilitychange", () => {
+      if (document.hidden) return;
+      if (this.#board().connection.status !== "live") this.#byline.restart();
+      this.#plan();
+    });
+  }
+
   /** @param {NewsroomEvent} event */
   #hear(event) {
     if (event.event === "snapshot") words.learn(this.#board().members);
-    for (const news of this.#news.of(event, this.#store.getState().byline)) log(words.plain(news.text, news.article));
+    for (const news of this.#news.of(event, this.#store.getState().byline)) {
+      log(words.plain(news.text, news.article));
+      if (isSeat) notify(news);
+    }
     if (!event.editorText) return;
     const text = words.clean(event.editorText);
     if (["given", "joined", "yield"].includes(event.event)) say(text);
@@ -94,12 +120,20 @@ class Page {
     this.#isDue = true;
     setTimeout(() => {
       this.#isDue = false;
-      this.#loader.follow(this.#board());
+      const board = this.#board();
+      if (isSeat && board.connection.code === "unauthorized") {
+        // Further attempts would count as failed sign-ins.
+        this.#byline.stop();
+        refuse(signedOut);
+      }
+      this.#loader.follow(board);
+      markGuestFiles(board);
       this.#render();
     });
   }
 
   #render() {
+    if (document.body.classList.contains("refused")) return;
     const board = this.#board();
     const isLive = board.connection.status === "live";
     if (board.members !== this.#shown.members) words.learn(board.members);
@@ -124,7 +158,7 @@ class Page {
       !isLive || (board.daemon?.cutOff && status.tone !== "neutral") ? "(!) " : count > 0 ? `(${count}) ` : "";
     const title = mark + words.clean(board.daemon?.name ?? "Byline");
     if (document.title !== title) document.title = title;
-    if (isLive) this.#greet(board);
+    if (isLive && !isSeat) this.#greet(board);
   }
 
   /**
@@ -171,6 +205,9 @@ window.addEventListener("error", (event) => event.error && giveUp(event.error));
 window.addEventListener("unhandledrejection", (event) => giveUp(event.reason));
 
 const isFirstRun = location.hash.endsWith("&first");
+const sender = isSeat && new URLSearchParams(location.hash.slice(1)).get("return");
+document.body.classList.toggle("guest", isSeat);
 const problem = await signIn();
 if (problem) refuse(problem);
+else if (sender) refuse(await returnTo(sender));
 else new Page(isFirstRun).run();

@@ -1,17 +1,20 @@
 // How a tab is let in: by a link's code, once, which gives a token. A browser's tabs share the newest,
-// so a new link lets back in all whose token is too old.
+// so a new link lets back in all whose token is too old. A guest cannot make a link, so her browser keeps it.
 
 import { redeem as exchange } from "./byline-redux.js";
+import * as served from "./version.js";
 
 export { createByline } from "./byline-redux.js";
-export { version } from "./version.js";
+export const { version, isSeat = false } = served;
 
 const key = "byline-token";
 const tokens = new BroadcastChannel(key);
-tokens.addEventListener("message", ({ data }) => sessionStorage.setItem(key, data));
+const storage = isSeat ? localStorage : sessionStorage;
+// A guest's new token may be another seat's, and the tabs share one stream.
+tokens.addEventListener("message", ({ data }) => (isSeat ? location.reload() : storage.setItem(key, data)));
 
 /** The token of this tab; null where it was never let in. */
-export const kept = () => sessionStorage.getItem(key);
+export const kept = () => storage.getItem(key);
 
 /** The code in the page's address, which leaves the address and the history of the tab at once. */
 export function takeCode() {
@@ -23,6 +26,6 @@ export function takeCode() {
 /** Exchanges a link's code for a token. */
 export async function redeem(code) {
   const token = await exchange("", code);
-  sessionStorage.setItem(key, token);
+  storage.setItem(key, token);
   tokens.postMessage(token);
 }

@@ -46,6 +46,28 @@ export const select = (label, name, options, chosen) =>
   );
 
 /**
+ * A dialog's button that copies a field's text, and leaves the dialog open.
+ * @param {string} label
+ * @param {HTMLInputElement | HTMLTextAreaElement} source
+ * @param {HTMLElement} status shows `confirmation`
+ * @param {string} confirmation
+ * @returns {Action}
+ */
+export const copyAction = (label, source, status, confirmation) => ({
+  label,
+  async run() {
+    source.select();
+    try {
+      await navigator.clipboard.writeText(source.value);
+    } catch {
+      throw new Error("the text is selected; copy it with your keyboard or its menu");
+    }
+    setText(status, confirmation);
+    return true;
+  },
+});
+
+/**
  * The fields of a form that are not empty.
  * @type {(form: HTMLFormElement) => Record<string, string>}
  */
@@ -121,7 +143,8 @@ export class Sheet {
       button(closing, () => this.#dialog.close(), { "data-cancel": true }),
       ...buttons,
     );
-    (this.#body.querySelector("input:not([type=checkbox], [type=date]), select") ?? this.#body).focus();
+    const entry = "input:not([type=checkbox], [type=radio], [type=date], [readonly]), select";
+    (this.#body.querySelector(entry) ?? this.#body).focus();
     return this;
   }
 

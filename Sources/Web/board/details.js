@@ -1,8 +1,10 @@
 // The section Details: warnings, folders, this machine, and the log of events.
 
+import { isSeat } from "./connection.js";
 import { button, element } from "./controls.js";
 import { make, reconcile, setText } from "./dom.js";
 import { openRemoval } from "./folders.js";
+import { mayAskToNotify } from "./notifications.js";
 import { conflictsOf, hasWarning } from "./state.js";
 import * as words from "./words.js";
 
@@ -25,10 +27,19 @@ export function renderDetails(board) {
     element: make("li", { text: words.plain(text) }),
     update() {},
   }));
+  if (isSeat) return renderSeat(board);
   reconcile(element("folders"), folderViews, folders ?? [], (/** @type {Folder} */ { path }) => path, folderView);
   const who = self ? `${self.editor} on ${self.device}. ` : "";
   setText(element("self"), words.clean(`${who}Byline ${daemon.version}, policy ${daemon.policy}.`));
   element("rejoin").hidden = members.length > 1 && !hasWarning(board, "excluded");
+}
+
+/** @param {Board} board */
+function renderSeat({ daemon, self, members }) {
+  const host = members.find(({ member }) => member === self?.host);
+  const who = host ? `You are ${self.editor}, a guest on ${host.device}. ` : "";
+  setText(element("seat"), words.clean(`${who}Byline ${daemon.version}.`));
+  element("notify").hidden = !mayAskToNotify();
 }
 
 /** @param {Folder} first */

@@ -1,12 +1,16 @@
 // Fetches what the event stream does not carry: the folders, all their files, and the history.
 
 import { request } from "./api.js";
+import { isSeat } from "./connection.js";
 import { hasWarning } from "./state.js";
 
 /** @import { Board, ListedLock } from "./state.js" */
 
 /** Milliseconds between two listings of all files, and after which a search lists them again. */
 const [listingPause, listingAge] = [3000, 60_000];
+
+/** Milliseconds between two requests for the host's folders, whose changes a guest's stream does not announce. */
+export const foldersPeriod = 15_000;
 
 export class Loader {
   #dispatch;
@@ -50,13 +54,12 @@ export class Loader {
 
   /** @param {Board} board */
   async #loadFolders({ daemon }) {
-    const version = `${daemon.instance} ${daemon.foldersVersion}`;
+    if (isSeat && document.hidden && this.#foldersVersion) return;
+    const change = isSeat ? Math.floor(Date.now() / foldersPeriod) : daemon.foldersVersion;
+    const version = `${daemon.instance} ${change}`;
     if (version === this.#foldersVersion) return;
     this.#foldersVersion = version;
-    const list =
-      daemon.foldersVersion === undefined
-        ? { folders: [], openAlerts: [] }
-        : await request("/v1/folders").catch(() => null);
+    const list = change === undefined ? { folders: [] } : await request("/v1/folders").catch(() => null);
     if (version !== this.#foldersVersion) return;
     if (list) this.#dispatch("board/foldersLoaded", list);
     else this.#foldersVersion = null;
@@ -68,7 +71,7 @@ export class Loader {
     if (!folders || this.#listing.isBusy) return;
     const isStopped = hasWarning(board, "watcherStopped");
     const isNeeded = isStopped || folders.some(({ fileCount, files }) => fileCount > files.length);
-    const key = JSON.stringify(isNeeded && folders.map(({ path, fileCount }) => [path, fileCount]));
+    const key = JSON.stringify(isNeeded && folders.map(({ name, path, fileCount }) => [name, path, fileCount]));
     if (key === this.#listing.key && !(isNeeded && query && Date.now() - this.#listing.at > listingAge)) return;
     const pause = Math.max(0, this.#listing.at + listingPause - Date.now());
     this.#listing = { key, at: isNeeded ? Date.now() + pause : 0, isBusy: true };

@@ -2,7 +2,8 @@
 
 import { request } from "./api.js";
 import { Sheet, button, element, field, paragraph } from "./controls.js";
-import { make, reconcile, setText } from "./dom.js";
+import { make, reconcile } from "./dom.js";
+import { openInvite } from "./invite.js";
 import { say } from "./toast.js";
 import * as words from "./words.js";
 
@@ -14,7 +15,6 @@ const shownPeople = 7;
 
 /** @type {Map<string, number>} */
 let colours = new Map();
-let newsroomName = "";
 
 /** @type {(editor: string) => number} */
 const preferredColour = (editor) =>
@@ -46,9 +46,9 @@ function assignColours(editors) {
 }
 
 /** @param {Person} one */
-function whereabouts({ self, state, away, activity, lastActive, lastHeard }) {
+function whereabouts({ self, host, state, away, activity, lastActive, lastHeard }) {
   if (away) return `away: ${words.quoted(away.note)}`;
-  if (self) return "this machine";
+  if (self) return host ? "you" : "this machine";
   if (state === "gone") return lastHeard ? `left ${words.at(lastHeard)}` : "not seen yet";
   return activity === "idle" && lastActive ? `in, idle since ${words.time(lastActive)}` : "in now";
 }
@@ -66,10 +66,9 @@ export class People {
   }
 
   /** @param {Board} board */
-  render({ members, self, daemon }) {
+  render({ members, self }) {
     if (members === this.#members) return;
     this.#members = members;
-    newsroomName = words.clean(daemon.name);
     const editors = [...new Set(members.map(({ editor }) => editor))];
     assignColours(editors);
     const isHere = (/** @type {string} */ editor) =>
@@ -120,7 +119,7 @@ export class People {
     const list = make(
       "ul",
       { class: "list" },
-      ...listed.map((one) => machineView(one, !editor, self.role === "admin")),
+      ...listed.map((one) => machineView(one, members, !editor, self.role === "admin")),
     );
     if (editor !== self.editor) return sheet.fill([list]);
     const setNote = async (/** @type {string | undefined} */ note) => {
@@ -139,30 +138,34 @@ export class People {
 
 /**
  * @param {Person} one
+ * @param {Person[]} members
  * @param {boolean} isNamed
  * @param {boolean} mayChange
  */
-function machineView(one, isNamed, mayChange) {
+function machineView(one, members, isNamed, mayChange) {
   const some = (/** @type {string[]} */ articles) =>
     words.list([
       ...articles.slice(0, 5).map(words.shortName),
       ...(articles.length > 5 ? [`${articles.length - 5} more`] : []),
     ]);
+  const host = members.find(({ member }) => member === one.host);
   const facts = [
+    one.host && `guest${host ? ` on ${host.self ? "this machine" : words.clean(host.device)}` : ""}`,
     one.role === "admin" && "admin",
     one.kind === "agent" && "agent",
     one.own && "your linked device",
     one.editing.length > 0 && `has ${some(one.editing)}`,
     one.viewing.length > 0 && `reads ${some(one.viewing)}`,
   ];
-  const verbs = !mayChange || one.self ? [] : one.role === "admin" ? ["remove"] : ["promote", "remove"];
+  const label = one.host ? one.editor : `${isNamed ? `${one.editor} on ` : ""}${one.device}`;
+  const verbs = !mayChange || one.self ? [] : one.role === "admin" || one.host ? ["remove"] : ["promote", "remove"];
   return make(
     "li",
     {},
     make(
       "p",
       {},
-      words.clean(`${isNamed ? `${one.editor} on ` : ""}${one.device}: ${whereabouts(one)}`),
+      words.clean(`${label}: ${whereabouts(one)}`),
       make("small", { text: facts.filter(Boolean).join(", ") }),
     ),
     ...verbs.map((verb) =>
@@ -195,44 +198,4 @@ function openChange(one, verb) {
       ],
     ),
   );
-}
-
-export function openInvite() {
-  const sheet = new Sheet("Add a colleague");
-  sheet.load("Making an invitation…", async () => {
-    const { code, expires } = await request("/v1/invites", {});
-    const text = [
-      `You are invited to ${newsroomName} on Byline.`,
-      "",
-      "1. In the office, choose Byline in your application menu.",
-      "2. Paste this whole message, and press Join.",
-      "",
-      code,
-      "",
-      `It works once, until ${words.time(expires)}.`,
-    ].join("\n");
-    const message = make("textarea", { readonly: true, rows: 10, "aria-label": "Invitation", text });
-    const copied = make("p", {
-      class: "faint",
-      role: "status",
-      text: "Keep this machine on until your colleague has joined.",
-    });
-    sheet.fill(
-      [paragraph("Send this to one colleague, privately: whoever has it can join."), message, copied],
-      [
-        {
-          label: "Copy message",
-          async run() {
-            message.select();
-            await navigator.clipboard.writeText(text).catch(() => {
-              throw new Error("press Ctrl+C to copy the message");
-            });
-            setText(copied, "Copied. Byline tells you when your colleague has joined.");
-            return true;
-          },
-        },
-      ],
-      "Close",
-    );
-  });
 }

@@ -1,5 +1,6 @@
 // Derives the list of articles from the state: one row for each, with its labels and available actions.
 
+import { isSeat } from "./connection.js";
 import { conflictsOf } from "./state.js";
 import * as words from "./words.js";
 
@@ -27,6 +28,8 @@ const recent = 86_400_000;
 const usedFactor = 4;
 /** A file that was written later than this after a tenure has another author. */
 const saveSlack = 60_000;
+/** These need the file on this machine. */
+const localVerbs = ["open", "merge", "versions"];
 
 /** @type {Map<string, string>} */
 const foldedIDs = new Map();
@@ -158,7 +161,7 @@ function describe(facts, board) {
     state: state.filter(Boolean).join("; "),
     person: lock && !isOwn ? lock.holder : null,
     isWarning: Boolean(conflict) || lock?.state === "unverified",
-    verbs: verbsOf(facts, board),
+    verbs: verbsOf(facts, board).filter((verb) => !isSeat || !localVerbs.includes(verb)),
   };
 }
 

@@ -1,6 +1,6 @@
 // The first run: joins or founds a newsroom, starts Byline, and goes on to the board.
 
-import { menuAdvice, request, signIn } from "./api.js";
+import { request, signIn, signedOut } from "./api.js";
 import { causeOf, element, paragraph, valuesOf } from "./controls.js";
 import { examine, examining, findingView } from "./doctor.js";
 import { make, setText } from "./dom.js";
@@ -129,7 +129,7 @@ async function start() {
     show("founding");
   });
   keeper = setInterval(
-    () => request("/v1/setup").catch(() => refuse(`This page has expired. ${menuAdvice}`)),
+    () => request("/v1/setup").catch(() => refuse(signedOut)),
     keepingPause,
   );
   const [progress, account] = await Promise.all([request("/v1/setup"), request("/v1/setup/account").catch(() => ({}))]);

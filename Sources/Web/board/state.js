@@ -70,7 +70,7 @@ export function pageReducer(page = initialPage, { type, payload, meta }) {
     case "board/extended":
       return { ...page, limit: page.limit + 3 * pageSize };
     case "board/foldersLoaded":
-      return { ...page, folders: payload.folders, alerts: payload.openAlerts };
+      return { ...page, folders: payload.folders, alerts: payload.openAlerts ?? [] };
     case "board/documentsLoaded":
       return { ...page, documents: payload };
     case "board/dismissed":

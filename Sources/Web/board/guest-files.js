@@ -1,0 +1,73 @@
+// A guest edits files in programs that Byline cannot see. They count as possibly unsaved until she says otherwise.
+
+import { onLock } from "./api.js";
+import { isSeat } from "./connection.js";
+import { make } from "./dom.js";
+
+/** @import { Board, ListedLock } from "./state.js" */
+
+/**
+ * Whether this is a guest's own lock of a file. The lock of a CMS page is not lasting: that page reports its changes.
+ * @param {ListedLock | undefined} lock
+ * @param {Board} board
+ */
+export function isGuestFile(lock, { folders, members }) {
+  if (!isSeat || !lock?.holder.self || !lock.lasting || lock.state === "pending") return false;
+  const names = [...(folders ?? []).map(({ name }) => name), ...members.flatMap((member) => member.folders ?? [])];
+  return names.some((name) => lock.article.startsWith(`${name}/`));
+}
+
+/** @type {(article: string) => Promise<unknown>} */
+const markUnsaved = (article) => onLock(article, "changes", { changes: "possiblyUnsaved" });
+
+/**
+ * The claims whose report is on its way.
+ * @type {Set<string>}
+ */
+const marking = new Set();
+
+/**
+ * Reports each of her files whose state is unknown. A report that fails is sent again at the next call.
+ * @param {Board} board
+ */
+export function markGuestFiles(board) {
+  if (board.connection.status !== "live") return;
+  for (const lock of board.locks) {
+    if (lock.changes || marking.has(lock.claim) || !isGuestFile(lock, board)) continue;
+    marking.add(lock.claim);
+    const done = () => marking.delete(lock.claim);
+    markUnsaved(lock.article).then(done, done);
+  }
+}
+
+/** The question that a dialog asks before a guest lets go of a file. */
+export function changesField() {
+  /** @type {(value: string, text: string) => HTMLElement} */
+  const choice = (value, text) =>
+    make("label", { class: "choice" }, make("input", { type: "radio", name: "changes", value, required: true }), text);
+  return make(
+    "fieldset",
+    { class: "choices" },
+    make("legend", { text: "Close the document first. Did you change it?" }),
+    choice("saved", "Yes, and I have saved it"),
+    choice("unchanged", "No, I changed nothing"),
+  );
+}
+
+/**
+ * Reports her answer to that question, if it was asked, and then lets go of the article.
+ * @param {string} article
+ * @param {Record<string, string>} values the dialog's
+ * @param {(values: Record<string, string>) => Promise<unknown>} letGo gets the other values
+ */
+export async function withChanges(article, { changes, ...values }, letGo) {
+  if (!changes) return letGo(values);
+  try {
+    await onLock(article, changes === "saved" ? "saved" : "changes", { changes });
+    return await letGo(values);
+  } catch (error) {
+    // It is still hers, and she may go on writing.
+    await markUnsaved(article).catch(() => {});
+    throw error;
+  }
+}

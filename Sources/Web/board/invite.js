@@ -1,0 +1,53 @@
+// Add a colleague: an invitation for a machine with Byline, or a seat for any other.
+
+import { request } from "./api.js";
+import { Sheet, button, copyAction, element, paragraph } from "./controls.js";
+import { make } from "./dom.js";
+import { openSeats } from "./seats.js";
+import * as words from "./words.js";
+
+export function openInvite() {
+  /** @type {(verb: string, label: string, about: string, run: () => void) => HTMLElement} */
+  const option = (verb, label, about, run) => {
+    const made = button("", run, { class: "option", "data-verb": verb });
+    made.append(make("strong", { text: label }), make("small", { text: about }));
+    return made;
+  };
+  new Sheet("Add a colleague").fill(
+    [
+      paragraph("What does your colleague work on?"),
+      option("member", "Linux, with Byline installed", "Byline protects the documents that she opens.", openInvitation),
+      option("seat", "A Mac, Windows or a phone", "She is a guest, and claims articles in her browser.", openSeats),
+    ],
+    [],
+    "Cancel",
+  );
+}
+
+function openInvitation() {
+  const sheet = new Sheet("Add a colleague");
+  sheet.load("Making an invitation…", async () => {
+    const { code, expires } = await request("/v1/invites", {});
+    const text = [
+      `You are invited to ${element("newsroom").textContent} on Byline.`,
+      "",
+      "1. In the office, choose Byline in your application menu.",
+      "2. Paste this whole message, and press Join.",
+      "",
+      code,
+      "",
+      `It works once, until ${words.time(expires)}.`,
+    ].join("\n");
+    const message = make("textarea", { readonly: true, rows: 10, "aria-label": "Invitation", text });
+    const status = make("p", {
+      class: "faint",
+      role: "status",
+      text: "Keep this machine on until your colleague has joined.",
+    });
+    sheet.fill(
+      [paragraph("Send this to one colleague, privately: whoever has it can join."), message, status],
+      [copyAction("Copy message", message, status, "Copied. Byline tells you when your colleague has joined.")],
+      "Close",
+    );
+  });
+}

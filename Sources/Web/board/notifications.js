@@ -1,0 +1,44 @@
+// Browser notifications for a guest, who has no daemon on her desktop to show them.
+
+import { say } from "./toast.js";
+import * as words from "./words.js";
+
+/** @import { NewsroomEvent } from "../redux/byline-redux.js" */
+
+/** Without permission, the constructor shows nothing. On Android it throws, with or without permission. */
+function isConstructible() {
+  try {
+    new Notification("").close();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const couldAskAtFirst = globalThis.Notification?.permission === "default" && isConstructible();
+
+export const mayAskToNotify = () => couldAskAtFirst && Notification.permission === "default";
+
+export async function askToNotify() {
+  if ((await Notification.requestPermission()) === "granted") say("Notifications are on while this page is open.");
+  else say("Your browser does not allow notifications. Requests appear on this page only.", "bad");
+}
+
+/**
+ * Shows an event that concerns the guest, unless she is looking at the page.
+ * @param {NewsroomEvent} event
+ */
+export function notify({ event, article = "", by, editorText }) {
+  if (!editorText || document.hasFocus() || globalThis.Notification?.permission !== "granted") return;
+  try {
+    // The tag makes one notification of those of all her tabs.
+    const options = { body: words.clean(editorText), tag: `${event} ${by?.member} ${article}` };
+    const notification = new Notification(words.shortName(article) || "Byline", options);
+    notification.addEventListener("click", () => {
+      window.focus();
+      notification.close();
+    });
+  } catch {
+    // The page has a card for it.
+  }
+}

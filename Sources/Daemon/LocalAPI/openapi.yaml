@@ -644,6 +644,78 @@ paths:
         '200': { description: The remaining invites, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/OpenInvite' } } } } }
         '403': { $ref: '#/components/responses/Error', description: 'This member is not an admin (`forbidden`).' }
         '404': { $ref: '#/components/responses/Error', description: 'The prefix matches no valid invite, or several (`noInvite`).' }
+  /v1/seats:
+    get:
+      summary: Returns the state of the gateway for guests, and this machine's seats.
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatList' }
+        '409': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be read (`failed`).' }
+  /v1/seats/add:
+    post:
+      summary: Adds a guest to the newsroom as a seat of this machine, and returns her sign-in link.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string, description: 'The guest''s name: 1 to 128 bytes of UTF-8, without control characters' }, code: { type: [string, 'null'], description: 'An invite code. An admin needs none' } } } } } }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatLink' }
+        '400': { $ref: '#/components/responses/Error', description: 'The name is empty (`badRequest`).' }
+        '403': { $ref: '#/components/responses/Error', description: 'This member is not an admin, and there is no `code` (`forbidden`).' }
+        '409': { $ref: '#/components/responses/Error', description: 'Seats are disabled, the gateway does not run, the name is invalid or has a seat already, or the join has failed (`failed`).' }
+        '429': { $ref: '#/components/responses/Error', description: 'This machine has the maximum number of seats (`limit`).' }
+        '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
+  /v1/seats/link:
+    post:
+      summary: Ends a seat's links, tokens and streams, and returns a new sign-in link.
+      requestBody: { $ref: '#/components/requestBodies/SeatName' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatLink' }
+        '404': { $ref: '#/components/responses/Error', description: 'This machine has no seat of that name (`noEditor`).' }
+        '409': { $ref: '#/components/responses/Error', description: 'Seats are disabled, the gateway does not run, or the seat is no longer a member (`failed`).' }
+        '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
+  /v1/seats/remove:
+    post:
+      summary: Removes a seat from the newsroom, and deletes its home. It needs no confirmation.
+      requestBody: { $ref: '#/components/requestBodies/SeatName' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatList', description: The remaining seats }
+        '404': { $ref: '#/components/responses/Error', description: 'This machine has no seat of that name (`noEditor`).' }
+        '409': { $ref: '#/components/responses/Error', description: 'Seats are disabled, the gateway does not run, or the seat is signed out but still a member (`failed`).' }
+        '503': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be written, or the host''s daemon does not answer the gateway (`unavailable`).' }
+  /v1/seats/enable:
+    post:
+      summary: Starts the gateway, now and whenever the daemon starts. Unix socket only.
+      description: The fields replace all earlier ones. While seats are enabled, an empty object keeps them.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                listen: { type: [string, 'null'], description: 'ADDRESS:PORT. The default is 0.0.0.0:7958, or 127.0.0.1:7958 with `plainHTTP`' }
+                url: { type: [string, 'null'], description: 'The https origin in the guests'' links. The default has the certificate''s host name, or else this machine''s address' }
+                certificate: { type: [string, 'null'], description: 'The absolute path of a PEM certificate chain. Without it, the gateway makes its own certificate' }
+                key: { type: [string, 'null'], description: 'The absolute path of that certificate''s PEM key' }
+                plainHTTP: { type: [boolean, 'null'], description: 'Whether to listen on loopback without TLS, behind a reverse proxy at `url`' }
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatList' }
+        '400': { $ref: '#/components/responses/Error', description: '`listen` is invalid, `url` is missing or not https, or the fields contradict each other (`badRequest`).' }
+        '403': { $ref: '#/components/responses/Error', description: 'The newsroom''s policy is quorum (`forbidden`).' }
+        '409': { $ref: '#/components/responses/Error', description: '`url` is not an origin, or the gateway does not start with these fields; the earlier ones stay (`failed`).' }
+        '503': { $ref: '#/components/responses/Error', description: 'Another request is enabling or disabling seats (`unavailable`).' }
+  /v1/seats/disable:
+    post:
+      summary: Stops the gateway. The seats and their tokens stay. Unix socket only.
+      security: []
+      responses:
+        default: { $ref: '#/components/responses/Error' }
+        '200': { $ref: '#/components/responses/SeatList' }
+        '409': { $ref: '#/components/responses/Error', description: 'The list of seats cannot be read (`failed`).' }
+        '503': { $ref: '#/components/responses/Error', description: 'Another request is enabling or disabling seats (`unavailable`).' }
   /v1/events:
     get:
       summary: Streams a `snapshot`, unseen notices, requests that await this editor's answer (`asked`), `caughtUp`, and then live events.
@@ -709,12 +781,15 @@ components:
     article: { name: article, in: path, required: true, description: 'Percent-encoded, 1 to 256 bytes when decoded', schema: { $ref: '#/components/schemas/ArticleID' } }
   requestBodies:
     Nothing: { required: true, content: { application/json: { schema: { type: object } } } }
+    SeatName: { required: true, content: { application/json: { schema: { type: object, required: [name], properties: { name: { type: string, description: 'The guest''s name, in any letter case' } } } } } }
   responses:
     MemberAnswer: { description: The result of the request, content: { application/json: { schema: { $ref: '#/components/schemas/MemberAnswer' } } } }
     LockAnswer: { description: The result of the request, content: { application/json: { schema: { $ref: '#/components/schemas/LockAnswer' } } } }
     BatchAnswer: { description: The result for all articles, content: { application/json: { schema: { $ref: '#/components/schemas/BatchAnswer' } } } }
     Peers: { description: The configured addresses, content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/ConfiguredPeer' } } } } }
     CheckAnswer: { description: The result of the check, content: { application/json: { schema: { $ref: '#/components/schemas/CheckAnswer' } } } }
+    SeatList: { description: The gateway and the seats, content: { application/json: { schema: { $ref: '#/components/schemas/SeatList' } } } }
+    SeatLink: { description: The link, content: { application/json: { schema: { $ref: '#/components/schemas/SeatLink' } } } }
     Done: { description: The work is done, content: { application/json: { schema: { type: object } } } }
     Outside: { $ref: '#/components/responses/Error', description: 'The article is not a document in a watched folder, or not of a kind that may be opened (`forbidden`).' }
     Failed: { $ref: '#/components/responses/Error', description: 'The command could not do its work; `detail` has the reason (`failed`).' }
@@ -826,7 +901,7 @@ components:
       type: object
       required: [code, text]
       properties:
-        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, boardUnavailable, metricsUnavailable, hookProblem, watcherStopped, folderProblem] }
+        code: { type: string, examples: [outdatedMember, outdatedNewcomer, cutOff, unknownNetwork, votersLost, notVoter, excluded, pendingClaim, deviceOffered, adminsMissing, equivocation, copiedKey, clockSkew, logicalClock, inviteOverused, overQuota, syncStalled, cannotSync, diskFailing, historyFailing, historyUnavailable, interfacesUnused, interfaceMissing, unusualPort, boardUnavailable, metricsUnavailable, gatewayUnavailable, hookProblem, watcherStopped, folderProblem] }
         text: { type: string, description: The problem and its remedy; the wording may change }
         member: { type: string, description: The id of the member that it is about }
         hosts: { type: array, items: { type: string }, description: 'copiedKey: the hosts that are known to use the key, besides this one' }
@@ -931,7 +1006,7 @@ components:
         claim: { type: string, description: '<lamport>-<member>' }
         since: { $ref: '#/components/schemas/Time' }
         note: { type: [string, 'null'] }
-        established: { type: boolean, description: Whether a majority has acknowledged the claim }
+        established: { type: boolean, description: Whether a majority of the machines has acknowledged the claim }
         reason: { type: [string, 'null'], description: The holder's reason for the take-over }
         activity: { type: [string, 'null'], examples: [active, idle], description: 'Whether a user is active on the holder''s machine; null if unknown' }
         lastActive: { oneOf: [{ $ref: '#/components/schemas/Time' }, { type: 'null' }], description: 'The time of the holder''s last activity, to the minute' }
@@ -1098,6 +1173,7 @@ components:
         away: { $ref: '#/components/schemas/AwayNote' }
         changes: { type: object, additionalProperties: { $ref: '#/components/schemas/ChangeStatus' }, description: 'The reported state of the articles in `editing`' }
         folders: { type: array, items: { type: string }, description: 'The names of the folders that the member watches' }
+        host: { $ref: '#/components/schemas/Member/properties/host' }
     Member:
       type: object
       required: [member, editor, device, role, self, kind, provisional]
@@ -1113,6 +1189,40 @@ components:
         votes: { type: boolean, description: 'Whether the member''s acknowledgements count; only under the policy quorum' }
         version: { type: string, description: 'The version of the member''s daemon, if this daemon has received it since starting' }
         tooOld: { type: boolean, description: 'Present and true if the member''s daemon is too old to work with this one' }
+        host: { type: string, description: 'For a seat: the id of the member that hosts it' }
+    SeatList:
+      type: object
+      required: [enabled, seats]
+      properties:
+        enabled: { type: boolean }
+        url: { type: string, description: 'The origin at which guests reach the gateway, while it runs' }
+        listen: { type: string, description: 'ADDRESS:PORT, while the gateway runs' }
+        fingerprint: { $ref: '#/components/schemas/Fingerprint' }
+        pid: { type: integer, description: 'The gateway''s process' }
+        problem: { type: string, description: Why the gateway does not run }
+        seats:
+          type: array
+          items:
+            type: object
+            required: [name, member, state, signedIn]
+            properties:
+              name: { type: string }
+              member: { type: string }
+              state: { type: string, examples: [active, asleep, removed], description: 'active: its daemon runs. removed: it is no longer a member' }
+              signedIn: { type: boolean, description: Whether a browser has a valid token }
+              linkExpires: { $ref: '#/components/schemas/Time', description: 'When the seat''s unused link expires' }
+    SeatLink:
+      type: object
+      required: [name, url, code, expires, qrCode, warnings]
+      properties:
+        name: { type: string }
+        url: { type: string, description: 'ORIGIN/#code=CODE. It signs one browser in' }
+        code: { type: string }
+        expires: { $ref: '#/components/schemas/Time' }
+        qrCode: { type: array, items: { type: string, pattern: '^[01]+$' }, description: 'The rows of the QR code of `url`, in which 1 is a dark module' }
+        fingerprint: { $ref: '#/components/schemas/Fingerprint' }
+        warnings: { type: array, items: { type: string } }
+    Fingerprint: { type: string, pattern: '^[0-9A-F]{2}(:[0-9A-F]{2}){31}$', description: 'The SHA-256 fingerprint of the gateway''s certificate, if the gateway has made it' }
     OpenInvite:
       type: object
       required: [invite, by, role, usesLeft, expires]

@@ -9,7 +9,7 @@ const signInAdvice = isSeat
 export const signedOut = `${isSeat ? "You are not signed in" : "This page has expired"}. ${signInAdvice}`;
 
 export const unreachable = isSeat
-  ? "Byline cannot be reached. Check that you are on the office's network."
+  ? "Byline cannot be reached. Its machine may be off, or you are not on the office's network."
   : `Byline is not running. ${signInAdvice}`;
 
 /**

@@ -16,8 +16,8 @@ export function openInvite() {
   new Sheet("Add a colleague").fill(
     [
       paragraph("What does your colleague work on?"),
-      option("member", "Linux, with Byline installed", "Byline protects the documents that she opens.", openInvitation),
-      option("seat", "A Mac, Windows or a phone", "She is a guest, and claims articles in her browser.", openSeats),
+      option("member", "Linux, with Byline installed", "Byline claims documents when they are opened.", openInvitation),
+      option("seat", "A Mac, Windows or a phone", "A guest claims articles by hand, in a browser.", openSeats),
     ],
     [],
     "Cancel",

@@ -16,7 +16,7 @@ export function openSeats() {
     const { enabled, problem, seats } = await request("/v1/seats");
     if (!enabled) {
       return sheet.fill([
-        paragraph("A guest uses Byline in her browser, through a colleague's machine. This one hosts no guests."),
+        paragraph("Guests use Byline in a browser, through a colleague's machine. This one hosts no guests."),
         paragraph("Choose a machine that stays on, and run this there, or ask your administrator to:"),
         make("pre", { text: "byline seats enable\nbyline seats add NAME" }),
       ]);
@@ -25,11 +25,11 @@ export function openSeats() {
     return sheet.fill(
       [
         problem && paragraph(words.clean(problem), "finding"),
-        paragraph("A guest uses Byline in her browser. She can do so only while this machine is on."),
-        field("Her name", "name", { required: true, maxlength: 64 }),
+        paragraph("Guests use Byline in a browser. It works only while this machine is on."),
+        field("The guest's name", "name", { required: true, maxlength: 64 }),
         current.length > 0 && make("ul", { class: "list", "aria-label": "Guests" }, ...current.map(seatView)),
       ],
-      [{ label: "Make her link", run: ({ name }) => makeLink(sheet, "add", name) }],
+      [{ label: "Make a link", run: ({ name }) => makeLink(sheet, "add", name) }],
     );
   });
 }

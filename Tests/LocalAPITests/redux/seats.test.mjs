@@ -7,7 +7,7 @@ import { createTestNewsroom } from "../../../Sources/Web/redux/testing.js";
 import { breakable } from "./breakable.mjs";
 import { endAll, eventually, openStore } from "./support.mjs";
 
-const [local, gateway, site] = ["http://127.0.0.1:7948", "https://office.example:7949", "https://cms.example/#/front"];
+const [local, gateway, site] = ["http://127.0.0.1:7948", "https://office.example:7958", "https://cms.example/#/front"];
 const realFetch = globalThis.fetch;
 
 afterEach(() => {

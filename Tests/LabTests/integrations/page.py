@@ -1,6 +1,7 @@
 """A headless Chromium in a lab host, operated with real clicks and keys over the DevTools protocol."""
 
 import base64
+import contextlib
 import json
 import os
 import pathlib
@@ -79,24 +80,32 @@ class Page:
             if answer.get("id") == self.count:
                 return answer.get("result", {})
 
-    def new_tab(self, url):
-        """Opens a tab, and closes the last one."""
+    def new_tab(self, url, closes_last=True):
         old, self.target = self.target, self.call("Target.createTarget", url="about:blank")["targetId"]
         self.session = self.call("Target.attachToTarget", targetId=self.target, flatten=True)["sessionId"]
         self.call("Runtime.enable")
         self.call("Emulation.setFocusEmulationEnabled", enabled=True)
         self.resize(1360, 800)
         self.call("Page.navigate", url=url)
-        if old:
+        if old and closes_last:
             self.call("Target.closeTarget", targetId=old)
 
-    def resize(self, width, height):
+    @contextlib.contextmanager
+    def second_tab(self, url):
+        first = self.target, self.session
+        self.new_tab(url, closes_last=False)
+        yield
+        self.call("Target.closeTarget", targetId=self.target)
+        self.target, self.session = first
+        self.call("Page.bringToFront")
+
+    def resize(self, width, height, mobile=False):
         self.call(
             "Emulation.setDeviceMetricsOverride",
             width=width,
             height=height,
             deviceScaleFactor=1,
-            mobile=False,
+            mobile=mobile,
         )
 
     def run(self, function, *arguments):
@@ -141,8 +150,11 @@ class Page:
             return point and point == self.run(LOCATE, selector, text) and point
 
         point = self.until(f"{selector} {text} can be pressed", probe)
-        self.call("Input.dispatchMouseEvent", type="mouseMoved", **point)
+        self.hover(point)
         return point
+
+    def hover(self, point):
+        self.call("Input.dispatchMouseEvent", type="mouseMoved", **point)
 
     def click_at(self, point):
         self.clicks += 1
@@ -158,7 +170,7 @@ class Page:
 
     def rest(self):
         """Moves the pointer off the board."""
-        self.call("Input.dispatchMouseEvent", type="mouseMoved", x=1, y=1)
+        self.hover({"x": 1, "y": 1})
 
     def paste(self, text):
         self.call("Input.insertText", text=text)

@@ -142,11 +142,11 @@ export class Chromium extends Browser {
 }
 
 export class Firefox extends Browser {
-  async start() {
+  async start(capabilities = {}) {
     await this.launch("firefox-esr", (profile) =>
       ["--headless", "--no-remote", "--profile", profile, "--remote-debugging-port=9222", "about:blank"],
     () => "ws://127.0.0.1:9222/session");
-    await this.send("session.new", { capabilities: {} });
+    await this.send("session.new", { capabilities });
     return this;
   }
 

@@ -1,0 +1,341 @@
+"""Ada hosts seats, Grace has her own daemon, and the guests use real browsers on a host without Byline."""
+
+import json
+import os
+import shutil
+import signal
+import subprocess
+
+from harness import ROOT, STORY, eventually, main, start, steadily
+from page import Page, row
+
+LAB = ROOT / "scripts/lab"
+CMS = ROOT / "Tests/LabTests/cms"
+GUEST_HOST = "3"
+GATEWAY = "https://10.77.0.1:7958"
+SITE = "http://127.0.0.1:9000"
+LEAD = "Articles/lead.docx"
+# Records the notifications that the page shows. Headless Chromium has no prompt for their permission.
+NOTIFICATION_SPY = """() => {
+  globalThis.notified = [];
+  globalThis.Notification = class extends Notification {
+    constructor(title, options) {
+      super(title, options);
+      notified.push(options.body);
+    }
+    static requestPermission = () => new Promise((resolve) => { globalThis.answerPrompt = resolve; });
+  };
+}"""
+
+
+class Guest(Page):
+    def __init__(self, link, profile):
+        super().__init__(link, [LAB, "exec", GUEST_HOST], profile)
+        # The browser does not know the gateway's own certificate.
+        self.click("#details-button")
+        self.click("#proceed-link")
+
+
+class Phone(Guest):
+    def resize(self, width, height, mobile=True):
+        super().resize(390, 800, mobile)
+        self.call("Emulation.setTouchEmulationEnabled", enabled=True)
+
+    def hover(self, point):
+        pass
+
+    def click_at(self, point):
+        self.call("Input.dispatchTouchEvent", type="touchStart", touchPoints=[point])
+        self.call("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
+
+    def check(self, name):
+        assert self.run("() => document.documentElement.scrollWidth") <= 390
+        text = self.run("() => document.body.innerText")
+        assert "application menu" not in text and "bylined" not in text, text
+        super().check(name)
+
+
+def seats_of(host):
+    return host.byline("seats", "list")
+
+
+def enable_seats(host):
+    result = host.run("seats", "enable", "--url", GATEWAY)
+    assert result.returncode == 0, result
+    eventually("the gateway runs", lambda: seats_of(host).get("pid"))
+
+
+def state_of(editor, machine):
+    return next(member["state"] for member in machine.byline("who") if member["editor"] == editor)
+
+
+def add_on_board(ada):
+    """Returns Ada's board, and the link that she made for Mia."""
+    board = Page.on(ada)
+    board.click("#invite")
+    board.check("seat-choice")
+    board.click("dialog [data-verb=seat]")
+    board.sees("dialog", "byline seats enable")
+    board.check("seat-off")
+    board.key("Escape")
+    enable_seats(ada)
+    board.click("#invite")
+    board.click("dialog [data-verb=seat]")
+    board.fill("dialog [name=name]", "Mia")
+    board.key("Enter")
+    board.sees("dialog .fingerprint", seats_of(ada)["fingerprint"])
+    board.check("seat-link")
+    link = board.sees("dialog input", f"{GATEWAY}/#code=")
+    board.key("Escape")
+    return board, link
+
+
+def let_go(phone, changes):
+    phone.click(f"dialog [value={changes}]")
+    phone.click("dialog [type=submit]")
+
+
+def claiming(phone, grace):
+    phone.sees(".card", "Welcome, Mia", "Claim an article here before you open it")
+    phone.sees(row(LEAD), "lead.docx", "Claim")
+    phone.check("guest-welcome")
+    phone.click(".card [data-verb=seen]")
+    phone.sees_no(".card")
+    phone.click(f"{row(STORY)} [data-verb=claim]")
+    claim = grace.sees("Mia", "possiblyUnsaved")["claim"]
+    assert "Mia" in grace.run("claim", STORY).stderr
+
+    # Her link is used, and neither a new tab nor a reload needs it.
+    phone.new_tab(GATEWAY)
+    phone.sees(f"{row(STORY)}[data-group=yours]")
+    phone.call("Page.reload")
+    with phone.second_tab(GATEWAY):
+        phone.sees(f"{row(STORY)}[data-group=yours]")
+    steadily("she stays in, with her claim", lambda: grace.lock()["state"] == "held", 1)
+    assert grace.lock()["claim"] == claim
+    phone.click(f"{row(STORY)} .more")
+    assert phone.texts(".menu button") == ["Release with a note…", "Give…", "History…"]
+    phone.click(".menu [data-verb=history]")
+    phone.sees("dialog .past .why")
+    phone.click("dialog [data-cancel]")
+
+
+def being_asked(phone, grace):
+    phone.run(NOTIFICATION_SPY)
+    phone.click(".card [data-verb=notify]")
+    phone.call("Browser.grantPermissions", origin=GATEWAY, permissions=["notifications"])
+    phone.until("she is asked", lambda: phone.run("() => Boolean(globalThis.answerPrompt)"))
+    phone.run("() => answerPrompt(Notification.permission)")
+    phone.sees("#outcome", "Notifications are on")
+    phone.sees_no(".card")
+    phone.call("Emulation.setFocusEmulationEnabled", enabled=False)
+    first = phone.session
+    with phone.second_tab("about:blank"):
+        phone.session = first
+        phone.until("she looks elsewhere", lambda: phone.run("() => !document.hasFocus()"))
+        grace.byline("ask", STORY, "For the caption", "--within", "1h")
+        phone.until("she is notified", lambda: "For the caption" in str(phone.run("() => notified")))
+    phone.call("Emulation.setFocusEmulationEnabled", enabled=True)
+    phone.sees(".card", "Grace would like story.md")
+    phone.check("guest-request")
+    phone.click(".card [data-verb=give]")
+    phone.check("guest-give")
+    let_go(phone, "saved")
+    assert grace.sees("Grace")["handover"]["state"] == "saved"
+    phone.sees_no(".card")
+
+
+def getting(phone, grace):
+    phone.choose(STORY, "wait")
+    phone.sees(row(STORY), "you are next")
+    grace.byline("release", STORY)
+    grace.sees("Mia", "possiblyUnsaved")
+    phone.click(f"{row(STORY)} [data-verb=release]")
+    let_go(phone, "unchanged")
+    grace.sees_free()
+    assert "handover" not in grace.byline("claim", STORY, "--wait")["lock"], "there is nothing to warn of"
+
+    phone.click(f"{row(STORY)} [data-verb=ask]")
+    phone.click("dialog [type=submit]")
+    phone.sees(row(STORY), "you asked")
+    phone.choose(STORY, "take")
+    phone.click("dialog [type=submit]")
+    grace.sees("Mia", "possiblyUnsaved")
+    phone.choose(STORY, "give")
+    phone.run("""() => {
+      const list = document.querySelector("dialog select");
+      list.value = [...list.options].find(({ text }) => text === "Ada").value;
+    }""")
+    let_go(phone, "saved")
+    assert grace.sees("Ada")["handover"]["state"] == "saved"
+
+
+def locking_her_screen(phone, grace):
+    phone.click(f"{row(LEAD)} [data-verb=claim]")
+    grace.sees("Mia", "possiblyUnsaved", article=LEAD)
+    phone.call("Page.setWebLifecycleState", state="frozen")
+    assert grace.byline("take", LEAD, "--yes", "--now")["lock"]["handover"]["state"] == "possiblyUnsaved"
+    phone.call("Page.setWebLifecycleState", state="active")
+    phone.sees(".card", "lead.docx", "Grace took over")
+    phone.check("guest-loss")
+
+
+def board(ada, grace):
+    (ada.folder / "lead.docx").write_text("Words.\n")
+    ada.watch_folder()
+    own, link = add_on_board(ada)
+    phone = Phone(link, ada.scratch / "phone")
+    phone.sees("#status[data-tone=good]", "Connected to 2 colleagues")
+    own.click("[data-editor=Mia]")
+    own.sees("dialog", "Mia: in now", "guest on this machine")
+    assert own.texts("dialog li button") == ["Remove…"]
+    own.key("Escape")
+    for step in (claiming, being_asked, getting, locking_her_screen):
+        step(phone, grace)
+
+    phone.click("#details > summary")
+    assert phone.texts("#details button") == ["Use another device"]
+    phone.check("guest-details")
+    phone.click("#add-device")
+    second_link = phone.sees("dialog input", f"{GATEWAY}/#code=")
+    phone.check("guest-device")
+    phone.run("() => localStorage.clear()")
+    phone.new_tab(link)
+    phone.sees("#gate", "This link has been used", "Ask the colleague")
+    phone.new_tab(second_link)
+    phone.sees(".card", "Welcome, Mia")
+
+    own.click("#invite")
+    own.click("dialog [data-verb=seat]")
+    own.sees("dialog li", "Mia", "signed in")
+    own.check("seat-list")
+    own.click("dialog [data-verb=link]")
+    own.click("dialog [type=submit]")
+    phone.sees("#gate", "You are not signed in", "Ask the colleague")
+    phone.check("guest-signed-out")
+    own.sees("dialog input", "#code=")
+    own.key("Escape")
+    own.click("#invite")
+    own.click("dialog [data-verb=seat]")
+    own.click("dialog [data-verb=remove]")
+    own.click("dialog [type=submit]")
+    eventually("Mia is removed", lambda: "Mia" not in json.dumps(grace.byline("who")))
+
+
+def serve_cms(ada, grace):
+    """Starts the example CMS for Grace and the guests, and the gateway. Returns the CMS's store."""
+    for machine in (ada, grace):
+        machine.stop_daemon()
+        machine.start_daemon({"BYLINE_ALLOW_ORIGIN": SITE})
+    site = shutil.copytree(CMS, ada.scratch / "site")
+    shutil.copy("/usr/share/nodejs/redux/dist/redux.js", site)
+    for host in (str(grace.number), GUEST_HOST):
+        start([LAB, "exec", host, "node", CMS / "server.mjs", "9000", site, site, GATEWAY])
+        probe = [LAB, "exec", host, "curl", "-sfo", os.devnull, SITE]
+        eventually("the CMS is served", lambda probe=probe: subprocess.run(probe).returncode == 0)
+    for machine in (ada, grace):
+        eventually("they meet", lambda one=machine: one.byline("status")["connectivity"] == "connected")
+    enable_seats(ada)
+    return site
+
+
+def open_cms_as_guest(ada):
+    mia = Guest(ada.byline("seats", "add", "Mia")["url"], ada.scratch / "guest")
+    mia.sees("#status", "Connected to")
+    mia.new_tab(f"{SITE}/?desk=city#/front")
+    mia.sees("body > #status", "live")
+    assert mia.run("() => location.href") == f"{SITE}/?desk=city#/front"
+    return mia
+
+
+def write(page, text):
+    page.sees("#mode", "You edit it.")
+    page.click("textarea")
+    page.run("() => document.activeElement.setSelectionRange(1000, 1000)")
+    page.paste(text)
+
+
+def colliding(mia, grace):
+    linux = Page.on(grace, f"{SITE}/#{grace.byline('board')['url'].split('=')[1]}")
+    linux.sees("#status", "live")
+    # With the same page, she stays on her own daemon.
+    linux.new_tab(SITE)
+    linux.click("#budget .edit")
+    text = ""
+    for writer, name, taker, words in (
+        (linux, "Grace", mia, "The council voted to"),
+        (mia, "Mia", linux, " raise the"),
+    ):
+        write(writer, words)
+        text += words
+        taker.sees("#budget em", f"{name} edits it, with unsaved changes")
+        assert taker.texts("#budget .edit:disabled")
+        taker.click("#budget .take")
+        taker.sees("#message", name, "saved it as revision")
+        taker.sees("#mode", "You edit it.")
+        writer.sees("#mode", "You read it.")
+        assert taker.texts("textarea") == writer.texts("textarea") == [text]
+    mia.click("#mayor .flag")
+    linux.sees("#mayor .flag", "Flagged by Mia")
+    linux.click("#budget .flag")
+    mia.sees("#budget .flag", "Flagged by Grace")
+    assert not linux.errors, linux.errors
+    linux.call("Browser.close")
+
+
+def killing_the_gateway(mia, ada, grace):
+    mia.click("#mayor .edit")
+    mia.sees("#page h2", "mayor")
+    write(mia, "Not saved")
+    claim = grace.sees("Mia", "unsaved", article="mayor")["claim"]
+
+    gateway = seats_of(ada)["pid"]
+    mia.run("""() => new MutationObserver(() => {
+      globalThis.shownCause ||= document.querySelector("#cause").textContent;
+    }).observe(document.body, { subtree: true, childList: true })""")
+    os.kill(gateway, signal.SIGKILL)
+    cause = mia.until("she is told", lambda: mia.run("() => globalThis.shownCause"))
+    assert "Byline cannot be reached" in cause, cause
+    eventually("another gateway runs", lambda: seats_of(ada).get("pid") not in (None, gateway))
+    write(mia, " yet")
+    assert grace.sees("Mia", "unsaved", article="mayor")["claim"] == claim
+
+
+def pulling_her_cable(mia, ada, grace):
+    subprocess.run([LAB, "cable", GUEST_HOST, "down"], check=True)
+    eventually("she is gone", lambda: state_of("Mia", grace) == "gone", 60)
+    eventually("her daemon stops", lambda: seats_of(ada)["seats"][0]["state"] == "asleep")
+    eventually("her lock is an orphan", lambda: grace.lock("mayor")["state"] == "orphaned", 40)
+    assert grace.lock("mayor")["changes"]["state"] == "unsaved"
+    assert "unsaved changes" in grace.run("claim", "mayor").stderr
+    mia.sees("#mode", "You read it.")
+    mia.sees("#cause", "Byline cannot be reached")
+
+    subprocess.run([LAB, "cable", GUEST_HOST, "up"], check=True)
+    write(mia, ".")
+    mia.click("#save")
+    grace.sees("Mia", "saved", article="mayor")
+
+
+def cms(ada, grace):
+    store = serve_cms(ada, grace)
+    mia = open_cms_as_guest(ada)
+    colliding(mia, grace)
+    killing_the_gateway(mia, ada, grace)
+    pulling_her_cable(mia, ada, grace)
+    assert json.loads((store / "mayor.json").read_text())["text"] == "Not saved yet."
+    # The same CMS under a name that the host does not allow.
+    mia.new_tab("http://localhost:9000")
+    mia.sees("#gate", "does not allow localhost:9000")
+    assert not mia.errors, mia.errors
+
+
+def firefox(ada, grace):
+    serve_cms(ada, grace)
+    variables = [f"LINK={ada.byline('seats', 'add', 'Noor')['url']}", f"GRACE_HOME={grace.home}"]
+    test = ROOT / "Tests/LabTests/redux/seat-firefox.test.mjs"
+    subprocess.run([LAB, "exec", GUEST_HOST, "env", *variables, "node", test], check=True)
+
+
+if __name__ == "__main__":
+    main({scenario.__name__: scenario for scenario in (board, cms, firefox)})

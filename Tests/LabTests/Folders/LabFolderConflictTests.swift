@@ -89,6 +89,11 @@ extension LabSuite {
                 let refused = try ada.attempt(#"byline merge "$1.md" --yes"#, stem)
                 #expect(refused.status == 1 && refused.errors.contains("`byline compare`"))
                 #expect(try refused.output.contains("One") && ada.sh("cat city*") == before)
+                #expect(try !ada.sh("byline locks").contains("city"), "the refusal ends her claim")
+                // Deleting a file that a colleague holds would be a cause for an alarm.
+                try await eventually("Grace knows that the article is free") {
+                    try !grace.sh("byline locks").contains("city")
+                }
 
                 try ada.sh(#"mkdir Published; mv "$1.md" Published"#, stem)
                 // A sync tool may copy the file instead.

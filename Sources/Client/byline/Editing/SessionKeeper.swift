@@ -17,8 +17,8 @@ struct SessionKeeper: Sendable {
     /// The name of the agent that uses the session; nil for a person.
     var agent: String?
 
-    /// Opens a session, runs `body`, and ends the session. `body` receives the session id, the
-    /// stream of updates, and a continuation with which it can add updates.
+    /// Opens a session, runs `body`, and ends the session, also if `body` fails. `body` receives
+    /// the session id, the stream of updates, and a continuation with which it can add updates.
     func run(
         _ body: (
             String, AsyncStream<SessionUpdate>, AsyncStream<SessionUpdate>.Continuation
@@ -36,10 +36,15 @@ struct SessionKeeper: Sendable {
             break
         }
         try Task.checkCancellation()
-        let code = try await body(link.id, updates, continuation)
+        let outcome: Result<Int32, any Error>
+        do {
+            outcome = .success(try await body(link.id, updates, continuation))
+        } catch {
+            outcome = .failure(error)
+        }
         // If the daemon is unavailable, it expires the session by itself later.
         _ = try? await client.endSession(link.id)
         withExtendedLifetime(link) {}
-        return code
+        return try outcome.get()
     }
 }

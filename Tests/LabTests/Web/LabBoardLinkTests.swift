@@ -133,6 +133,7 @@ extension LabSuite {
                 try await host.stop()
                 try await host.start("--no-board")
                 #expect(try host.byline("board", "--print").errors.contains("--no-board"))
+                #expect(try host.byline("board").status == 1)
                 #expect(try Self.ask("http://127.0.0.1:7948/", on: host).status == "000")
                 try await host.stop()
                 for wrong in [

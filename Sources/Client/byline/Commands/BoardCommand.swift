@@ -26,12 +26,10 @@ struct BoardCommand: AsyncParsableCommand {
 
     func run() async throws {
         let home = try daemon.home.location()
+        let page =
+            daemon.json || print || home.isAlwaysOn ? nil : try await Startup(home: home).page()
         let link =
-            if daemon.json || print || home.isAlwaysOn {
-                try await daemon.home.ask { try await $0.boardLink() }
-            } else {
-                try await Startup(home: home).page()
-            }
+            if let page { page } else { try await daemon.home.ask { try await $0.boardLink() } }
         if daemon.json { return try Output.json(link) }
         if print { return try Output.lines([link.url]) }
         do throws(Obstacle) {

@@ -10,10 +10,18 @@ struct Startup {
     private var program: String { Files.target(of: "/proc/self/exe") ?? "byline" }
 
     /// Returns a link to the board, or to the set-up page while that has something to say.
-    func page() async throws -> BoardLink {
-        let isSettingUp = await DaemonClient(socketPath: home.setupSocket).isListening()
-        if !isSettingUp, let link = try? await board() { return link }
-        return try await setup()
+    /// Returns nil if the daemon runs without its board.
+    func page() async throws -> BoardLink? {
+        guard await !DaemonClient(socketPath: home.setupSocket).isListening() else {
+            return try await setup()
+        }
+        do {
+            return try await board()
+        } catch ClientError.api {
+            return nil
+        } catch {
+            return try await setup()
+        }
     }
 
     /// Starts the daemon and the watcher if necessary, and returns a link to the board.

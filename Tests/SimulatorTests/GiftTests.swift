@@ -19,6 +19,21 @@ import Wire
     }
 
     @Test(arguments: [TestNewsroom.advisory, .quorum])
+    func `a gift reaches an editor whose earlier request was fulfilled`(_ founded: TestNewsroom) {
+        let (cluster, article) = (Cluster.office(2, founded: founded), articles[0])
+        let steps = [
+            { cluster[0].claim(article) }, { cluster[1].ask(for: article, within: .seconds(300)) },
+            { cluster[0].give(article, to: cluster[1]) }, { cluster[0].take(article) },
+            { cluster[0].give(article, to: cluster[1]) },
+        ]
+        for step in steps {
+            _ = step()
+            cluster.run(.seconds(2))
+        }
+        #expect(cluster[1].holds(article))
+    }
+
+    @Test(arguments: [TestNewsroom.advisory, .quorum])
     func anEditorHandsOverAnEveningsWorkAndNoMore(_ founded: TestNewsroom) {
         let cluster = Cluster(3, founded: founded)
         cluster.run(.seconds(17))

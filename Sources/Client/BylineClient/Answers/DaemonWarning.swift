@@ -73,6 +73,8 @@ extension WarningCode {
     public static var boardUnavailable: Self { named() }
     /// The metrics are not served.
     public static var metricsUnavailable: Self { named() }
+    /// Seats are enabled, but their gateway does not run.
+    public static var gatewayUnavailable: Self { named() }
     /// A hook cannot run.
     public static var hookProblem: Self { named() }
     /// The folder watcher is not running.

@@ -23,6 +23,8 @@ public struct Member: Codable, Hashable, Sendable {
     public var version: String?
     /// True if the member's daemon is too old to work with the local daemon; otherwise nil.
     public var tooOld: Bool?
+    /// For a seat: the id of the member that hosts it.
+    public var host: String?
 
     /// Creates a member.
     public init(
@@ -38,7 +40,7 @@ public struct Member: Codable, Hashable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey {
-        case member, editor, device, role, joined, kind, provisional, votes, version, tooOld
+        case member, editor, device, role, joined, kind, provisional, votes, version, tooOld, host
         case isSelf = "self"
     }
 }

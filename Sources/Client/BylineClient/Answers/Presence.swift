@@ -46,6 +46,8 @@ public struct Presence: Codable, Hashable, Sendable {
     public var changes: [String: ChangeStatus]?
     /// The names of the folders that the member watches; nil if there are none.
     public var folders: [String]?
+    /// For a seat: the id of the member that hosts it.
+    public var host: String?
 
     /// An agent and the articles that it holds.
     public struct AgentWork: Codable, Hashable, Sendable {
@@ -82,7 +84,7 @@ public struct Presence: Codable, Hashable, Sendable {
 
     private enum CodingKeys: String, CodingKey {
         case member, editor, device, state, editing, lastHeard, kind, activity, lastActive
-        case viewing, agents, role, away, changes, folders
+        case viewing, agents, role, away, changes, folders, host
         case isSelf = "self"
         case isOwn = "own"
     }
@@ -107,5 +109,6 @@ public struct Presence: Codable, Hashable, Sendable {
         try container.encodeIfPresent(away, forKey: .away)
         try container.encodeIfPresent(changes, forKey: .changes)
         try container.encodeIfPresent(folders, forKey: .folders)
+        try container.encodeIfPresent(host, forKey: .host)
     }
 }

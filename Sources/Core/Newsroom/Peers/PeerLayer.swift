@@ -17,6 +17,7 @@ public struct PeerLayer: Hashable, Sendable {
     var monitor: ConnectivityMonitor
     /// The instances of this member's key, and the keys that are in use on two machines.
     public internal(set) var cloneWatch = CloneWatch()
+    var beacons: BeaconSchedule
     /// The members whose daemons sent a format 1 hello and have not been heard since.
     var format1Peers: Set<MemberID> = []
     /// The link of the last newcomer whose software was too old for this format 1 newsroom.
@@ -27,6 +28,7 @@ public struct PeerLayer: Hashable, Sendable {
         self.membership = membership
         detector = FailureDetector(of: node.member, at: node.started)
         monitor = ConnectivityMonitor(at: node.started)
+        beacons = BeaconSchedule(at: node.started)
     }
 
     var node: LocalNode {
@@ -54,7 +56,10 @@ public struct PeerLayer: Hashable, Sendable {
     }
 
     /// When this node's next beacon is due.
-    public var beaconDue: Moment { detector.beaconDue }
+    public var beaconDue: Moment { beacons.due }
+
+    /// Whether this instance has announced itself with a beacon.
+    public var hasSentBeacon: Bool { beacons.counter > 0 }
 
     package var hearsAdmin: Bool {
         roster.orderedIDs.contains {

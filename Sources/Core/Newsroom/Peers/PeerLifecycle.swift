@@ -17,7 +17,7 @@ extension PeerLayer {
     package mutating func beginListening(after lastSeen: [LastSeen], isAtStake: Bool) -> Set<
         MemberID
     > {
-        if !isAtStake || roster.members.count <= 1 { detector.verify() }
+        if !isAtStake || !roster.hasPeers(of: member) { detector.verify() }
         detector.beginListening(roster)
         var recent: Set<MemberID> = []
         for seen in lastSeen where seen.member != member && roster.includes(seen.member) {
@@ -32,7 +32,7 @@ extension PeerLayer {
     package mutating func begin(instance: Instance) {
         node.instance = instance
         cloneWatch.begin(instance)
-        detector.beginInstance()
+        beacons.beginInstance()
     }
 
     /// Closes the links, which the peers have given up during a suspend.
@@ -64,7 +64,7 @@ extension PeerLayer {
 
     // MARK: The roster
 
-    package mutating func followRoster() { detector.followRoster() }
+    package mutating func followRoster() { detector.followRoster(roster) }
 
     /// Closes the links to keys that are no longer members, and discards their local state.
     /// Returns those keys.
@@ -90,7 +90,9 @@ extension PeerLayer {
     // MARK: Syncs
 
     /// Records that this node has all entries that a peer has.
-    package mutating func noteSync() { detector.noteSync() }
+    package mutating func noteSync(with peer: MemberID) {
+        if !detector.ownSeats.contains(peer) { detector.noteSync() }
+    }
 
     /// Records that this member has no claim left that a sync would have to confirm.
     package mutating func noteNothingAtStake() { detector.verify() }

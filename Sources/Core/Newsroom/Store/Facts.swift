@@ -124,6 +124,13 @@ extension NewsroomState {
         stage(membership.dueAdmissions(here: peers.membersHere, out.signing), &out)
     }
 
+    mutating func removeStrandedSeats(_ out: inout Outbox) {
+        guard !roster.seats.isEmpty, !peers.cloneWatch.isYielding, !log.isDiskRefusing else {
+            return
+        }
+        stage(membership.dueSeatRemovals(out.signing), &out)
+    }
+
     // MARK: Voting
 
     /// If this member's key runs on two machines, it abstains until the other machine is gone.

@@ -101,7 +101,7 @@ extension NewsroomState {
         peers.pruneLinks(after: id, to: link.member, &out)
         // The dialler knows whether the link will be kept, and so whether a sync is worthwhile.
         if hello.digestHint == log.digestHint {
-            peers.noteSync()
+            peers.noteSync(with: link.member)
         } else if link.isDialled, peers.linkTable.links[id]?.isEnding == false {
             log.requestSync(on: id, &out)
         }
@@ -126,9 +126,9 @@ extension NewsroomState {
         let overdue = peers.beginChallenge()
         if !overdue.isEmpty { peers.challenge(overdue, beaconContent, &out) }
         peers.surveyNetworkIfDue(&out)
-        // Ignore the editor's own devices, which also meet on her home network.
+        // Ignore the editor's own devices and the seats, which also meet on her home network.
         let colleagues = peers.beginIdentification().filter {
-            !locking.isSameEditor(member, $0.member)
+            !locking.isSameEditor(member, $0.member) && !roster.isSeat($0.member)
         }
         for link in colleagues.prefix(NewsroomLimits.activeLinks) {
             out.add(.identifyNetwork(link.endpoint))

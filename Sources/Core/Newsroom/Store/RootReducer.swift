@@ -105,7 +105,7 @@ extension NewsroomState {
         if let announced = peers.sleepAnnounced, moment - announced > NewsroomLimits.sleepDelay {
             resume(after: .zero, &out)
         }
-        if peers.detector.isBeaconDue(at: moment) { sendBeacon(&out) }
+        if moment >= peers.beaconDue { sendBeacon(&out) }
         // Update liveness first, because the following steps depend on it.
         locking.follow(peers.updateStatuses(), &out)
         monitorConnectivity(&out)
@@ -117,6 +117,7 @@ extension NewsroomState {
         // Expire first, so that expired actions are not rewritten above the tombstone floor.
         log.expireActions(&out)
         locking.collectTombstones(&out)
+        removeStrandedSeats(&out)
         membership.rotateKeyIfDue(here: facts.needsRotation ? peers.membersHere : [], &out)
         beginBallotIfDue(&out)
         locking.expireAndRetry(&out)

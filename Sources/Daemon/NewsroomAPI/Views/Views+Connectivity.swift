@@ -17,9 +17,12 @@ extension Views {
     /// A note that the editor is alone, with the time since the last contact. Nil if the editor is
     /// not alone, or the newsroom has no other members.
     var aloneNote: String? {
-        guard state.peers.connectivity == .alone, state.roster.members.count > 1 else { return nil }
+        guard state.peers.connectivity == .alone, state.roster.hasPeers(of: state.member) else {
+            return nil
+        }
         let age = state.peers.lastContact.map { " (last contact with a colleague: \(ago($0)))" }
-        return "you are alone in the office\(age ?? "")"
+        let who = state.peers.peersHere > 0 ? "you and your guests are" : "you are"
+        return "\(who) alone in the office\(age ?? "")"
     }
 
     /// The warning for `status`; nil during the few seconds that connecting takes.

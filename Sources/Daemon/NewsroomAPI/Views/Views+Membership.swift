@@ -84,9 +84,11 @@ extension Views {
                 + "admin\(recoveredVoters)"
         case .removal, .rekeying, .departure:
             let held = state.locking.presence.first { $0.member.id == id }?.editing ?? []
-            let locks =
+            var locks =
                 held.isEmpty
                 ? "" : "; released immediately: \(Self.list(held.map(\.description), "articles"))"
+            let guests = state.roster.seats(of: id).map { holder($0).editor }
+            if !guests.isEmpty { locks += "; its seats go too: \(Self.list(guests, "guests"))" }
             if change == .rekeying {
                 return """
                     the key of \(who) would be revoked permanently, and you would get a code \
@@ -192,6 +194,12 @@ extension Views {
                 "you are an admin, and admins cannot leave; ask a more senior admin, or an "
                     + "admin appointed with the newsroom's recovery code, to remove you")
         case .isAdmin: return .forbidden("\(who) \(who.isSelf ? "are" : "is") an admin already")
+        case .isSeat where change == .rekeying:
+            return .forbidden(
+                "\(who) is a seat; to end its sign-ins, run `byline seats link` on its host")
+        case .isSeat:
+            return .forbidden(
+                "\(who) is a seat, which cannot be an admin; choose a member with a machine")
         case .isSenior:
             return .forbidden(
                 "\(who) was an admin before you, and can be removed only by a more senior "

@@ -179,6 +179,7 @@ struct Views {
             viewing: view.activity?.viewing.map(\.description) ?? [], agents: agents(editing),
             role: state.roster.members[member]?.role.rawValue, isOwn: isOwn(member))
         presence.away = away(member)
+        presence.host = state.roster.members[member]?.host?.description
         let folders = state.locking.folders(of: member).map(\.description)
         presence.folders = folders.isEmpty ? nil : folders
         let reports = editing.compactMap { article in
@@ -221,6 +222,7 @@ struct Views {
                 joined: member.joined == .unknown ? nil : timestamp(member.joined),
                 provisional: member.isProvisional,
                 votes: state.facts.voters.current?.configuration.includes(member.id))
+            shown.host = member.host?.description
             shown.version = state.log.software(of: member.id)
             shown.tooOld = state.peers.isTooOld(member.id) ? true : nil
             return shown

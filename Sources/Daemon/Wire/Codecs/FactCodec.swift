@@ -220,6 +220,7 @@ extension Redemption {
             $0.names = names.field
             $0.redeemed = redeemed.millisecondsSinceEpoch
             $0.sealingKey = sealingKey.field
+            if let host { $0.host = host.key.field }
         }
     }
 
@@ -231,7 +232,9 @@ extension Redemption {
             inviteKey: try Bytes32(keyField: field.inviteKey),
             names: try Names(field: field.names),
             redeemed: WallTime(millisecondsSinceEpoch: field.redeemed),
-            sealingKey: try HPKESealing.key(field: field.sealingKey))
+            sealingKey: try HPKESealing.key(field: field.sealingKey),
+            // Older daemons accept the fact whatever this field holds.
+            host: (try? Bytes32(field: field.host)).map(MemberID.init))
         try Ed25519Verifier().verify(
             Array(field.inviteSignature),
             over: FactCodec.redemptionContent(newsroom: newsroom, invite: invite, member: joiner),

@@ -1424,6 +1424,9 @@ nonisolated struct Byline_V1_Redemption: Sendable {
   /// The newcomer's X25519 public key, for KeyBox.
   var sealingKey: Data = Data()
 
+  /// For a seat: the member on whose machine its key and its daemon are. Since 0.10.0.
+  var host: Data = Data()
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4369,7 +4372,7 @@ nonisolated extension Byline_V1_Succession: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension Byline_V1_Redemption: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Redemption"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invite\0\u{3}invite_key\0\u{3}invite_signature\0\u{1}names\0\u{1}redeemed\0\u{3}sealing_key\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}invite\0\u{3}invite_key\0\u{3}invite_signature\0\u{1}names\0\u{1}redeemed\0\u{3}sealing_key\0\u{1}host\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4383,6 +4386,7 @@ nonisolated extension Byline_V1_Redemption: SwiftProtobuf.Message, SwiftProtobuf
       case 4: try { try decoder.decodeSingularMessageField(value: &self._names) }()
       case 5: try { try decoder.decodeSingularInt64Field(value: &self.redeemed) }()
       case 6: try { try decoder.decodeSingularBytesField(value: &self.sealingKey) }()
+      case 7: try { try decoder.decodeSingularBytesField(value: &self.host) }()
       default: break
       }
     }
@@ -4411,6 +4415,9 @@ nonisolated extension Byline_V1_Redemption: SwiftProtobuf.Message, SwiftProtobuf
     if !self.sealingKey.isEmpty {
       try visitor.visitSingularBytesField(value: self.sealingKey, fieldNumber: 6)
     }
+    if !self.host.isEmpty {
+      try visitor.visitSingularBytesField(value: self.host, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4421,6 +4428,7 @@ nonisolated extension Byline_V1_Redemption: SwiftProtobuf.Message, SwiftProtobuf
     if lhs._names != rhs._names {return false}
     if lhs.redeemed != rhs.redeemed {return false}
     if lhs.sealingKey != rhs.sealingKey {return false}
+    if lhs.host != rhs.host {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

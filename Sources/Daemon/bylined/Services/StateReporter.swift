@@ -16,7 +16,7 @@ struct StateReporter: Service {
             for await _ in listening {}
             // A removed member sends no beacons, but still serves its editor.
             _ = await node.first {
-                $0.peers.detector.hasSentBeacon || $0.membership.isOutsider ? true : nil
+                $0.peers.hasSentBeacon || $0.membership.isOutsider ? true : nil
             }
             manager.notify("READY=1", await status)
             while true {

@@ -40,8 +40,12 @@ final class SavePermission: Checker {
 
     private func note(_ action: Action, on host: Host, _ process: Process, at now: Instant) {
         func hear(_ member: MemberID) {
+            let members = process.state.roster.members
             guard member != host.member else { return }
-            received[member] = now
+            // A host and its seats hear each other whatever the network does. That is enough only
+            // for the seat, which the gateway stops when its host is cut off.
+            if members[host.member]?.host != member { received[member] = now }
+            guard members[member]?.host != host.member else { return }
             runs[host.index]?.heard[member] = now
             runs[host.index]?.isElsewhere = false
         }
@@ -110,7 +114,9 @@ final class SavePermission: Checker {
     }
 
     private func isAlone(_ state: NewsroomState, _ run: Run, at now: Instant) -> Bool {
-        let others = state.roster.orderedIDs.filter { $0 != state.member }
+        let others = state.roster.orderedIDs.filter {
+            $0 != state.member && state.roster.members[$0]?.host == nil
+        }
         if others.isEmpty { return true }
         let peers = others.map { state.peers[$0] }
         guard now - run.awake >= Self.listening, !peers.contains(where: { $0?.status == .here })

@@ -186,7 +186,12 @@ final class Sessions: Checker {
             for id in owned.sessions {  // order-free: as above
                 let away = now - (run.closed[id] ?? run.start)
                 let isGone = run.connections[id] ?? 0 <= 0 && away >= NewsroomLimits.sessionGrace
-                if owned.leases[id].map({ now >= $0 }) ?? isGone { forget(id, article, host) }
+                let isKept =
+                    state.roster.isSeat(host.member) && owned.sessions == [id]
+                    && state.locking.lockTable.lock(of: article)?.changes?.isBySession == true
+                if owned.leases[id].map({ now >= $0 }) ?? (isGone && !isKept) {
+                    forget(id, article, host)
+                }
             }
         }
     }

@@ -23,6 +23,7 @@ extension Simulation {
             }
             let responders = hosts.filter { other in
                 other.member != host.member && other.newsroom == host.newsroom && other.isRunning
+                    && !process.state.roster.isSeat(other.member)
                     && rates.isMulticastOn && connectivity.carriesDatagrams(from: host, to: other)
                     && connectivity.carriesDatagrams(from: other, to: host)
             }

@@ -21,8 +21,13 @@ final class TestNewsroom: Sendable {
     /// Founds a newsroom in which every member after the founder has redeemed a single-use invite
     /// and been admitted.
     ///
-    /// - Parameter admins: The indices of the members that are invited as admins.
-    init(members: Int, policy: LockPolicy, admins: Set<Int> = [], seed: UInt64 = 0) {
+    /// - Parameters:
+    ///   - admins: The indices of the members that are invited as admins.
+    ///   - hosts: The index of each seat's host.
+    init(
+        members: Int, policy: LockPolicy, admins: Set<Int> = [], hosts: [Int: Int] = [:],
+        seed: UInt64 = 0
+    ) {
         var random = SplitMix64(seed: seed ^ 0x6e65_7773)
         let identities = (0..<members).map { _ in Wire.Identity(using: &random) }
         let founded = Founding.found(
@@ -36,6 +41,7 @@ final class TestNewsroom: Sendable {
             facts += TestNewsroom.admission(
                 of: identities[place + 1], index: place + 1, with: code, by: identities[0],
                 role: admins.contains(place + 1) ? .admin : .editor,
+                host: hosts[place + 1].map { identities[$0].member },
                 lamport: LamportStamp(clamping: UInt64(place + 1)))
         }
         self.codes = codes
@@ -89,7 +95,7 @@ final class TestNewsroom: Sendable {
     /// Returns an invite that never expires, its redemption and the admission.
     private static func admission(
         of joiner: Wire.Identity, index: Int, with code: JoinCode, by admin: Wire.Identity,
-        role: Role, lamport: LamportStamp
+        role: Role, host: MemberID?, lamport: LamportStamp
     ) -> [Fact] {
         let signer = Signer(identity: admin, newsroom: code.newsroom)
         let terms = code.invite(
@@ -102,7 +108,7 @@ final class TestNewsroom: Sendable {
                 Redemption(
                     invite: invite.id, inviteKey: terms.inviteKey, names: names(index),
                     redeemed: WallTime(millisecondsSinceEpoch: HostClock.epoch),
-                    sealingKey: joiner.sealingKey)), lamport: lamport.advanced())
+                    sealingKey: joiner.sealingKey, host: host)), lamport: lamport.advanced())
         let admission = signer.sign(
             .admission(Admission(of: redemption.id)), lamport: redemption.lamport.advanced())
         return [invite, redemption, admission]

@@ -51,6 +51,8 @@ struct ChangeTracker: Hashable, Sendable {
         unsaved.values.allSatisfy(\.cannotSave)
     }
 
+    func hasUnsavedChanges(in session: SessionID) -> Bool { unsaved[session] != nil }
+
     /// Returns whether a later report of the same session has been applied.
     func isLate(_ report: ChangeReport) -> Bool {
         report.sequence ?? .max < sequences[report.session] ?? 0

@@ -113,7 +113,7 @@ extension LockLayer {
         for article in articles {
             guard var mine = lockTable.lock(of: article), mine.member == member,
                 !mine.isEstablished, let voters = lockTable.voters(for: mine),
-                voters.contains(member), voters.count * 2 > roster.members.count
+                voters.contains(member), roster.isMajority(voters)
             else { continue }
             mine.isEstablished = true
             entries.append(write(.claim(mine), .claim(article), &out))

@@ -78,7 +78,7 @@ extension LockLayer {
             verification.verifyAll()
             verification.noteColleagues(arePresent: !peers.haveAllLeft)
         case .alone:
-            if roster.members.count == 1 { verification.verifyAll() }
+            if !roster.hasPeers(of: member) { verification.verifyAll() }
             verification.noteColleagues(arePresent: false)
         case .cutOff(.sleeping), .cutOff(.awaitingGateway): break
         case .cutOff:

@@ -63,7 +63,7 @@ extension LockLayer {
         let isInformed =
             !peers.detector.hearsNobody
             && moment - peers.detector.listeningSince >= NewsroomLimits.orphanGrace
-            || roster.members.count == 1
+            || !roster.hasPeers(of: member)
         let isFull =
             lockTable.releases.count > lockTable.retentionPolicy.releases + NewsroomLimits.releases
         guard excess > 0, isInformed || isFull else { return [] }
@@ -115,7 +115,7 @@ extension LockLayer {
         let isEstablished = lockTable.contests[mine.article]?.lock?.isEstablished ?? true
         let voters = lockTable.voters(for: mine) ?? []
         let isOfEarlierRun =
-            mine.id.lamport <= node.instance.start && voters.count <= roster.members.count / 2
+            mine.id.lamport <= node.instance.start && !roster.isMajority(voters)
         let isSettled = isEstablished && (needsMajority || isOfEarlierRun)
         guard mine.id.lamport < .max, !isSettled else { return false }
         // order-free: any of them

@@ -107,13 +107,11 @@ extension LockLayer {
         guard let lock = ownLock(of: article, &out) else { return }
         guard heir != member else { return out.answer(.mine(lock)) }
         guard roster.includes(heir) else { return out.answer(.noMember) }
-        guard !peers.detector.hearsNobody, peers[heir].map({ $0.status != .gone }) ?? false
-        else {
-            return out.answer(.absent(heir))
-        }
+        guard peers.detector.isReachable(heir) else { return out.answer(.absent(heir)) }
         // A gift is for the editor, unless it answers her agent's request.
         let wish = waitQueue.lines[article]?[heir].flatMap {
-            $0.agent == nil || $0.ask != nil || membership.isAgent(heir) ? $0 : nil
+            let isHers = $0.agent == nil || $0.ask != nil || membership.isAgent(heir)
+            return isHers && !isFulfilled($0) ? $0 : nil
         }
         let offer = Offer(to: heir, wish: wish?.lamport)
         guard

@@ -126,7 +126,7 @@ extension LockLayer {
         let isDateConfirmed =
             peers.connectivity == .connected && peers.detector.hasListened(at: moment)
             && peers.isWallClockConfirmed
-        guard isDateConfirmed || roster.members.count == 1 else { return }
+        guard isDateConfirmed || !roster.hasPeers(of: member) else { return }
         // A save only looks old if this machine's clock was years behind when it was learned.
         let contests = lockTable.contests
         forget(revisions.expire(at: now) { contests[$0] != nil }, &out)

@@ -31,7 +31,18 @@ extension LockLayer {
             out.add(.notify(.moved(article, of: id, to: .nowhere)))
         }
         for id in sessionTable.abandoned(at: moment) {
-            _ = releaseAll(of: id, except: sessionTable.sessions[id]?.leases ?? [:], &out)
+            let leased = sessionTable.sessions[id]?.leases.keys.sorted() ?? []
+            _ = releaseAll(of: id, except: leased + unsavedOrphans(of: id), &out)
+        }
+    }
+
+    /// Returns the articles that a seat's vanished page keeps. It may be a closed lid, which this
+    /// daemon cannot tell from a closed tab. A later session takes its place.
+    private func unsavedOrphans(of id: SessionID) -> [ArticleID] {
+        guard roster.isSeat(member) else { return [] }
+        return sessionTable.claimed(in: id).filter {
+            sessionTable.sessions(with: $0).last == id
+                && handovers.trackers[$0]?.hasUnsavedChanges(in: id) == true
         }
     }
 
@@ -44,16 +55,16 @@ extension LockLayer {
     }
 
     /// Ends a session, and returns the articles that this member no longer holds or waits for.
-    /// A session with `leases` keeps those claims, and lasts until they have ended.
+    /// The session keeps its claims of `kept`, and lasts until they have ended.
     private mutating func releaseAll(
-        of id: SessionID, except leases: [ArticleID: Moment] = [:], _ out: inout Outbox
+        of id: SessionID, except kept: [ArticleID] = [], _ out: inout Outbox
     ) -> [ArticleID] {
         let over = articles(of: id).filter { article in
             let isAwaited = waitQueue.waits[article]?.session == id
             if isAwaited { leaveLine(article, &out) }
-            return leases[article] == nil && close(article, in: id, &out) || isAwaited
+            return !kept.contains(article) && close(article, in: id, &out) || isAwaited
         }
-        if leases.isEmpty { sessionTable.end(id) }
+        if kept.isEmpty { sessionTable.end(id) }
         return over
     }
 

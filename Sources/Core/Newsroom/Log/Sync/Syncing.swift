@@ -40,7 +40,7 @@ extension LogLayer {
         } else {
             syncTable.expect(nil, on: id)
             // An empty digest proves nothing, because every member has written at least one entry.
-            if !link.isEnding && !awaited.members.isEmpty { peers.noteSync() }
+            if !link.isEnding && !awaited.members.isEmpty { peers.noteSync(with: link.member) }
         }
     }
 
@@ -79,7 +79,7 @@ extension LogLayer {
             } ?? false)
         let isAlike = beacon.digestHint == digestHint
         // Equal hints imply equal state, just like a digest that shows nothing new.
-        if isNew && !isBehind && isAlike { peers.noteSync() }
+        if isNew && !isBehind && isAlike { peers.noteSync(with: beacon.member) }
         if let link = peers.note(isBehind: isBehind, beacon.member, &out) {
             let progress = replica.namespaces[beacon.member]?.progress ?? .zero
             syncTable.noteBehind(

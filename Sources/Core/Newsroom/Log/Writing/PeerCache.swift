@@ -123,7 +123,10 @@ extension LogLayer {
     }
 
     /// Returns whether a member's entries come only from the disk, because no sync has happened.
-    package func isLastKnown(_ other: MemberID) -> Bool { peerCache.lastKnown.contains(other) }
+    /// A seat writes nothing while its host is off.
+    package func isLastKnown(_ other: MemberID) -> Bool {
+        peerCache.lastKnown.contains(other) && !peers.detector.ownSeats.contains(other)
+    }
 
     package mutating func noteRefreshed() { peerCache.noteRefreshed() }
 

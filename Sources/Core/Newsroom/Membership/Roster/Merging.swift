@@ -45,7 +45,7 @@ extension MembershipLayer {
         guard let invitation = invitation.take(), let invite else { return [] }
         let redemption = Redemption(
             invite: invite, inviteKey: invitation.inviteKey, names: invitation.names,
-            redeemed: now.wall, sealingKey: invitation.sealingKey)
+            redeemed: now.wall, sealingKey: invitation.sealingKey, host: invitation.host)
         return [sign(.member(redemption), signing)]
     }
 }

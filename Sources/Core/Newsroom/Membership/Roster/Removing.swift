@@ -21,12 +21,18 @@ extension MembershipLayer {
         return .facts(removal(of: other, reason, signing))
     }
 
-    /// Returns the facts that remove a member. A provisional member is admitted first, so that its
-    /// invite's use stays taken.
+    /// Returns the facts that remove a member, and its seats, whose keys it has.
     mutating func removal(of other: MemberID, _ reason: Text?, _ signing: any Signing) -> [Fact] {
-        let removal = Removal(
-            member: other, remains: facts.retainedFacts(of: other), reason: reason)
-        return admissions(of: [other], signing) + [sign(.removal(removal), signing)]
+        removals(of: [other] + roster.seats(of: other).filter { $0 != other }, reason, signing)
+    }
+
+    /// A provisional member is admitted before its removal, so that its invite's use stays taken.
+    mutating func removals(of others: [MemberID], _ reason: Text?, _ signing: any Signing) -> [Fact]
+    {
+        let removals = others.map {
+            Removal(member: $0, remains: facts.retainedFacts(of: $0), reason: reason)
+        }
+        return admissions(of: others, signing) + removals.map { sign(.removal($0), signing) }
     }
 
     /// Removes this member from the newsroom permanently.

@@ -20,6 +20,8 @@ public struct Member: Hashable, Sendable {
     public internal(set) var admission: FactID?
     /// The invite or grant that made the member an admin, if any.
     public internal(set) var promotion: FactID?
+    /// For a seat: the member on whose machine its key and its daemon are.
+    public internal(set) var host: MemberID?
     /// Whether the member joined under format 1, and so needs no admission.
     var isFromFormat1 = false
 
@@ -36,6 +38,8 @@ public struct Roster: Hashable, Sendable {
     public let members: [MemberID: Member]
     /// All member ids, sorted.
     public let orderedIDs: [MemberID]
+    /// The members that are seats, sorted.
+    public let seats: [MemberID]
     /// The permanently removed keys.
     public let removed: [MemberID: Removed]
     /// The rotation that produced the current newsroom key, or nil for the initial key.
@@ -64,6 +68,7 @@ public struct Roster: Hashable, Sendable {
         refused = (judgement?.refused ?? [:]).filter { judgement?.members[$0.key] == nil }
         orderedIDs = members.keys.sorted()
         provisional = orderedIDs.filter { [members] in members[$0]?.isProvisional == true }
+        seats = orderedIDs.filter { [members] in members[$0]?.host != nil }
     }
 
     /// The permanent (not provisional) members, sorted.
@@ -80,6 +85,7 @@ public struct Roster: Hashable, Sendable {
     ///   taken, the invite's other redeemers are no longer members.
     /// - A grant by an admin or by the recovery key makes a member an admin.
     /// - An admin's removal applies to any member who is not senior to that admin.
+    /// - A seat is never an admin.
     public init(newsroom: NewsroomID, facts: [FactID: Fact]) {
         self = Roster.evaluate(newsroom: newsroom, facts: facts)?.roster ?? .empty
     }

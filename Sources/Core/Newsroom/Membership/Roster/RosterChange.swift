@@ -22,6 +22,8 @@ public enum RosterRefusal: Hashable, Sendable {
     case notAdmin
     /// The target is an admin.
     case isAdmin
+    /// The target is a seat.
+    case isSeat
     /// The target is the requester.
     case oneself
     /// The target is senior to the requester (`Seniority`).
@@ -35,6 +37,9 @@ extension MembershipLayer {
     public func refusal(of change: RosterChange, of other: MemberID) -> RosterRefusal? {
         if [.promotion, .removal, .rekeying].contains(change) && !isAdmin { return .notAdmin }
         guard let target = roster.members[other] else { return .notAMember }
+        if target.host != nil, [.promotion, .recovery, .rekeying].contains(change) {
+            return .isSeat
+        }
         switch change {
         case .recovery, .renaming: return nil
         case .departure, .promotion: return target.role == .admin ? .isAdmin : nil

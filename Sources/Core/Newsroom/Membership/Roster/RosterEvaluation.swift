@@ -84,7 +84,9 @@ struct RosterEvaluation {
             candidates.remove(next)
             if !joined.contains(next.member) {
                 earlyGrants[next.member, default: []].append(next)
-            } else if evaluatedAdmins.insert(next.member).inserted {
+            } else if (members[next.member] ?? removed[next.member]?.member)?.host == nil,
+                evaluatedAdmins.insert(next.member).inserted
+            {
                 evaluate(next)
             }
         }
@@ -324,7 +326,8 @@ extension RosterEvaluation.Redeemed {
     fileprivate func member(depth: Int) -> Member {
         Member(
             id: fact.author, names: redemption.names, sealingKey: redemption.sealingKey,
-            role: .editor, depth: depth, joined: redemption.redeemed, redemption: fact.id)
+            role: .editor, depth: depth, joined: redemption.redeemed, redemption: fact.id,
+            host: redemption.host)
     }
 }
 

@@ -46,10 +46,13 @@ package struct ConnectivityMonitor: Hashable, Sendable {
         suspectsPartition = nil
     }
 
-    mutating func hear(_ peer: MemberID, at time: Moment, isArrival: Bool) {
+    mutating func noteContact(at time: Moment) {
         lastHeard = max(lastHeard ?? time, time)
         suspectsPartition = nil
-        if isArrival && arrivals[peer] == nil { arrivals[peer] = time }
+    }
+
+    mutating func noteArrival(of peer: MemberID, at time: Moment) {
+        arrivals[peer] = arrivals[peer] ?? time
     }
 
     mutating func noteUnprovenBeacon(at now: Moment) { lastUnprovenBeacon = now }

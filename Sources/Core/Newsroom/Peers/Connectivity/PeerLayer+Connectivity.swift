@@ -24,7 +24,8 @@ extension PeerLayer {
 
     /// When a colleague was last heard, in this run or an earlier one.
     public var lastContact: WallTime? {
-        detector.peers.values.compactMap(\.heardWall).max()  // order-free: a maximum
+        // order-free: a maximum
+        detector.peers.compactMap { detector.ownSeats.contains($0) ? nil : $1.heardWall }.max()
     }
 
     /// The networks that count as the office, oldest first.
@@ -49,6 +50,7 @@ extension PeerLayer {
     /// Returns whether this node is alone and does not know that a member has left.
     package func isUnaccountedFor(_ other: MemberID) -> Bool {
         monitor.state == .alone && other != member && detector.peers[other]?.goneSince == nil
+            && !detector.ownSeats.contains(other)
     }
 
     /// Returns whether this node cannot tell if a member is still working on its articles.
@@ -59,7 +61,8 @@ extension PeerLayer {
     package var haveAllLeft: Bool {
         // order-free: all of them
         detector.accountsForAll(roster)
-            && (!monitor.networks.isOnProbation || detector.peers.values.allSatisfy(\.isDown))
+            && (!monitor.networks.isOnProbation
+                || detector.peers.allSatisfy { $1.isDown || roster.isSeat($0) })
     }
 
     // MARK: The state
@@ -68,14 +71,14 @@ extension PeerLayer {
     package mutating func updateConnectivity(_ rules: ConnectivityRules) -> FailureDetector.Changes?
     {
         if detector.hearsNobody && monitor.suspectsPartition == nil {
-            monitor.assessSilence(of: detector.peers)
+            monitor.assessSilence(of: detector.peers.filter { !roster.isSeat($0.key) })
             if monitor.suspectsPartition == true { node.mark(.partitionSuspected) }
         }
         let next = needsMajority ? quorumConnectivity() : advisoryConnectivity(rules)
         defer { if monitor.state != .connected { monitor.networks.pauseProbation() } }
         guard monitor.enter(next, at: moment) else { return nil }
         guard monitor.state == .alone else { return FailureDetector.Changes() }
-        if roster.members.count > 1 {
+        if roster.hasPeers(of: member) {
             node.mark(haveAllLeft ? .aloneAfterDepartures : .aloneOnKnownNetwork)
         }
         return detector.showSilentPeersAsGone(roster)
@@ -101,7 +104,7 @@ extension PeerLayer {
     }
 
     private func advisoryConnectivity(_ rules: ConnectivityRules) -> ConnectivityState {
-        guard roster.members.count > 1 else { return .alone }
+        guard roster.hasPeers(of: member) else { return .alone }
         if monitor.sleepAnnounced != nil { return .cutOff(.sleeping) }
         guard detector.hearsNobody || detector.accountsForAll(roster) else {
             guard rules.isHeard(monitor) else { return silentOr(.unheard) }
@@ -130,7 +133,9 @@ extension PeerLayer {
     package mutating func noteAcknowledgement(by peer: MemberID, sent: Moment, received: Moment) {
         // A peer echoes this node's beacon in its next one. Later echoes of it prove nothing new.
         let time = min(received, sent + roster.beaconPeriod * 6 / 5)
-        guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter else { return }
+        guard sent >= monitor.awakeSince, moment - time <= roster.goneAfter,
+            !detector.ownSeats.contains(peer)
+        else { return }
         // While no peer heard this node, none sent it the entries that it missed.
         if monitor.acknowledgements.note(peer, at: time) { detector.expectSync() }
     }
@@ -181,7 +186,7 @@ extension PeerLayer {
     }
 
     package mutating func surveyNetworkIfDue(_ out: inout Outbox) {
-        guard roster.members.count > 1, membership.isActive, !needsMajority else {
+        guard roster.hasPeers(of: member), membership.isActive, !needsMajority else {
             return
         }
         // Start while the peers are only quiet, so that the result is ready when they count as
@@ -214,7 +219,7 @@ extension PeerLayer {
     /// Takes a change of this machine's network. Returns nil in a newsroom without peers.
     package mutating func changeNetwork(_ out: inout Outbox) -> FailureDetector.Changes? {
         monitor.changeNetwork(at: moment)
-        guard roster.members.count > 1 else { return nil }
+        guard roster.hasPeers(of: member) else { return nil }
         defer { surveyNetworkIfDue(&out) }
         return detector.changeNetwork(roster, at: moment)
     }

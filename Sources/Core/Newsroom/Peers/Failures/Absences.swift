@@ -25,7 +25,7 @@ extension FailureDetector {
             let heard = max(peer.heard ?? listeningSince, listeningSince)
             let silence = now - heard
             mayLapse = mayLapse || peer.goneSince != nil
-            if peer.goneSince == nil {
+            if peer.goneSince == nil, !ownSeats.contains(other) {
                 isAnyExpected = true
                 isAllSilent = isAllSilent && silence > goneAfter
                 hasWitness = hasWitness || (peer.heard != nil && silence <= quietAfter)
@@ -42,7 +42,9 @@ extension FailureDetector {
                 setGone(other, since: now, &changes)
             } else if now - heard > goneAfter {
                 // The grace period counts from the last sign of life, not from this tick.
-                if canJudge { setGone(other, since: heard + goneAfter, &changes) }
+                if canJudge || ownSeats.contains(other) {
+                    setGone(other, since: heard + goneAfter, &changes)
+                }
             } else if peer.heard != nil && peer.status == .here {
                 setQuiet(other, &changes)
             }
@@ -50,9 +52,11 @@ extension FailureDetector {
         if mayLapse { updateLapsed(roster, at: now, &changes) }
     }
 
-    /// Returns whether every peer is known to have left, and the network has not changed since.
+    /// Returns whether every other machine is known to have left, and the network has not changed
+    /// since.
     func accountsForAll(_ roster: Roster) -> Bool {
-        !hasNetworkChanged && watch.leftCount >= roster.members.count - 1
+        let expectedSeats = roster.seats.count { $0 != member && peers[$0]?.goneSince == nil }
+        return !hasNetworkChanged && watch.leftCount + expectedSeats >= roster.members.count - 1
     }
 
     /// Returns when the passage of time alone next changes a member's status; nil if it never does.
@@ -63,7 +67,7 @@ extension FailureDetector {
             return lapsed.contains(other) ? nil : since + NewsroomLimits.orphanGrace
         }
         // A node that hears nobody changes no status until it hears a peer again.
-        if hearsNobody { return nil }
+        guard canHear(other) else { return nil }
         let heard = max(peer.heard ?? listeningSince, listeningSince)
         let quiet = (heard + roster.quietAfter).next
         // This deadline is in the past while there is no witness, as one may appear at any time.

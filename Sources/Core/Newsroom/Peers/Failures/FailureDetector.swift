@@ -16,7 +16,10 @@ public struct FailureDetector: Hashable, Sendable {
     /// Each member's last accepted beacon. It belongs to the instance that was last proved alive,
     /// or to an earlier one until that instance's first beacon arrives.
     package private(set) var newestBeacons: [MemberID: Beacon] = [:]
-    /// Whether no peer is heard, although some may be running.
+    /// The seats on this machine. They are heard whatever the network does, so they are no evidence
+    /// about it, or about the other members.
+    package private(set) var ownSeats: Set<MemberID> = []
+    /// Whether no peer on another machine is heard, although some may be running.
     public private(set) var hearsNobody = false
     /// Whether the network has changed since a peer was last heard. Members that had left may then
     /// be back, out of this node's reach.
@@ -25,10 +28,6 @@ public struct FailureDetector: Hashable, Sendable {
     package private(set) var listeningSince: Moment
     /// The end of the listening period after a suspend, during which peers may have returned.
     private var listensUntil = Moment.distantPast
-    private var beaconCounter: UInt64 = 0
-    private var nextBeacon: Moment
-    /// The earlier deadline for the next beacon that a write has requested.
-    private var hastenedBeacon = Moment.never
     private(set) var echoes = EchoLog()
     /// When peers were last asked about absent members.
     private(set) var lastRound: Moment
@@ -48,45 +47,12 @@ public struct FailureDetector: Hashable, Sendable {
     init(of member: MemberID, at moment: Moment) {
         self.member = member
         listeningSince = moment
-        nextBeacon = moment
         lastRound = moment
-    }
-
-    // MARK: This member's beacons
-
-    /// Whether this instance has announced itself with a beacon.
-    public var hasSentBeacon: Bool { beaconCounter > 0 }
-
-    mutating func beginInstance() { beaconCounter = 0 }
-
-    mutating func countBeacon() -> UInt64 {
-        beaconCounter += 1
-        return beaconCounter
     }
 
     mutating func noteOwn(_ beacon: Beacon, at now: Moment) {
         echoes.noteOwn(beacon.mark, at: now)
     }
-
-    mutating func scheduleBeacon(_ roster: Roster, at now: Moment, using random: inout SplitMix64) {
-        let period = roster.beaconPeriod.milliseconds
-        // Jitter keeps the members' beacons from synchronising.
-        let jitter = Int64.random(in: -period / 10...period / 10, using: &random)
-        nextBeacon = now + .milliseconds(period + jitter)
-        hastenedBeacon = .never
-    }
-
-    var beaconDue: Moment { min(nextBeacon, hastenedBeacon) }
-
-    package func isBeaconDue(at now: Moment) -> Bool { now >= beaconDue }
-
-    /// Schedules the next beacon soon after a write, so that peers that missed the write find out.
-    mutating func hastenBeacon(at now: Moment) {
-        hastenedBeacon = min(hastenedBeacon, now + NewsroomLimits.beaconAfterWrite)
-    }
-
-    /// Cancels the early beacon, because a later write has repeated the earlier one.
-    mutating func cancelEarlyBeacon() { hastenedBeacon = .never }
 
     // MARK: Receiving
 
@@ -149,7 +115,7 @@ public struct FailureDetector: Hashable, Sendable {
         var peer = peers[other] ?? Peer()
         // With two members, the peer stays quiet, because a node that hears nobody marks nobody
         // gone.
-        if hearsNobody { forgetUnheardRun(of: other, &peer) }
+        if !canHear(other) { forgetUnheardRun(of: other, &peer) }
         if let known = peer.instance, instance < known {
             let newest = newestBeacons[other]
             return .isOutdated(by: newest?.instance == known ? newest : nil)
@@ -169,8 +135,8 @@ public struct FailureDetector: Hashable, Sendable {
         _ other: MemberID, at heard: Moment, _ roster: Roster, isAtStake: Bool, now: Time
     ) -> Changes {
         var changes = Changes()
-        if hearsNobody { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
-        hasNetworkChanged = false
+        if !canHear(other) { regainContact(isAtStake: isAtStake, at: now.monotonic, &changes) }
+        if !ownSeats.contains(other) { hasNetworkChanged = false }
         let wasHere = watch.update(other) { peer in
             defer { peer.status = .here }
             peer.heard = max(peer.heard ?? heard, heard)
@@ -235,7 +201,7 @@ public struct FailureDetector: Hashable, Sendable {
         of other: MemberID, _ roster: Roster, saysGoodbye: Bool, at now: Moment
     ) -> Changes {
         var changes = Changes()
-        if saysGoodbye { hasNetworkChanged = false }
+        if saysGoodbye, !ownSeats.contains(other) { hasNetworkChanged = false }
         watch.update(other) { ($0.isDown, $0.hasClosedLink) = (true, false) }
         setGone(other, since: now, &changes)
         updateVerified(roster, at: now)
@@ -276,7 +242,7 @@ public struct FailureDetector: Hashable, Sendable {
         guard !hearsNobody else { return }
         hearsNobody = true
         watch.scheduleScan()
-        for other in roster.orderedIDs where peers[other]?.status == .here {
+        for other in roster.orderedIDs where peers[other]?.status == .here && !canHear(other) {
             watch.update(other) { $0.status = .quiet }
         }
         changes.affectsAllLocks = true
@@ -301,7 +267,7 @@ public struct FailureDetector: Hashable, Sendable {
     mutating func wake(_ roster: Roster, isAtStake: Bool, at now: Moment) -> Changes {
         var changes = Changes()
         listensUntil = now + NewsroomLimits.orphanGrace
-        guard roster.members.count > 1 else { return changes }
+        guard roster.hasPeers(of: member) else { return changes }
         isVerified = isVerified && !isAtStake
         (hasNetworkChanged, isSynced) = (true, false)
         loseContact(roster, &changes)
@@ -310,7 +276,9 @@ public struct FailureDetector: Hashable, Sendable {
 
     /// Starts a run with no knowledge of the network or of which peers are present.
     mutating func beginListening(_ roster: Roster) {
-        (hearsNobody, hasNetworkChanged) = (roster.members.count > 1, roster.members.count > 1)
+        followRoster(roster)
+        hearsNobody = roster.hasPeers(of: member)
+        hasNetworkChanged = hearsNobody
     }
 
     /// Restores the last run's record of a peer. It applies only until a peer is heard.
@@ -336,7 +304,9 @@ public struct FailureDetector: Hashable, Sendable {
     /// Marks this member's claims as verified if every peer is down, so that no sync is possible.
     private mutating func updateVerified(_ roster: Roster, at now: Moment) {
         guard !isVerified, now >= listensUntil else { return }
-        isVerified = roster.orderedIDs.allSatisfy { $0 == member || peers[$0]?.isDown == true }
+        isVerified = roster.orderedIDs.allSatisfy {
+            $0 == member || peers[$0]?.isDown == true || roster.isSeat($0)
+        }
     }
 
     /// Marks the node as verified, because it holds nothing that others could have taken.
@@ -355,7 +325,7 @@ public struct FailureDetector: Hashable, Sendable {
         _ roster: Roster, isAlone: Bool, since start: Moment, at now: Moment
     ) -> Bool {
         guard !isCaughtUp, !hearsNobody || isAlone else { return false }
-        let others = roster.orderedIDs.filter { $0 != member }
+        let others = roster.orderedIDs.filter { $0 != member && !roster.isSeat($0) }
         let isAlone = isAlone || others.allSatisfy { peers[$0]?.isDown == true }
         let isComplete = others.allSatisfy { peers[$0]?.status == .here }
         isCaughtUp = isAlone || hasSynced && (isComplete || now - start > roster.goneAfter)
@@ -392,7 +362,10 @@ public struct FailureDetector: Hashable, Sendable {
     }
 
     /// Makes every scan due, after a change of the roster.
-    mutating func followRoster() { watch.scheduleScan() }
+    mutating func followRoster(_ roster: Roster) {
+        ownSeats = Set(roster.seats(of: member))
+        watch.scheduleScan()
+    }
 
     /// Makes the dial scan due, after a link has opened or closed.
     mutating func followLinks() { watch.scheduleScan(for: .dialling) }

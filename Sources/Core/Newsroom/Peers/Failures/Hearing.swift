@@ -36,7 +36,9 @@ extension PeerLayer {
         case .unproven:
             // The beacon may be a replay, so dial the member: a link can prove it alive.
             node.drop(.unprovenBeacon)
-            if !beacon.isGoodbye { monitor.noteUnprovenBeacon(at: moment) }
+            if !beacon.isGoodbye, !detector.ownSeats.contains(beacon.member) {
+                monitor.noteUnprovenBeacon(at: moment)
+            }
             redial(beacon.member, &out)
             return .nothing(isNews: false)
         case .newRun(let signed):
@@ -100,7 +102,8 @@ extension PeerLayer {
     {
         let changes = detector.hear(other, at: heard, roster, isAtStake: isAtStake, now: now)
         let isArrival = changes.members.contains(other)
-        monitor.hear(other, at: heard, isArrival: isArrival)
+        if !detector.ownSeats.contains(other) { monitor.noteContact(at: heard) }
+        if isArrival { monitor.noteArrival(of: other, at: heard) }
         if isArrival { format1Peers.remove(other) }
         return changes
     }

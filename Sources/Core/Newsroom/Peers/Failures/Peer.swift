@@ -63,12 +63,15 @@ public struct Peer: Hashable, Sendable {
 }
 
 extension FailureDetector {
+    /// Returns whether this node would hear a member that is running.
+    func canHear(_ other: MemberID) -> Bool { !hearsNobody || ownSeats.contains(other) }
+
     package func isHere(_ other: MemberID) -> Bool {
-        other == member || !hearsNobody && peers[other]?.status == .here
+        other == member || canHear(other) && peers[other]?.status == .here
     }
 
     /// Returns whether this node hears its peers, and another member is not gone.
     package func isReachable(_ other: MemberID) -> Bool {
-        !hearsNobody && peers[other].map { $0.status != .gone } ?? false
+        canHear(other) && peers[other].map { $0.status != .gone } ?? false
     }
 }

@@ -25,12 +25,12 @@ extension PeerLayer {
         out.send(
             .beacons([beacon]),
             to: isForAll ? linkTable.greeted() : relayLinks(of: member, from: nil))
-        detector.scheduleBeacon(roster, at: moment, using: &membership.node.random)
+        beacons.plan(roster, at: moment, using: &membership.node.random)
     }
 
     mutating func makeBeacon(_ content: BeaconContent, _ signing: any Signing) -> Beacon {
         let beacon = signing.signBeacon(
-            instance: node.instance, counter: detector.countBeacon(), lamport: node.clock.now,
+            instance: node.instance, counter: beacons.count(), lamport: node.clock.now,
             version: content.version, digestHint: content.digestHint, port: node.port,
             isGoodbye: node.isStopping || monitor.sleepAnnounced != nil,
             echoes: detector.echoes.newest(since: moment - roster.goneAfter),
@@ -119,7 +119,7 @@ extension PeerLayer {
     }
 
     /// Sends the next beacon early, so that a peer that has missed a datagram soon finds out.
-    package mutating func hastenBeacon() { detector.hastenBeacon(at: moment) }
+    package mutating func hastenBeacon() { beacons.hasten(at: moment) }
 
-    package mutating func cancelEarlyBeacon() { detector.cancelEarlyBeacon() }
+    package mutating func cancelEarlyBeacon() { beacons.cancelHaste() }
 }

@@ -75,11 +75,15 @@ public struct Redemption: Hashable, Sendable, Codable {
     public let redeemed: WallTime
     /// The joiner's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
+    /// For a seat: the member on whose machine its key and its daemon are.
+    public let host: MemberID?
 
     /// Creates a redemption.
     public init(
-        invite: FactID, inviteKey: Bytes32, names: Names, redeemed: WallTime, sealingKey: Bytes32
+        invite: FactID, inviteKey: Bytes32, names: Names, redeemed: WallTime, sealingKey: Bytes32,
+        host: MemberID? = nil
     ) {
+        self.host = host
         self.invite = invite
         self.inviteKey = inviteKey
         self.names = names

@@ -8,6 +8,8 @@ public struct HeldInvite: Hashable, Sendable, Codable {
     public let names: Names
     /// The newcomer's X25519 public key, to which newsroom keys are sealed.
     public let sealingKey: Bytes32
+    /// The newcomer's host, if it joins as a seat.
+    public var host: MemberID?
 
     /// Creates a held invite.
     public init(inviteKey: Bytes32, names: Names, sealingKey: Bytes32) {

@@ -1,0 +1,40 @@
+public import Replication
+
+/// A seat is a member whose key and daemon are on another member's machine, its host. Most seats
+/// are absent most of the time, so the rules that count colleagues count machines instead.
+extension Roster {
+    /// The number of members that are not seats.
+    public var machineCount: Int { members.count - seats.count }
+
+    /// Returns whether a member is a seat.
+    public func isSeat(_ member: MemberID) -> Bool {
+        !seats.isEmpty && members[member]?.host != nil
+    }
+
+    /// Returns the seats of a host, sorted.
+    public func seats(of host: MemberID) -> [MemberID] {
+        seats.filter { members[$0]?.host == host }
+    }
+
+    /// Returns whether there is a member besides this one and its own seats.
+    public func hasPeers(of member: MemberID) -> Bool {
+        members.count > 1 + seats.count { members[$0]?.host == member }
+    }
+
+    /// Returns whether these members are more than half of the machines.
+    package func isMajority(_ voters: Set<MemberID>) -> Bool {
+        (voters.count - seats.count(where: voters.contains)) * 2 > machineCount
+    }
+}
+
+extension MembershipLayer {
+    /// Signs the removals of the seats whose host is no longer a member. That remains to be done if
+    /// the host has left by itself, or was removed by a daemon that does not know of seats.
+    package mutating func dueSeatRemovals(_ signing: any Signing) -> [Fact] {
+        guard isAdmin, isActive, staged == nil else { return [] }
+        let stranded = roster.seats.filter { seat in
+            roster.members[seat]?.host.map { roster.removed[$0] != nil } == true
+        }
+        return removals(of: stranded, nil, signing)
+    }
+}

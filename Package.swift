@@ -123,12 +123,20 @@ let daemon: [Target] = [
             "BylineClient", "Discovery", "DocumentIO", "Folders", "Newsroom", "PrivateFiles",
             "Replication", "Storage", "Transport", "Wire",
         ]),
+    module(
+        "Daemon/Seats",
+        on: nio + subprocess + [
+            "BylineClient", "LocalAPI", "PrivateFiles", "QRCodes", "Vocabulary", logging, crypto,
+            http,
+            lifecycle, tls, .product(name: "SwiftASN1", package: "swift-asn1"),
+            .product(name: "X509", package: "swift-certificates"),
+        ]),
     program(
         "Daemon/bylined",
         on: nio + subprocess + [
             "BylineClient", "CSpawn", "CStartup", "Discovery", "Doctor", "Hooks", "LocalAPI",
             "Logind", "Newsroom", "NewsroomAPI", "Node", "Notifications", "Redux", "Replication",
-            "StandardStreams", "Storage", "Transport", "Wire", argumentParser, logging,
+            "Seats", "StandardStreams", "Storage", "Transport", "Wire", argumentParser, logging,
             .product(name: "TOMLKit", package: "TOMLKit"), lifecycle, signals,
         ]),
 ]
@@ -210,6 +218,7 @@ let testTargets: [Target] = [
             "BylineClient", "LocalAPI", "Newsroom", "TestSupport", "Web", logging, lifecycle,
         ],
         exclude: ["redux"]),
+    tests("SeatsTests", on: ["BylineClient", "Seats", "TestSupport"]),
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
     tests(
@@ -257,6 +266,8 @@ let package = Package(
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+        .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
+        .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-crypto", from: "4.5.2"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),

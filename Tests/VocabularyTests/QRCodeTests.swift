@@ -12,8 +12,8 @@ struct QRCodeTests {
     /// Returns the modules row by row, enlarged by `scale` and with a light margin.
     private func picture(of text: String, scale: Int, margin: Int) throws -> [[Bool]] {
         let code = try #require(QRCode(text))
-        return (0..<scale * (QRCode.size + 2 * margin)).map { row in
-            (0..<scale * (QRCode.size + 2 * margin)).map { column in
+        return (0..<scale * (code.size + 2 * margin)).map { row in
+            (0..<scale * (code.size + 2 * margin)).map { column in
                 code.isDark(row: row / scale - margin, column: column / scale - margin)
             }
         }
@@ -48,14 +48,14 @@ struct QRCodeTests {
                 == [165, 36, 212, 193, 237, 54, 199, 135, 44, 85])
     }
 
-    @Test("A text is encoded up to the capacity")
+    @Test("An invite code fits a small terminal, and a link takes more room")
     func limits() {
-        #expect(QRCode(String(repeating: "Z", count: 61)) != nil)
-        #expect(QRCode(String(repeating: "Z", count: 62)) == nil)
+        #expect(QRCode(String(repeating: "Z", count: 61))?.size == 29)
+        #expect(QRCode(String(repeating: "Z", count: 62))?.size == 33)
         // The library encodes long runs of digits in another mode.
         for digits in 1...56 {
             let code = String(repeating: String(repeating: "7", count: digits) + "Z", count: 28)
-            #expect(QRCode(String(code.prefix(56))) != nil, "\(digits)")
+            #expect(QRCode(String(code.prefix(56)))?.size ?? .max <= 29, "\(digits)")
         }
     }
 }

@@ -69,7 +69,7 @@ struct Byline: AsyncParsableCommand {
                     JoinCommand.self, MembersCommand.self, PromoteCommand.self, RemoveCommand.self,
                     RekeyCommand.self, RecoverCommand.self, RenameCommand.self, LeaveCommand.self,
                     StatusCommand.self, DoctorCommand.self, DaemonCommand.self, ConfigCommand.self,
-                    PeersCommand.self, NetworksCommand.self, PageCommand.self,
+                    PeersCommand.self, NetworksCommand.self, SeatsCommand.self, PageCommand.self,
                 ]),
         ])
 

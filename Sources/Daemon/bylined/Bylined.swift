@@ -27,7 +27,7 @@ struct Bylined: AsyncParsableCommand {
         subcommands: [
             InitCommand.self, JoinCommand.self, ReplayCommand.self, SettingsCommand.self,
             DoctorCommand.self, SetupCommand.self, StandingCommand.self, SetAsideCommand.self,
-            NeighboursCommand.self,
+            NeighboursCommand.self, GatewayCommand.self, SeatCommand.self,
         ])
 
     @Option(
@@ -88,8 +88,8 @@ struct Bylined: AsyncParsableCommand {
             "Serve read-only metrics for Prometheus on this TCP port. Default: off.",
             discussion: "Without an address, only this machine's programs can connect.",
             valueName: "[address:]port"),
-        transform: { try MetricsAddress($0) })
-    var metrics: MetricsAddress?
+        transform: { try ListenAddress($0) })
+    var metrics: ListenAddress?
 
     static func main() async {
         StandardStream.prepare()
@@ -152,15 +152,22 @@ struct Bylined: AsyncParsableCommand {
     }
 
     private func run(at location: HomeLocation, with settings: Settings) async throws {
+        try await Self.withLog(level: logLevel) { logger in
+            try await Daemon(options: self, settings: settings, location: location, logger: logger)
+                .run()
+        }
+    }
+
+    /// Prepares a process that runs for a long time.
+    static func withLog(level: Logger.Level, _ body: (Logger) async throws -> Void) async throws {
         LoggingSystem.bootstrap { StreamLogHandler(label: $0, stream: LogStream()) }
         var logger = Logger(label: "bylined")
-        logger.logLevel = logLevel
+        logger.logLevel = level
         // The keys are in memory, so disable core dumps and inspection by other processes.
         _ = set_dumpable(0)
         CrashReport.install()
         defer { LogStream.flush() }
-        try await Daemon(options: self, settings: settings, location: location, logger: logger)
-            .run()
+        try await body(logger)
     }
 }
 

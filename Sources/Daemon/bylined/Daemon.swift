@@ -10,6 +10,7 @@ internal import Newsroom
 internal import NewsroomAPI
 internal import Node
 internal import Notifications
+internal import Seats
 internal import ServiceLifecycle
 internal import Storage
 internal import Transport
@@ -20,7 +21,8 @@ internal import Wire
 struct Daemon {
     /// The command line, with the settings applied.
     let options: Bylined
-    let settings: Settings
+    /// Nil for the daemon of a seat, which has no settings, files, programs or seats of its own.
+    let settings: Settings?
     let location: HomeLocation
     let logger: Logger
     /// A separate event loop for links, because any host can start a TLS handshake.
@@ -85,23 +87,19 @@ struct Daemon {
             allowing: options.allowedOrigins, home: location.state)
         let (listening, settle) = AsyncStream<Void>.makeStream()
         let metrics = options.metrics.map { MetricsServer(address: $0, logger: logger) }
-        let portWarning = ports.warning(listeningOn: port)
-        if let portWarning { logger.warning("\(portWarning)") }
+        let seats = settings == nil ? nil : makeSeatHost()
         let newsroom = LocalNewsroom(
             node: node, identity: home.identity, events: events, board: board, history: history,
             home: location, discovery: { discoveryService.backend },
-            portWarnings: {
-                [
-                    portWarning.map { DaemonWarning(.unusualPort, $0) },
-                    metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
-                ].compactMap(\.self)
-            })
+            portWarnings: portWarnings(listeningOn: port, metrics, seats))
+        let machineRoutes = settings.map {
+            [$0.route(at: location, of: node)] + PageRoutes(home: location).all
+        }
         let socketLink = SocketLink(for: location, logger: logger)
         defer { socketLink?.remove() }
         let server = LocalServer(
             socketPath: location.socket, board: board,
-            routes: newsroom.routes + [settings.route(at: location, of: node)]
-                + PageRoutes(home: location).all,
+            routes: newsroom.routes + (machineRoutes ?? []) + (seats?.routes ?? []),
             logger: logger, eventLoop: node.eventLoop,
             onListening: { settle.finish() })
         let reporter = ServiceManager().map {
@@ -113,8 +111,8 @@ struct Daemon {
                 "home": "\(home.path)", "port": "\(boot.port)",
                 "socket": "\(location.socket)",
             ])
-        // Services stop in reverse order: first the API, then the node, which sends its goodbye,
-        // and last discovery, which may block on avahi-daemon.
+        // Services stop in reverse order: first the seats and the API, then the node, which sends
+        // its goodbye, and last discovery, which may block on avahi-daemon.
         let refresher = Refresher(newsroom: newsroom)
         let buttons = notifier.map {
             ButtonService(notifier: $0, home: location, newsroom: newsroom)
@@ -125,8 +123,34 @@ struct Daemon {
                 discoveryService, NodeService(node: node, hub: hub),
                 SleepService(node: node, logger: logger),
                 LoopService(service: refresher, executor: LoopExecutor(node.eventLoop)), server,
-                exporter, buttons, reporter,
+                exporter, buttons, reporter, seats,
             ], closing: sinks)
+    }
+
+    private func makeSeatHost() -> SeatHost {
+        let interfaces = options.network.interfaces
+        let arguments =
+            interfaces.flatMap { ["--interface", $0] }
+            + options.allowedOrigins.flatMap { ["--allow-origin", $0.description] }
+        return SeatHost(of: location, arguments: arguments, logger: logger) {
+            TransportConfiguration.likeliestAddress(among: interfaces)
+        }
+    }
+
+    private func portWarnings(
+        listeningOn port: UInt16, _ metrics: MetricsServer?, _ seats: SeatHost?
+    )
+        -> @Sendable () -> [DaemonWarning]
+    {
+        let unusual = ports.warning(listeningOn: port)
+        if let unusual { logger.warning("\(unusual)") }
+        return {
+            [
+                unusual.map { DaemonWarning(.unusualPort, $0) },
+                metrics?.warning.map { DaemonWarning(.metricsUnavailable, $0) },
+                seats?.warning.map { DaemonWarning(.gatewayUnavailable, $0) },
+            ].compactMap(\.self)
+        }
     }
 
     /// Adds the facts of this run to the stored state.

@@ -42,6 +42,19 @@ extension LabSuite {
             }
         }
 
+        @Test func `a host is told of its firewall until a guest has signed in`() async throws {
+            try await Lab.with(hosts: 2) { lab in
+                try lab[1].succeed("init", "The Daily Example", "--name", "Ada")
+                try await lab[1].start()
+                try lab[1].filter("tcp dport 7958 drop")
+                try lab[1].succeed("seats", "enable")
+                let link = try lab[1].succeed("seats", "add", "Mia", "--json")
+                try lab[1].sh(await lab[1].awaitFindings("(firewall-guests)").findings[0].commands)
+                #expect(try Guest(link, on: lab[2]).claim("lead").status == 200)
+                try await lab[1].awaitFindings()
+            }
+        }
+
         @Test func `a newcomer is told about the inviter's firewall`() async throws {
             try await Lab.with(hosts: 2) { lab in
                 try lab[1].succeed("init", "The Daily Example", "--name", "Ada")

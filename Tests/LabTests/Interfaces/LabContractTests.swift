@@ -38,12 +38,12 @@ extension LabSuite {
         func described() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
-                // Excluded: streams never end, a page cannot request links or change peers or
-                // networks, a recovery code cannot be generated, and generated requests must not
-                // reach this machine's files.
+                // Excluded: streams never end, a page cannot request links or change peers,
+                // networks or the gateway, a recovery code cannot be generated, and generated
+                // requests must not reach this machine's files.
                 let left = [
                     "/v1/events", "/v1/sessions", "/v1/board/links", "/v1/peers", "/v1/networks",
-                    "/v1/members/recover",
+                    "/v1/members/recover", "/v1/seats/enable", "/v1/seats/disable",
                 ]
                 try await check(
                     on: lab[1], port: 7948,

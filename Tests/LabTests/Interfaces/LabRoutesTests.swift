@@ -22,16 +22,21 @@ extension LabSuite {
             return routes.filter { !["GET /", "GET /{file}", "POST /v1/board/token"].contains($0) }
         }
 
+        /// Returns every method and path that a daemon serves on its socket.
+        static func table(of host: Host) throws -> [String] {
+            let script = "curl -s --unix-socket $BYLINE_HOME/byline.sock http://localhost/v1/x"
+            let answer = try host.run("bash", "-c", script).output
+            let known = answer.components(separatedBy: "the routes are ").last?
+                .components(separatedBy: ", and an article's id").first
+            return try #require(known).components(separatedBy: ", ")
+        }
+
         @Test("openapi.yaml has the daemon's routes and no others")
         func table() async throws {
             try await Lab.withNewsroom(of: ["Ada"]) { lab in
-                let script = "curl -s --unix-socket $BYLINE_HOME/byline.sock http://localhost/v1/x"
-                let answer = try lab[1].run("bash", "-c", script).output
-                let known = answer.components(separatedBy: "the routes are ").last?
-                    .components(separatedBy: ", and an article's id").first
-                let table = try #require(known).components(separatedBy: ", ")
+                let table = try Self.table(of: lab[1])
                 #expect(table.count > 10)
-                #expect(try described().sorted() == table.sorted(), "\(answer)")
+                #expect(try described().sorted() == table.sorted())
             }
         }
     }

@@ -21,7 +21,7 @@ enum Arrows {
             "a client knows only the local API, and the core would slow its start by a third"
         ),
         (
-            ["LocalAPI", "Hooks", "Notifications", "Discovery", "Logind"], core,
+            ["LocalAPI", "Hooks", "Notifications", "Discovery", "Logind", "Seats"], core,
             "it knows nothing of locks"
         ),
         (

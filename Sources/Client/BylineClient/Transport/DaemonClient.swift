@@ -1,7 +1,7 @@
 internal import FoundationEssentials
 internal import Glibc
-internal import NIOCore
-internal import NIOHTTP1
+package import NIOCore
+package import NIOHTTP1
 internal import Synchronization
 
 /// A client for this machine's `bylined`, which it reaches over a Unix socket. It is safe to share
@@ -57,6 +57,9 @@ public final class DaemonClient: Sendable {
 
     /// Returns whether the daemon accepts connections, without sending a request.
     package func isListening() async -> Bool { await DaemonResponse.canConnect(to: socketPath) }
+
+    /// Ends every request and stream of this client, and refuses new ones.
+    package func closeConnections() async { await connections.closeAll() }
 
     /// Returns the daemon's status (`GET /v1/status`).
     public func status() async throws(ClientError) -> Status {
@@ -152,12 +155,14 @@ public final class DaemonClient: Sendable {
 extension DaemonClient {
     /// Sends a GET, or a POST if there is a body, and decodes the response. A refusal that decodes
     /// as `Answer` is returned, whatever its HTTP status.
-    func fetch<Answer: Decodable>(
-        _ path: String, _ body: (any Encodable)? = nil, method: HTTPMethod? = nil
+    package func fetch<Answer: Decodable>(
+        _ path: String, _ body: (any Encodable)? = nil, method: HTTPMethod? = nil,
+        within seconds: Int64? = nil
     ) async throws(ClientError) -> Answer {
         let (status, data): (HTTPResponseStatus, Data)
         do {
-            let answer = try await send(path, body, method, silence: Limits.responseSeconds)
+            let answer = try await send(
+                path, body, method, silence: seconds ?? Limits.responseSeconds)
             (status, data) = (
                 answer.head.status, Data(try await answer.collect().readableBytesView)
             )
@@ -193,18 +198,26 @@ extension DaemonClient {
         _ path: String, _ body: (any Encodable)?, _ method: HTTPMethod?, silence: Int64,
         accepting type: String = "application/json"
     ) async throws -> DaemonResponse {
-        var head = HTTPRequestHead(
-            version: .http1_1, method: method ?? (body == nil ? .GET : .POST), uri: path,
-            headers: ["Host": "localhost", "Accept": type, "Connection": "close"])
-        var content: ByteBuffer?
-        if let body {
-            let bytes = ByteBuffer(bytes: try encoded(body))
+        try await send(
+            method ?? (body == nil ? .GET : .POST), path, headers: ["Accept": type],
+            content: body.map { ByteBuffer(bytes: try encoded($0)) }, silence: silence)
+    }
+
+    /// Sends a request, and returns the response as it is.
+    ///
+    /// - Parameter silence: the read timeout in seconds; nil for that of a stream.
+    package func send(
+        _ method: HTTPMethod, _ path: String, headers: HTTPHeaders, content: ByteBuffer?,
+        silence: Int64? = nil
+    ) async throws -> DaemonResponse {
+        var head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: headers)
+        head.headers.add(contentsOf: [("Host", "localhost"), ("Connection", "close")])
+        if let content {
             head.headers.add(name: "Content-Type", value: "application/json")
-            head.headers.add(name: "Content-Length", value: "\(bytes.readableBytes)")
-            content = bytes
+            head.headers.add(name: "Content-Length", value: "\(content.readableBytes)")
         }
         let answer = try await DaemonResponse.send(
-            head, content, at: socketPath, silence: .seconds(silence)
+            head, content, at: socketPath, silence: .seconds(silence ?? Limits.silenceSeconds)
         ) { [socketPath, connections] channel in
             guard connections.add(channel) else {
                 return channel.eventLoop.makeFailedFuture(

@@ -1,19 +1,19 @@
-internal import NIOCore
-internal import NIOHTTP1
+package import NIOCore
+package import NIOHTTP1
 internal import NIOPosix
 
 /// An HTTP response from the daemon: a head, and a body that is read with backpressure.
 ///
 /// Each request has its own connection, which closes when the response ends or its reader stops. On
 /// a Unix socket that is cheaper than a connection pool.
-struct DaemonResponse: Sendable {
-    typealias Body = NIOThrowingAsyncSequenceProducer<
+package struct DaemonResponse: Sendable {
+    package typealias Body = NIOThrowingAsyncSequenceProducer<
         ByteBuffer, any Error, NIOAsyncSequenceProducerBackPressureStrategies.HighLowWatermark,
         BodyDemand
     >
 
-    let head: HTTPResponseHead
-    let body: Body
+    package let head: HTTPResponseHead
+    package let body: Body
 
     /// One thread serves all clients in a process, because they mostly wait.
     private static let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
@@ -68,7 +68,7 @@ struct DaemonResponse: Sendable {
     /// Reads and returns the whole body.
     ///
     /// - Throws: ``ClientError/badAnswer(_:)`` if it exceeds ``Limits/responseBytes``.
-    func collect() async throws -> ByteBuffer {
+    package func collect() async throws -> ByteBuffer {
         var whole = ByteBuffer()
         for try await var part in body {
             whole.writeBuffer(&part)
@@ -90,18 +90,18 @@ private enum Interruption: String, Error, CustomStringConvertible {
 
 /// Reads from the connection when the body's consumer wants more, and closes it when the consumer
 /// stops.
-struct BodyDemand: NIOAsyncSequenceProducerDelegate {
+package struct BodyDemand: NIOAsyncSequenceProducerDelegate {
     fileprivate let reader: NIOLoopBound<DaemonResponseReader>
     fileprivate let channel: any Channel
 
-    func produceMore() {
+    package func produceMore() {
         channel.eventLoop.execute {
             reader.value.isWanted = true
             channel.read()
         }
     }
 
-    func didTerminate() { channel.close(promise: nil) }
+    package func didTerminate() { channel.close(promise: nil) }
 }
 
 /// Delivers the head and body of one response.

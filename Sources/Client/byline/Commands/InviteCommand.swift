@@ -50,7 +50,7 @@ struct InviteCommand: AsyncParsableCommand {
         if daemon.json { return try Output.json(invitation, orElse: remedy) }
         let guests = role == .admin ? "admin" : "editor"
         let who = uses == 1 ? "one \(guests)" : "\(uses) \(guests)s"
-        let qrLines = TerminalQRCode.lines(of: invitation.code) ?? []
+        let qrLines = TerminalQRCode.lines(of: invitation.code.filter { $0 != "-" }) ?? []
         try Output.write(
             (["This code lets \(who) join until \(invitation.expires.dayAndMinute):"] + qrLines
                 + [invitation.code]).map { $0 + "\n" }.joined(), orElse: remedy)

@@ -2,18 +2,18 @@ internal import QRCodes
 
 /// Renders a QR code on a terminal, with two vertically adjacent modules per character.
 enum TerminalQRCode {
-    /// Returns the lines of the QR code for `code`, or nil if the terminal cannot show it.
-    static func lines(of code: String) -> [String]? {
-        guard Terminal.hasColours, Terminal.isUnicode, Terminal.size?.columns ?? 0 >= width,
-            let matrix = QRCode(code.filter { $0 != "-" })
+    /// Returns the lines of the QR code for a text, or nil if the terminal cannot show it.
+    static func lines(of text: String) -> [String]? {
+        guard Terminal.hasColours, Terminal.isUnicode, let matrix = QRCode(text),
+            Terminal.size?.columns ?? 0 >= matrix.size + 2 * margin
         else { return nil }
         return lines(of: matrix)
     }
 
     /// Renders the QR code in black on white, regardless of the terminal's colours.
     static func lines(of matrix: QRCode) -> [String] {
-        stride(from: -margin, to: QRCode.size + margin, by: 2).map { row in
-            let marks = (-margin..<QRCode.size + margin).map { column in
+        stride(from: -margin, to: matrix.size + margin, by: 2).map { row in
+            let marks = (-margin..<matrix.size + margin).map { column in
                 switch (
                     matrix.isDark(row: row, column: column),
                     matrix.isDark(row: row + 1, column: column)
@@ -30,5 +30,4 @@ enum TerminalQRCode {
 
     /// The width of the quiet zone that scanners need around the code, in modules.
     private static let margin = 4
-    private static let width = QRCode.size + 2 * margin
 }

@@ -16,7 +16,7 @@ extension Diagnosis {
                 "network", [.noNetwork, .wrongInterface, .deadRoute, .vpnCapturesRoute],
                 networkOutcome
             ),
-            ("firewall", [.firewallHere, .portOutsideProfile], firewallOutcome),
+            ("firewall", [.firewallHere, .portOutsideProfile, .firewallGuests], firewallOutcome),
             (
                 "colleagues",
                 [

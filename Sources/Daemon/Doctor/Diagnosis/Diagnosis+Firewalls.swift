@@ -136,6 +136,25 @@ extension Diagnosis {
                 + "instead." : ""
     }
 
+    /// A machine cannot test its own firewall for TCP, so a guest's sign-in is the only evidence.
+    var guests: [Finding] {
+        guard let list = seen.view?.seats, let address = list.listen.flatMap({ Endpoint($0) }),
+            !address.host.hasPrefix("127."), address.host != "::1", !list.seats.isEmpty,
+            !list.seats.contains(where: \.signedIn),
+            seen.firewall.tool != .nftables
+                || seen.firewall.chains.contains(where: { $0.hook == "input" })
+        else { return [] }
+        return [
+            Finding(
+                .firewallGuests, .note,
+                cause: "No guest has signed in yet, and the firewall on this machine "
+                    + "(\(seen.firewall.tool.rawValue)) may block the gateway's TCP port "
+                    + "\(address.port).",
+                fix: "If the guests' links do not open, open that port:",
+                commands: seen.firewall.opening(tcp: address.port))
+        ]
+    }
+
     var port: [Finding] {
         guard !Firewall.profileOpens(ownPort) else { return [] }
         let further = Firewall.furtherPorts

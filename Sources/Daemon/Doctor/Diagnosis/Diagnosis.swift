@@ -31,6 +31,7 @@ struct Diagnosis {
         all += network + versions + clocks + folders + unsafeWatchers
         all += officePython + otherNewsroom
         if !all.has(.firewallHere) { all += port }
+        all += guests
         // Every refusal of saves needs an explanation, and some problems do not give one.
         let causes = network.filter { $0.severity == .problem && !$0.isAboutMulticast }
         if causes.isEmpty && !all.has(.diskFull) && !isOwnKeyCopied && !isExcluded { all += cutOff }

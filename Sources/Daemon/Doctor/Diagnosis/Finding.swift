@@ -15,6 +15,7 @@ enum Code: String, CaseIterable {
     case vpnCapturesRoute = "vpn-captures-route"
     case firewallHere = "firewall-here"
     case portOutsideProfile = "port-outside-profile"
+    case firewallGuests = "firewall-guests"
     case firewallColleague = "firewall-colleague"
     case clientIsolation = "client-isolation"
     case oneWay = "one-way"

@@ -76,6 +76,15 @@ struct Firewall: Equatable {
         }
     }
 
+    /// Returns the commands that open one TCP port.
+    func opening(tcp port: UInt16) -> [String] {
+        switch tool {
+        case .ufw: [asRoot("ufw allow \(port)/tcp")]
+        case .firewalld: firewalld(["--add-port=\(port)/tcp"])
+        case .nftables: nftables(["tcp dport \(port)"], hook: "input")
+        }
+    }
+
     /// The commands that admit the queries of a switch that snoops on multicast.
     var admittingIGMP: [String] {
         switch tool {

@@ -18,6 +18,8 @@ struct Census {
 
     private var members: [Entry] = []
     private var ownPrefix: String?
+    /// Seats are left out: they are on their host's machine, and need no open port.
+    private var seatPrefixes: Set<String> = []
     private let isJoined: Bool
     private let map: NetworkMap
     private var beaconHosts: [String: Set<String>] = [:]
@@ -34,7 +36,8 @@ struct Census {
         ownPrefix = prefix(boot.member)
         let facts = Dictionary(boot.facts.map { ($0.id, $0) }) { first, _ in first }
         let roster = Roster(newsroom: boot.newsroom, facts: facts)
-        for (id, member) in roster.members where id != boot.member {
+        seatPrefixes = Set(roster.seats.map(prefix))
+        for (id, member) in roster.members where id != boot.member && member.host == nil {
             let links = view?.links(of: "\(id)")
             let name = links.map { "\($0.holder.editor) on \($0.holder.device)" }
             var machine = Machine(
@@ -59,6 +62,7 @@ struct Census {
             guard let tag = MemberTag(senderOf: datagram.header) else { continue }
             beaconHosts[QueryAnswer.prefix(memberTag: "\(tag)"), default: []].insert(datagram.host)
         }
+        for prefix in seatPrefixes { beaconHosts[prefix] = nil }
         answers = Dictionary(grouping: heard.filter { hosts.contains($0.host) }, by: \.prefix)
     }
 

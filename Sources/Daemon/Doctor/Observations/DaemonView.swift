@@ -8,6 +8,7 @@ struct DaemonView {
     var folders: [FolderReport] = []
     var peers: [ConfiguredPeer]?
     var settings: [Setting] = []
+    var seats: SeatList?
 
     func links(of member: String) -> MemberLinks? { links.first { $0.holder.member == member } }
 

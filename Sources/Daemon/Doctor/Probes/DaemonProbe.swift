@@ -14,6 +14,7 @@ extension Observations.Daemon {
             view.folders = (try? await client.folders().folders) ?? []
             view.peers = try? await client.peers()
             view.settings = (try? await client.settings().settings) ?? []
+            view.seats = try? await client.seats()
             return .running(view)
         } catch {
             switch error {

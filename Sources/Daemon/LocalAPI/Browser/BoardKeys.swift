@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// Guesses are not rate-limited. A code has 128 random bits and few are valid at once, so a billion
 /// guesses a second would take longer than the age of the universe.
-final class BoardKeys: Sendable {
+package final class BoardKeys: Sendable {
     private struct Code {
         let digest: SHA256.Digest
         let end: ContinuousClock.Instant
@@ -113,7 +113,7 @@ final class BoardKeys: Sendable {
     }
 
     /// Returns `count` bytes from the system's cryptographic random generator, in hexadecimal.
-    static func secret(bytes count: Int) -> String {
+    package static func secret(bytes count: Int) -> String {
         (0..<count).map { _ in String(format: "%02x", UInt8.random(in: .min ... .max)) }.joined()
     }
 

@@ -7,13 +7,13 @@ internal import Web
 enum BoardPage {
     /// Returns whether the page has a file with this name, such as `board.js`.
     static func has(_ name: String) -> Bool {
-        !name.hasSuffix(".html") && files[name] != nil
+        !name.hasSuffix(".html") && text(of: name, isSeat: false) != nil
     }
 
     /// Returns the file that `call` requests.
-    static func file(for call: Call) -> Response {
+    static func file(for call: Call, isSeat: Bool) -> Response {
         let name = String(call.request.path.dropFirst())
-        guard let text = files[name.isEmpty ? call.api.board.page : name] else {
+        guard let text = text(of: name.isEmpty ? call.api.board.page : name, isSeat: isSeat) else {
             return Response(status: .notFound)
         }
         let type = name.isEmpty ? "html" : name.hasSuffix(".css") ? "css" : "javascript"
@@ -22,12 +22,13 @@ enum BoardPage {
         return Response(headers: headers, body: .bytes(ByteBuffer(string: text)))
     }
 
-    private static let files = {
-        var files = WebFiles.all
-        // Lets an open page detect that the daemon was upgraded.
-        files["version.js"] = "export const version = \"\(Version.current)\";\n"
-        return files
-    }()
+    private static let files = WebFiles.all
+
+    private static func text(of name: String, isSeat: Bool) -> String? {
+        guard name == "version.js" else { return files[name] }
+        // The version lets an open page detect that the daemon was upgraded.
+        return "export const version = \"\(Version.current)\";\nexport const isSeat = \(isSeat);\n"
+    }
 
     /// Security headers. Even if another member's text is injected into the page, it can use only
     /// its own scripts and styles and connect only to its own daemon. It cannot be framed and sends

@@ -14,7 +14,7 @@ internal import NIOHTTP1
 /// - A POST declares a JSON body. Forms and "simple" requests (Fetch Standard, section 2.2.2)
 ///   cannot do that without a preflight.
 /// - The request has a token, which can be obtained only with a link from this daemon.
-struct BrowserGate: Gate {
+struct BrowserGate: PageGate {
     let board: Board
 
     func admit(_ request: Request) throws(APIError) -> Response? {
@@ -44,25 +44,10 @@ struct BrowserGate: Gate {
         return nil
     }
 
-    func serves(_ route: Route) -> Bool { route.use != .socketOnly }
+    func allows(_ origin: String) -> Bool { board.allows(origin) }
 
-    func authorize(_ request: Request, for route: Route?) throws(APIError) {
-        if route != nil { try checkType(of: request) }
-        let isOpen = route.map { $0.use == .boardBeforeToken } ?? !Self.isOfTheAPI(request)
-        if isOpen { return }
-        try authorizeToken(of: request)
-        guard let route, let origin = request.field("origin"), board.allows(origin),
-            !route.allowsCrossOrigin
-        else { return }
-        throw .forbidden(
-            "pages of \(origin) may use locks, presence, events, sessions and actions only; do "
-                + "this on the board, or with `byline`")
-    }
-
-    private func authorizeToken(of request: Request) throws(APIError) {
-        let words = (request.field("authorization") ?? "").split(separator: " ")
-        guard words.count == 2, words[0].lowercased() == "bearer", board.keys.admits(words[1])
-        else {
+    func authorize(token: String?) throws(APIError) {
+        guard token.map(board.keys.admits) == true else {
             throw APIError(
                 .unauthorized,
                 """
@@ -71,17 +56,6 @@ struct BrowserGate: Gate {
                 """
             )
         }
-    }
-
-    func finish(_ response: inout Response, to request: Request) {
-        response.headers.replaceOrAdd(name: "Cache-Control", value: "no-store")
-        response.headers.add(name: "X-Content-Type-Options", value: "nosniff")
-        if response.status == .unauthorized {
-            response.headers.add(name: "WWW-Authenticate", value: "Bearer")
-        }
-        guard let origin = request.field("origin"), board.allows(origin) else { return }
-        response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
-        response.headers.add(name: "Vary", value: "Origin")
     }
 
     /// Returns whether `host` is `LABEL.localhost` with this port. Browsers resolve such names to
@@ -113,36 +87,5 @@ struct BrowserGate: Gate {
                     + "`byline board`")
         }
         return false
-    }
-
-    private func checkType(of request: Request) throws(APIError) {
-        // Browsers send a preflight before every other method that can change state.
-        guard request.method == .POST else { return }
-        let type = request.field("content-type") ?? ""
-        let essence = type.prefix { $0 != ";" }.lowercased()
-        guard essence.split(separator: " ") == ["application/json"] else {
-            throw APIError(
-                .notJSON,
-                "a POST must declare JSON, even without a body; send Content-Type: application/json"
-            )
-        }
-    }
-
-    /// Returns the response to a CORS preflight request (Fetch Standard, section 4.8).
-    private static func preflight(_ request: Request) -> Response {
-        var headers: HTTPHeaders = [
-            "Access-Control-Allow-Methods": "GET, POST, DELETE",
-            "Access-Control-Allow-Headers": "Authorization, Content-Type, Last-Event-ID",
-            "Access-Control-Max-Age": "600",
-        ]
-        // A remote page is requesting access to this machine. See Private Network Access (WICG).
-        if request.field("access-control-request-private-network") == "true" {
-            headers.add(name: "Access-Control-Allow-Private-Network", value: "true")
-        }
-        return Response(status: .noContent, headers: headers)
-    }
-
-    private static func isOfTheAPI(_ request: Request) -> Bool {
-        request.path.split(separator: "/").first == "v1"
     }
 }

@@ -1,11 +1,17 @@
 public import BylineClient
+package import NIOCore
 
 /// The source of one stream of server-sent events.
 public struct Feed: Sendable {
     enum Source {
         case events(EventHub.Cursor)
         case answers(AsyncStream<LockAnswer>)
+        case relay(Relay)
     }
+
+    /// Passes each part of another server's stream to `send`, until either side ends.
+    package typealias Relay =
+        @Sendable (_ send: (ByteBuffer) async throws -> Void) async throws -> Void
 
     let source: Source
     /// Whether the reader gets a heartbeat every second.
@@ -32,6 +38,12 @@ public struct Feed: Sendable {
         _ answers: AsyncStream<LockAnswer>, onClose close: @escaping @Sendable () -> Void = {}
     ) {
         source = .answers(answers)
+        self.close = close
+    }
+
+    /// Creates a feed that repeats another server's stream, with that server's heartbeats.
+    package init(relaying relay: @escaping Relay, onClose close: @escaping @Sendable () -> Void) {
+        source = .relay(relay)
         self.close = close
     }
 }

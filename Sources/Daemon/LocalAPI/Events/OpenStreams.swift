@@ -1,6 +1,5 @@
 internal import BylineClient
 internal import NIOCore
-internal import NIOHTTP1
 internal import Synchronization
 
 /// The stream limit and the connection timeouts. Tests reduce them.
@@ -36,11 +35,7 @@ final class OpenStreams: Sendable {
                 leave()
                 close()
             }
-            return Response(
-                headers: [
-                    "Content-Type": "text/event-stream", "Cache-Control": "no-store",
-                    "Connection": "close",
-                ], body: .stream(feed))
+            return .events(feed)
         } catch {
             leave()
             throw error

@@ -52,18 +52,27 @@ final class StreamHandler: ChannelInboundHandler {
             cursor.onEvent { loop.inEventLoop ? drain() : loop.execute(drain) }
             drain()
         case .answers(let answers):
-            answering = Task(executorPreference: api.executor) {
+            start(context) { send in
                 for await answer in answers {
-                    let lines = ByteBuffer(event: answer.outcome.rawValue, data: answer)
-                    try await loop.flatSubmit {
-                        bound.value.handler.send(lines, bound.value.context)
-                    }.get()
+                    try await send(ByteBuffer(event: answer.outcome.rawValue, data: answer))
                 }
-                loop.execute { bound.value.handler.end(bound.value.context) }
             }
+        case .relay(let relay): start(context, relay)
         }
         context.flush()
         if isDismissed { dismiss(context) }
+    }
+
+    private func start(_ context: ChannelHandlerContext, _ relay: @escaping Feed.Relay) {
+        let loop = context.eventLoop
+        let bound = NIOLoopBound((handler: self, context: context), eventLoop: loop)
+        answering = Task(executorPreference: api.executor) {
+            defer { loop.execute { bound.value.handler.end(bound.value.context) } }
+            try await relay { lines in
+                try await loop.flatSubmit { bound.value.handler.send(lines, bound.value.context) }
+                    .get()
+            }
+        }
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
@@ -75,6 +84,10 @@ final class StreamHandler: ChannelInboundHandler {
 
     /// Ignores further input from the reader.
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {}
+
+    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        context.close(promise: nil)
+    }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         guard context.channel.isWritable else { return }
@@ -114,6 +127,11 @@ final class StreamHandler: ChannelInboundHandler {
 
     private func sendHeartbeat(_ context: ChannelHandlerContext) {
         guard !isStalled else { return context.close(promise: nil) }
+        if case .relay = source {
+            // A heartbeat of this server could fall into the middle of an event.
+            isStalled = !context.channel.isWritable
+            return
+        }
         isStalled = true
         send(ByteBuffer(staticString: ": still here\n\n"), context).assumeIsolated().whenSuccess {
             self.isStalled = false

@@ -10,12 +10,12 @@ internal import Synchronization
 /// A failure to listen is only a warning, because locks work without metrics. The server keeps
 /// trying: at boot, the machine may not have the address yet.
 public final class MetricsServer: Sendable {
-    private let address: MetricsAddress
+    private let address: ListenAddress
     private let logger: Logger
     private let problem = Mutex<String?>(nil)
 
     /// Creates a server without starting it.
-    public init(address: MetricsAddress, logger: Logger) {
+    public init(address: ListenAddress, logger: Logger) {
         self.address = address
         self.logger = logger
     }

@@ -4,7 +4,7 @@ internal import NIOCore
 
 /// A request that has been matched to a route.
 public struct Call: Sendable {
-    let request: Request
+    package let request: Request
     let api: ServedAPI
     /// The article id from the path, in Normalization Form C, with 1 to 256 bytes and no control
     /// characters; empty for routes without one.

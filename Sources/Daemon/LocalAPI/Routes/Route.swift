@@ -19,7 +19,7 @@ public struct Route: Sendable {
     }
 
     /// Who may use a route.
-    enum Audience {
+    package enum Audience {
         /// This user's programs, and pages with a token.
         case all
         /// Only this user's programs.
@@ -32,7 +32,7 @@ public struct Route: Sendable {
     /// The path's segments. `{article}` and `{session}` match any segment, and `{file}` matches the
     /// files of the board's page.
     let path: [String]
-    let use: Audience
+    package let use: Audience
     /// The handler, called on the API's event loop. It either throws or completes the promise.
     let answer: @Sendable (Call, EventLoopPromise<Response>) throws -> Void
 
@@ -140,7 +140,7 @@ public struct Route: Sendable {
         }
     }
 
-    private init(
+    package init(
         _ method: Method, _ pattern: String, for use: Audience,
         answer: @escaping @Sendable (Call) async throws -> Response
     ) {
@@ -167,21 +167,29 @@ public struct Route: Sendable {
 
     /// Whether pages of explicitly allowed origins may use the route. They may edit articles, but
     /// not admit members or otherwise act for the editor.
-    var allowsCrossOrigin: Bool { path.count > 1 && Self.crossOriginResources.contains(path[1]) }
+    package var allowsCrossOrigin: Bool {
+        path.count > 1 && Self.crossOriginResources.contains(path[1])
+    }
 
     private static let crossOriginResources: Set<String> = [
         "locks", "presence", "events", "sessions", "actions", "batch",
     ]
 
     /// The routes that the board needs in addition to the daemon's.
-    static let board: [Route] = [
-        Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.api.board.link()) },
-        Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
-            try .json(call.api.board.token(call.decode(BoardTokenRequest.self)))
-        },
-        Route(.get, "/", for: .boardBeforeToken) { BoardPage.file(for: $0) },
-        Route(.get, "/{file}", for: .boardBeforeToken) { BoardPage.file(for: $0) },
-    ]
+    static let board: [Route] =
+        [
+            Route(.post, "/v1/board/links", for: .socketOnly) { try .json($0.api.board.link()) },
+            Route(.post, "/v1/board/token", for: .boardBeforeToken) { call in
+                try .json(call.api.board.token(call.decode(BoardTokenRequest.self)))
+            },
+        ] + page(isSeat: false)
+
+    /// Returns the routes of the board's files, for this machine's editor or for a guest.
+    package static func page(isSeat: Bool) -> [Route] {
+        ["/", "/{file}"].map { pattern in
+            Route(.get, pattern, for: .boardBeforeToken) { BoardPage.file(for: $0, isSeat: isSeat) }
+        }
+    }
 
     /// Returns a list of the routes for the error message about an unknown route.
     static func listing(of routes: [Route]) -> String {

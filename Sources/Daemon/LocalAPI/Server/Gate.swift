@@ -1,8 +1,8 @@
-internal import BylineClient
+package import BylineClient
 internal import NIOHTTP1
 
 /// A listener's access control: which requests it admits, and which headers it adds to responses.
-protocol Gate: Sendable {
+package protocol Gate: Sendable {
     /// Checks a request's head before any other processing. Returns nil to admit the request or a
     /// response to answer it directly, and throws to reject it.
     func admit(_ request: Request) throws(APIError) -> Response?

@@ -1,16 +1,18 @@
 internal import BylineClient
-internal import NIOCore
-internal import NIOHTTP1
+package import NIOCore
+package import NIOHTTP1
 
 /// A completely read HTTP request.
-struct Request: Sendable {
-    let head: HTTPRequestHead
-    var body = ByteBuffer()
+package struct Request: Sendable {
+    package let head: HTTPRequestHead
+    /// The address of the connection's other end.
+    package var client: SocketAddress?
+    package var body = ByteBuffer()
     /// The error from reading the body. It is reported only after the gate has admitted the
     /// request.
     var bodyFailure: APIError?
 
-    var method: HTTPMethod { head.method }
+    package var method: HTTPMethod { head.method }
 
     /// Whether the client waits for `100 Continue` before it sends the body (RFC 9110, section
     /// 10.1.1).
@@ -20,7 +22,7 @@ struct Request: Sendable {
     }
 
     /// The request target before the question mark, still percent-encoded.
-    var path: Substring { head.uri[..<questionMark] }
+    package var path: Substring { head.uri[..<questionMark] }
 
     /// The request target after the question mark.
     var query: Substring { Substring(head.uri.utf8[questionMark...].dropFirst()) }
@@ -30,7 +32,7 @@ struct Request: Sendable {
     }
 
     /// Returns a header's value. Multiple values are joined with commas (RFC 9110, section 5.3).
-    func field(_ name: String) -> String? {
+    package func field(_ name: String) -> String? {
         let values = head.headers[name]
         return values.isEmpty ? nil : values.joined(separator: ", ")
     }

@@ -79,7 +79,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     private func beginRequest(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
-        reading = isEnding ? nil : Request(head: head)
+        reading = isEnding ? nil : Request(head: head, client: context.remoteAddress)
         guard reading?.expectsContinue == true else { return }
         if head.headers.first(name: "content-length").flatMap({ Int($0) }) ?? 0 > Limits.bodyBytes {
             // The body may never come, so the connection cannot carry another request.

@@ -1,22 +1,39 @@
 internal import BylineClient
-internal import NIOCore
-internal import NIOHTTP1
+package import NIOCore
+package import NIOHTTP1
 
 /// The HTTP response to one request.
-struct Response: Sendable {
-    enum Body {
+package struct Response: Sendable {
+    package enum Body {
         case bytes(ByteBuffer)
         /// A stream that lasts while the client reads it. The connection cannot be reused
         /// afterwards.
         case stream(Feed)
     }
 
-    var status = HTTPResponseStatus.ok
-    var headers = HTTPHeaders()
-    var body = Body.bytes(ByteBuffer())
+    var status: HTTPResponseStatus
+    var headers: HTTPHeaders
+    var body: Body
+
+    package init(
+        status: HTTPResponseStatus = .ok, headers: HTTPHeaders = [:],
+        body: Body = .bytes(ByteBuffer())
+    ) {
+        (self.status, self.headers, self.body) = (status, headers, body)
+    }
+
+    /// Returns a stream of server-sent events.
+    package static func events(_ feed: Feed) -> Response {
+        Response(
+            headers: [
+                "Content-Type": "text/event-stream", "Cache-Control": "no-store",
+                // nginx would otherwise hold events back.
+                "X-Accel-Buffering": "no", "Connection": "close",
+            ], body: .stream(feed))
+    }
 
     /// Returns a JSON response. A ``StatusReply`` sets the HTTP status, which is otherwise 200.
-    static func json(
+    package static func json(
         _ value: some Encodable, type: String = "application/json"
     ) throws -> Response {
         Response(

@@ -82,3 +82,11 @@ extension NetworkInterface {
         return chosen.sorted { ($0.reach, $0.index) < ($1.reach, $1.index) }
     }
 }
+
+extension TransportConfiguration {
+    /// Returns the IPv4 address at which colleagues most likely reach this machine.
+    public static func likeliestAddress(among wanted: [String]) -> String? {
+        NetworkInterface.usable(of: (try? NetworkInterface.scan()) ?? [], wanted: wanted)
+            .lazy.compactMap(\.ipv4).first
+    }
+}

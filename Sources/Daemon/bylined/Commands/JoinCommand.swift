@@ -3,6 +3,7 @@ internal import BylineClient
 internal import CSpawn
 internal import Logging
 internal import Newsroom
+internal import Replication
 internal import Wire
 
 /// `bylined join`: the part of `byline join` that needs the network. It reads the code from
@@ -18,6 +19,8 @@ struct JoinCommand: AsyncParsableCommand {
     @Option var device: String
     @Flag var agent = false
     @Option var seconds: Int
+    /// For a seat: the id of the member on this machine.
+    @Option var host: String?
 
     func run() async throws {
         // As in the daemon, the keys are in memory.
@@ -33,7 +36,8 @@ struct JoinCommand: AsyncParsableCommand {
             let settings = try Settings.effective(at: location)
             let configured = try Bylined.parseAsRoot(settings.arguments + settings.typed) as? Self
             let newcomer = JoinAttempt(
-                code: try JoinCode(parsing: readLine() ?? ""), names: names, home: home,
+                code: try JoinCode(parsing: readLine() ?? ""), names: names,
+                host: host.flatMap(Bytes32.init(hex:)).map(MemberID.init), home: home,
                 options: (configured ?? self).daemon.network, logger: logger)
             try await newcomer.join(within: .seconds(seconds))
             return try Membership(of: home)

@@ -26,7 +26,7 @@ struct SetAsideCommand: AsyncParsableCommand {
 
     /// The key comes first, so that no new newsroom can get it.
     private static let moved = [
-        "identity.key", "backup-before-", "board.json", "journal.sqlite", "byline.sqlite",
+        "identity.key", "backup-before-", "board.json", "journal.sqlite", "byline.sqlite", "seats",
     ]
 
     @ParentCommand var daemon: Bylined

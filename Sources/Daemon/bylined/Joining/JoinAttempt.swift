@@ -4,6 +4,7 @@ internal import NIOCore
 internal import NIOPosix
 internal import Newsroom
 internal import Node
+internal import Replication
 internal import StandardStreams
 internal import Storage
 internal import Synchronization
@@ -21,6 +22,8 @@ struct JoinAttempt {
 
     let code: JoinCode
     let names: Names
+    /// The member on this machine, if the newcomer is its seat.
+    var host: MemberID?
     let home: String
     let options: NetworkOptions
     let logger: Logger
@@ -49,6 +52,7 @@ struct JoinAttempt {
     ) async throws -> JoinProgress {
         var boot = Boot(member: identity.member, newsroom: code.newsroom, facts: [])
         boot.invitation = code.invitation(of: identity, names: names)
+        boot.invitation?.host = host
         boot.software = .software
         boot.namedPeers = options.peers
         boot.entropy = .random(in: .min ... .max)

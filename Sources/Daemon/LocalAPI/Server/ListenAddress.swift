@@ -1,9 +1,9 @@
 public import BylineClient
-internal import NIOCore
+package import NIOCore
 
-/// The TCP address at which a ``MetricsServer`` listens.
-public struct MetricsAddress: Sendable, CustomStringConvertible {
-    let socket: SocketAddress
+/// The TCP address at which a server for other machines listens.
+public struct ListenAddress: Sendable, CustomStringConvertible {
+    package let socket: SocketAddress
     /// The address as `ADDRESS:PORT`, with an IPv6 address in brackets.
     public let description: String
 

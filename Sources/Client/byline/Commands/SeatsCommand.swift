@@ -1,0 +1,183 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Foundation
+
+struct SeatsCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "seats",
+        abstract: "Let colleagues with a Mac, Windows or a phone take part in a browser.",
+        discussion: """
+            A seat is a member whose daemon runs on this machine, while its guest has the board or \
+            a CMS open in her browser. Use a machine that is always on.
+
+            EXAMPLES
+              byline seats enable
+              byline seats add Mia
+              byline seats link Mia
+              byline seats remove Mia
+            """,
+        subcommands: [
+            Enable.self, Add.self, List.self, Link.self, Remove.self, Disable.self,
+        ], defaultSubcommand: List.self)
+
+    struct Enable: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Start the gateway through which guests reach this machine.",
+            discussion: """
+                It runs whenever the daemon does. Without a certificate it makes its own, which \
+                each guest must accept once. Any option replaces all the earlier ones.
+                """)
+
+        @Option(
+            help: ArgumentHelp(
+                "Where to listen. Default: 0.0.0.0:\(GatewaySettings.defaultPort).",
+                valueName: "address:port"))
+        var listen: String?
+
+        @Option(help: "The address in the guests' links. Default: this machine's.")
+        var url: String?
+
+        @Option(help: ArgumentHelp("The office's certificate chain, as PEM.", valueName: "file"))
+        var certificate: String?
+
+        @Option(help: ArgumentHelp("That certificate's private key, as PEM.", valueName: "file"))
+        var key: String?
+
+        @Flag(help: "Listen on loopback without TLS, behind a reverse proxy at --url.")
+        var plainHttp = false
+
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            let settings = GatewaySettings {
+                ($0.listen, $0.url, $0.plainHTTP) = (listen, url, plainHttp ? true : nil)
+                $0.certificate = certificate.map { URL(fileURLWithPath: $0).path }
+                $0.key = key.map { URL(fileURLWithPath: $0).path }
+            }
+            let list: SeatList = try await daemon.changeSeats("enable", settings)
+            if daemon.json { return try Output.json(list) }
+            let port = list.listen?.split(separator: ":").last ?? ""
+            let firewall = plainHttp ? "" : " If it has a firewall, open TCP port \(port)."
+            try Output.lines(
+                ["Guests reach this machine at \(list.url ?? "").\(firewall)"]
+                    + fingerprintLines(list.fingerprint) + ["Add one with `byline seats add NAME`."]
+            )
+        }
+    }
+
+    struct Add: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Add a guest to the newsroom, and print her sign-in link.",
+            discussion: "It needs an admin, or an invite code from one.")
+
+        @Argument(help: "The guest's name, as colleagues will see it.")
+        var name: String
+
+        @Flag(help: "Read an invite code from a prompt, or from standard input.")
+        var withCode = false
+
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            let request = SeatRequest(name: name, code: withCode ? try InviteCodeInput.read() : nil)
+            try show(await daemon.changeSeats("add", request), asJSON: daemon.json)
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List this machine's seats.")
+
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            let list = try await daemon.home.ask { try await $0.seats() }
+            if daemon.json { return try Output.json(list) }
+            let state =
+                list.problem?.asSentence ?? list.url.map { "Guests reach this machine at \($0)." }
+                ?? "Seats are disabled; `byline seats enable` starts their gateway."
+            try Output.lines([state] + fingerprintLines(list.fingerprint))
+            guard !list.seats.isEmpty else { return }
+            let rows = list.seats.map { seat in
+                let link = seat.linkExpires.map { "has a link until \($0.dayAndMinute)" }
+                return [
+                    Cell(seat.name, .strong), Cell(seat.state.rawValue),
+                    Cell(seat.signedIn ? "signed in" : link ?? "signed out"),
+                ]
+            }
+            try Output.table(["GUEST", "SEAT", "BROWSER"], rows)
+        }
+    }
+
+    struct Link: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Print a new sign-in link, and sign the guest's browsers out.")
+
+        @Argument(help: "The guest's name.")
+        var name: String
+
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            try show(await daemon.changeSeats("link", SeatRequest(name: name)), asJSON: daemon.json)
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Remove a guest from the newsroom, and release her locks.")
+
+        @Argument(help: "The guest's name.")
+        var name: String
+
+        @OptionGroup var consent: ConsentOption
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            if !consent.yes {
+                try consent.confirm(
+                    "\(name) would be removed from the newsroom, and lose her locks")
+            }
+            let list: SeatList = try await daemon.changeSeats("remove", SeatRequest(name: name))
+            try daemon.json ? Output.json(list) : Output.lines(["\(name) has been removed."])
+        }
+    }
+
+    struct Disable: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Stop the gateway. The guests stay members, and signed in.")
+
+        @OptionGroup var daemon: DaemonOptions
+
+        func run() async throws {
+            let list: SeatList = try await daemon.changeSeats("disable", GatewaySettings())
+            try daemon.json
+                ? Output.json(list) : Output.lines(["Guests can no longer reach this machine."])
+        }
+    }
+
+    private static func show(_ link: SeatLink, asJSON: Bool) throws {
+        let remedy = "the link is lost; make another with `byline seats link`"
+        for warning in link.warnings { Output.error("byline: warning: \(warning)") }
+        if asJSON { return try Output.json(link, orElse: remedy) }
+        let lines =
+            fingerprintLines(link.fingerprint)
+            + ["This link signs \(link.name) in, once, until \(link.expires.dayAndMinute):"]
+        try Output.lines(lines, orElse: remedy)
+        let code = (TerminalQRCode.lines(of: link.url) ?? []) + [link.url]
+        try Output.write(code.map { $0 + "\n" }.joined(), orElse: remedy)
+    }
+
+    private static func fingerprintLines(_ fingerprint: String?) -> [String] {
+        fingerprint.map {
+            ["A browser warns of the certificate once. Its SHA-256 fingerprint must be:", $0]
+        } ?? []
+    }
+}
+
+extension DaemonOptions {
+    fileprivate func changeSeats<Answer: Decodable & Sendable>(
+        _ verb: String, _ request: some Encodable
+    ) async throws -> Answer {
+        try await home.ask { try await $0.changeSeats(verb, request) }
+    }
+}

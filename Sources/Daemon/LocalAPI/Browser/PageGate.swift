@@ -1,0 +1,75 @@
+package import BylineClient
+internal import NIOHTTP1
+
+/// A gate for web pages: they show a token, declare JSON, and get only some routes if they come
+/// from another origin.
+package protocol PageGate: Gate {
+    /// Returns whether the user has explicitly allowed the pages of another origin.
+    func allows(_ origin: String) -> Bool
+
+    /// Rejects a missing or invalid token.
+    func authorize(token: String?) throws(APIError)
+}
+
+extension PageGate {
+    package func serves(_ route: Route) -> Bool { route.use != .socketOnly }
+
+    package func authorize(_ request: Request, for route: Route?) throws(APIError) {
+        if route != nil { try checkType(of: request) }
+        let isOfTheAPI = request.path.split(separator: "/").first == "v1"
+        if route.map({ $0.use == .boardBeforeToken }) ?? !isOfTheAPI { return }
+        try authorize(token: request.token)
+        guard let route, let origin = request.field("origin"), allows(origin),
+            !route.allowsCrossOrigin
+        else { return }
+        throw .forbidden(
+            "pages of \(origin) may use locks, presence, events, sessions and actions only; do "
+                + "this on the board, or with `byline`")
+    }
+
+    package func finish(_ response: inout Response, to request: Request) {
+        response.headers.replaceOrAdd(name: "Cache-Control", value: "no-store")
+        response.headers.add(name: "X-Content-Type-Options", value: "nosniff")
+        if response.status == .unauthorized {
+            response.headers.add(name: "WWW-Authenticate", value: "Bearer")
+        }
+        guard let origin = request.field("origin"), allows(origin) else { return }
+        response.headers.add(name: "Access-Control-Allow-Origin", value: origin)
+        response.headers.add(name: "Vary", value: "Origin")
+    }
+
+    /// Returns the response to a CORS preflight request (Fetch Standard, section 4.8).
+    package static func preflight(_ request: Request) -> Response {
+        var headers: HTTPHeaders = [
+            "Access-Control-Allow-Methods": "GET, POST, DELETE",
+            "Access-Control-Allow-Headers": "Authorization, Content-Type, Last-Event-ID",
+            "Access-Control-Max-Age": "600",
+        ]
+        // A remote page is requesting access to this machine. See Private Network Access (WICG).
+        if request.field("access-control-request-private-network") == "true" {
+            headers.add(name: "Access-Control-Allow-Private-Network", value: "true")
+        }
+        return Response(status: .noContent, headers: headers)
+    }
+
+    private func checkType(of request: Request) throws(APIError) {
+        // Browsers send a preflight before every other method that can change state.
+        guard request.method == .POST else { return }
+        let type = request.field("content-type") ?? ""
+        let essence = type.prefix { $0 != ";" }.lowercased()
+        guard essence.split(separator: " ") == ["application/json"] else {
+            throw APIError(
+                .notJSON,
+                "a POST must declare JSON, even without a body; send Content-Type: application/json"
+            )
+        }
+    }
+}
+
+extension Request {
+    /// The token in `Authorization: Bearer TOKEN`.
+    package var token: String? {
+        let words = (field("authorization") ?? "").split(separator: " ")
+        return words.count == 2 && words[0].lowercased() == "bearer" ? String(words[1]) : nil
+    }
+}

@@ -1,0 +1,135 @@
+internal import BylineClient
+internal import Foundation
+internal import LocalAPI
+internal import NIOCore
+internal import NIOHTTP1
+
+/// Everything that a guest's browser can reach.
+struct GuestRoutes: PageGate {
+    private struct SignIn: Decodable { let code: String }
+    private struct LinkRequest: Decodable { let origin: String? }
+
+    /// The routes that go to the guest's own daemon. None of them concerns a membership, a file's
+    /// contents or a program.
+    private static let forwarded: [(Route.Method, [String])] = [
+        (.get, ["events", "presence", "members", "history", "notices", "actions", "locks"]),
+        (.get, ["", "/why", "/revisions"].map { "locks/{article}" + $0 }),
+        (
+            .post,
+            [
+                "claim", "release", "take", "wait", "unwait", "give", "ask", "answer", "check",
+                "saved", "changes",
+            ].map { "locks/{article}/" + $0 }
+        ),
+        (.post, ["batch/claim", "batch/release", "presence/away", "notices/seen", "actions"]),
+        (.post, ["sessions", "sessions/{session}/activity"]),
+        (.delete, ["sessions/{session}"]),
+    ]
+
+    let table: SeatTable
+    let clients: ClientLimits
+    /// The gateway's own origin.
+    let url: String
+    /// The other origins whose pages may use a seat.
+    let origins: Set<String>
+    let isBehindProxy: Bool
+
+    var all: [Route] {
+        let forwarding = Self.forwarded.flatMap { method, paths in
+            paths.map { Route(method, "/v1/" + $0, for: .all) { try await forward($0.request) } }
+        }
+        return forwarding + Route.page(isSeat: true) + [
+            Route(.post, "/v1/board/token", for: .boardBeforeToken) { try .json(signIn($0)) },
+            Route(.post, "/v1/seat/links") { try await furtherLink($0) },
+            Route(.get, "/v1/folders") { call in
+                _ = try await table.admit(call.request.token)
+                return try await table.host.folders()
+            },
+            Route(.get, "/v1/documents") { call in
+                _ = try await table.admit(call.request.token)
+                return try await table.host.documents()
+            },
+        ]
+    }
+
+    // MARK: The gate
+
+    /// A token is never sent by a browser on its own, so a foreign page or a rebound name gets
+    /// nothing. Other origins are still refused, so that a token cannot be put to use there.
+    func admit(_ request: Request) throws(APIError) -> Response? {
+        guard let origin = request.field("origin") else { return nil }
+        if allows(origin) { return request.method == .OPTIONS ? Self.preflight(request) : nil }
+        guard origin == url || origin == "https://\(request.field("host") ?? "")" else {
+            throw Self.notAllowed(origin)
+        }
+        return nil
+    }
+
+    func allows(_ origin: String) -> Bool { origin != url && origins.contains(origin) }
+
+    func authorize(token: String?) throws(APIError) { _ = try table.store.seat(of: token) }
+
+    private static func notAllowed(_ origin: String) -> APIError {
+        .forbidden(
+            "pages of \"\(origin.prefix(64))\" may not use a seat; to allow them, add the origin "
+                + "to the setting `allow-origin` on the seat's host")
+    }
+
+    // MARK: Signing in
+
+    private func signIn(_ call: Call) throws -> [String: String] {
+        let code = try call.decode(SignIn.self).code
+        // A proxy appends the address that it has seen to whatever the client has sent.
+        let forwarded = call.request.field("x-forwarded-for")?.split(separator: ",").last
+        let client = isBehindProxy ? forwarded.map { String($0.suffix(64)) } : nil
+        let token = try clients.signIn(from: client ?? call.request.client?.ipAddress ?? "") {
+            try table.store.change { $0.redeem(code, at: Date()) }
+        }
+        guard let token else {
+            throw APIError(
+                .unauthorized,
+                "this link has been used, or has expired; ask your colleague for a new one")
+        }
+        return ["token": token]
+    }
+
+    private func furtherLink(_ call: Call) async throws -> SeatLink {
+        if let origin = try call.decode(LinkRequest.self).origin, !origins.contains(origin) {
+            throw Self.notAllowed(origin)
+        }
+        let (seat, _) = try await table.admit(call.request.token)
+        return try table.store.link(
+            to: seat, at: url, for: SeatLimits.furtherLinkLifetime, ifValid: call.request.token)
+    }
+
+    // MARK: Forwarding
+
+    private func forward(_ request: Request) async throws -> Response {
+        let (daemon, client) = try await table.begin(request.token)
+        let end = { @Sendable in _ = Task { await daemon.end() } }
+        let headers = request.head.headers.filter {
+            ["accept", "last-event-id"].contains($0.name.lowercased())
+        }
+        do {
+            let answer = try await client.send(
+                request.method == .HEAD ? .GET : request.method, request.head.uri,
+                headers: HTTPHeaders(headers), content: request.method == .POST ? request.body : nil
+            )
+            let type = answer.head.headers.first(name: "content-type") ?? "application/json"
+            if type == "text/event-stream" {
+                let relay: Feed.Relay = { send in
+                    for try await part in answer.body { try await send(part) }
+                }
+                return .events(Feed(relaying: relay, onClose: end))
+            }
+            let body = try await answer.collect()
+            end()
+            return Response(
+                status: answer.head.status, headers: ["Content-Type": type], body: .bytes(body))
+        } catch {
+            end()
+            _ = try await table.admit(request.token)
+            throw APIError.unavailable("your seat was stopped during the request; try again")
+        }
+    }
+}

@@ -1,0 +1,98 @@
+internal import BylineClient
+internal import LocalAPI
+internal import Logging
+
+/// A seat's daemon, which runs only while its editor has a page open.
+actor SeatDaemon {
+    private let home: HomeLocation
+    private let name: String
+    private let logger: Logger
+    /// The process. Its value is why it has ended.
+    private var process: Task<String, Never>?
+    /// Ends when the process is ready for requests.
+    private var start: Task<Void, any Error>?
+    /// Carries all of the seat's requests, so that they can be ended together.
+    private var client: DaemonClient
+    private var requests = 0
+    private var lastUse = ContinuousClock.now
+
+    init(of name: String, at home: HomeLocation, logger: Logger) {
+        (self.name, self.home, self.logger) = (name, home, logger)
+        client = DaemonClient(socketPath: home.socket)
+    }
+
+    var isRunning: Bool { process != nil }
+    var isIdle: Bool { requests == 0 && .now - lastUse > SeatLimits.idle }
+
+    /// Begins a request, which the caller must ``end()``. Starts the daemon if necessary.
+    ///
+    /// - Parameter arguments: how the daemon reaches its host.
+    func begin(with arguments: [String]) async throws -> DaemonClient {
+        guard requests < SeatLimits.requestsPerSeat else {
+            throw APIError.limit(
+                "this seat has \(SeatLimits.requestsPerSeat) requests and streams already; close "
+                    + "some tabs")
+        }
+        requests += 1
+        // A revocation in the meantime must end this request too.
+        let client = client
+        do {
+            if let process, process.isCancelled { _ = await process.value }
+            try await (start ?? launch(arguments)).value
+            return client
+        } catch {
+            end()
+            throw error
+        }
+    }
+
+    func end() {
+        requests -= 1
+        lastUse = .now
+    }
+
+    /// Ends the requests and streams that have begun.
+    func disconnect() async {
+        await exchange(&client, with: DaemonClient(socketPath: home.socket)).closeConnections()
+    }
+
+    /// Lets the daemon say goodbye. It keeps its locks.
+    func stop() async {
+        process?.cancel()
+        _ = await process?.value
+    }
+
+    private func launch(_ arguments: [String]) -> Task<Void, any Error> {
+        let process = Task { [home, name, logger] in
+            let cause = await Child.serve(["--home", home.state] + arguments + ["seat"]) {
+                logger.warning("the seat of \(name): \($0)")
+            }
+            (self.process, self.start) = (nil, nil)
+            return cause
+        }
+        let start = Task { try await waitUntilReady(process) }
+        (self.process, self.start) = (process, start)
+        return start
+    }
+
+    /// Waits until the daemon answers, and then briefly until it knows who holds what.
+    private func waitUntilReady(_ process: Task<String, Never>) async throws {
+        let probe = DaemonClient(socketPath: home.socket)
+        let end = ContinuousClock.now + .seconds(SeatLimits.startSeconds)
+        var answered: ContinuousClock.Instant?
+        while self.process == process, .now < end {
+            if let status = try? await probe.status() {
+                answered = answered ?? .now
+                guard status.cutOff, .now < (answered ?? .now) + SeatLimits.firstSync else {
+                    return
+                }
+            }
+            try await Task.sleep(for: SeatLimits.startPause)
+        }
+        process.cancel()
+        let cause = await process.value
+        logger.error("the seat of \(name) does not start: \(cause)")
+        throw APIError.unavailable(
+            "your seat does not start; ask the colleague who looks after its host to read the log")
+    }
+}

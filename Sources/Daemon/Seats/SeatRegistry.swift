@@ -1,0 +1,86 @@
+internal import BylineClient
+internal import Crypto
+internal import Foundation
+internal import LocalAPI
+
+/// A host's seats, with the digests of their links and tokens.
+struct SeatRegistry: Codable, Equatable, Sendable {
+    struct Secret: Codable, Equatable, Sendable {
+        let digest: Data
+        var expires: Timestamp
+    }
+
+    struct Seat: Codable, Equatable, Sendable {
+        let name, member: String
+        /// The name of the seat's home among the ``SeatFiles``.
+        let directory: String
+        var links: [Secret] = []
+        var tokens: [Secret] = []
+
+        func listed(as state: SeatList.Seat.State, at now: Date) -> SeatList.Seat {
+            SeatList.Seat(
+                name: name, member: member, state: state,
+                signedIn: state != .removed && tokens.contains { $0.expires.date > now },
+                linkExpires: links.last { $0.expires.date > now }?.expires)
+        }
+    }
+
+    var seats: [Seat] = []
+
+    func seat(called name: String) -> Seat? {
+        seats.first { $0.name.lowercased() == name.lowercased() }
+    }
+
+    /// Ends all of a seat's links and tokens.
+    mutating func revoke(_ member: String) {
+        change(member) { ($0.links, $0.tokens) = ([], []) }
+    }
+
+    /// Returns a code that signs one browser in.
+    mutating func issueCode(for member: String, until end: Date) -> String {
+        let code = BoardKeys.secret(bytes: SeatLimits.codeBytes)
+        change(member) { Self.add(code, until: end, to: &$0.links) }
+        return code
+    }
+
+    /// Exchanges a code for a token. Returns nil if the code is unknown, used or expired.
+    mutating func redeem(_ code: String, at now: Date) -> String? {
+        guard let (seat, link) = find(code, among: \.links, at: now) else { return nil }
+        let token = BoardKeys.secret(bytes: SeatLimits.tokenBytes)
+        seats[seat].links.remove(at: link)
+        Self.add(token, until: now + SeatLimits.tokenLifetime, to: &seats[seat].tokens)
+        return token
+    }
+
+    /// Returns the seat of a token, and records the use.
+    mutating func seat(of token: String, at now: Date) -> Seat? {
+        guard let (seat, place) = find(token, among: \.tokens, at: now) else { return nil }
+        let end = now + SeatLimits.tokenLifetime
+        if seats[seat].tokens[place].expires.date + SeatLimits.tokenWriteInterval < end {
+            seats[seat].tokens[place].expires = Timestamp(end)
+        }
+        return seats[seat]
+    }
+
+    private func find(_ secret: String, among list: (Seat) -> [Secret], at now: Date) -> (Int, Int)?
+    {
+        // Digests are compared in constant time.
+        let digest = SHA256.hash(data: Data(secret.utf8))
+        for (index, seat) in seats.enumerated() {
+            let place = list(seat).firstIndex { digest == $0.digest && $0.expires.date > now }
+            if let place { return (index, place) }
+        }
+        return nil
+    }
+
+    private mutating func change(_ member: String, _ body: (inout Seat) -> Void) {
+        if let index = seats.firstIndex(where: { $0.member == member }) { body(&seats[index]) }
+    }
+
+    private static func add(_ secret: String, until end: Date, to list: inout [Secret]) {
+        list.sort { $0.expires.date < $1.expires.date }
+        let digest = Data(SHA256.hash(data: Data(secret.utf8)))
+        list =
+            list.suffix(SeatLimits.secrets - 1) + [Secret(digest: digest, expires: Timestamp(end))]
+    }
+}

@@ -1,0 +1,47 @@
+internal import ArgumentParser
+internal import BylineClient
+internal import Logging
+internal import Seats
+internal import ServiceLifecycle
+internal import UnixSignals
+
+/// `bylined gateway`: the process through which guests reach their seats. The daemon starts it.
+struct GatewayCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "gateway", abstract: "Serve the guests of `byline seats`.",
+        shouldDisplay: false)
+
+    @ParentCommand var daemon: Bylined
+
+    func run() async throws {
+        Child.followParent()
+        try await Bylined.withLog(level: .warning) { logger in
+            let gateway = try Gateway(
+                of: HomeLocation(home: daemon.home), allowing: daemon.allowedOrigins,
+                interfaces: daemon.network.interfaces, logger: logger)
+            try await ServiceGroup(
+                services: [gateway], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger
+            ).run()
+        }
+    }
+}
+
+/// `bylined seat`: the daemon of one guest. The gateway starts it.
+struct SeatCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "seat", abstract: "Run the daemon of a seat.", shouldDisplay: false)
+
+    @ParentCommand var daemon: Bylined
+
+    func run() async throws {
+        Child.followParent()
+        var options = daemon
+        // Only its host can tell whether the office is empty.
+        (options.noBoard, options.noNotify, options.alone) = (true, true, false)
+        let location = try HomeLocation(home: daemon.home)
+        try await Bylined.withLog(level: .warning) { logger in
+            try await Daemon(options: options, settings: nil, location: location, logger: logger)
+                .run()
+        }
+    }
+}

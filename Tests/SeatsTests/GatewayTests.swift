@@ -1,0 +1,87 @@
+import BylineClient
+import Foundation
+import Testing
+
+@testable import Seats
+
+@Suite final class GatewayTests {
+    private let home = FileManager.default.temporaryDirectory.path + "/seats-\(UUID())"
+    private let files: SeatFiles
+
+    init() throws {
+        mkdir(home, 0o700)
+        files = SeatFiles(of: try HomeLocation(home: home))
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: home) }
+
+    private func certificate(for url: String, inDays days: Double = 0) throws -> GatewayCertificate
+    {
+        try GatewayCertificate(
+            for: GatewaySettings { $0.url = url }, in: files, at: Date() + days * 86_400)
+    }
+
+    @Test(arguments: ["https://10.0.0.5:7958", "https://[fd00::5]:7958", "https://desk.example"])
+    func `the gateway keeps its certificate until a month before its end`(url: String) throws {
+        let prints = try [0, 780, 795].map { try certificate(for: url, inDays: $0).fingerprint }
+        #expect(prints[0]?.count == 95 && prints[0] == prints[1] && prints[1] != prints[2])
+        #expect(try certificate(for: "https://other.example", inDays: 795).fingerprint != prints[2])
+    }
+
+    @Test func `the office's certificate gives the URL, and needs its own key`() throws {
+        let (old, new) = (home + "/old.pem", files.certificate)
+        _ = try certificate(for: "https://desk.example")
+        try FileManager.default.moveItem(atPath: new, toPath: old)
+        _ = try certificate(for: "https://desk.example")
+        func office(key: String) throws -> GatewaySettings {
+            try GatewaySettings { ($0.certificate, $0.key) = (old, key) }.completed(ownAddress: nil)
+        }
+        #expect(try office(key: old).url == "https://desk.example:7958")
+        #expect(try GatewayCertificate(for: office(key: old), in: files).fingerprint == nil)
+        let problems = [(new, 0.0), (home + "/none", 0), (old, 900)].map { key, days in
+            #expect(throws: Obstacle.self) {
+                try GatewayCertificate(for: office(key: key), in: files, at: Date() + days * 86_400)
+            }?.description ?? ""
+        }
+        for (problem, words) in zip(problems, ["is not the key", "no private key", "has expired"]) {
+            #expect(problem.contains(words))
+        }
+    }
+
+    @Test(arguments: [
+        (nil, "https://10.0.0.5:7958"), ("9000", "https://10.0.0.5:9000"),
+        ("10.1.0.1:443", "https://10.1.0.1"),
+        ("[::]:8443", "https://10.0.0.5:8443"), ("[fd00::5]:8443", "https://[fd00::5]:8443"),
+    ])
+    func `the links name the address at which the gateway listens`(listen: String?, url: String)
+        throws
+    {
+        #expect(
+            try GatewaySettings { $0.listen = listen }.completed(ownAddress: "10.0.0.5").url == url)
+    }
+
+    @Test func `no setting sends a token over the network in clear`() throws {
+        func plain(_ listen: String?, _ url: String?) throws -> GatewaySettings {
+            try GatewaySettings { ($0.plainHTTP, $0.listen, $0.url) = (true, listen, url) }
+                .completed(ownAddress: "10.0.0.5")
+        }
+        #expect(try plain(nil, "https://desk.example/").listen == "127.0.0.1:7958")
+        #expect(throws: APIError.self) { try plain("0.0.0.0:7958", "https://desk.example") }
+        #expect(throws: APIError.self) { try plain(nil, "http://desk.example") }
+        #expect(throws: APIError.self) { try plain(nil, nil) }
+    }
+
+    @Test func `one address cannot use up the connections or the sign-ins of another`() throws {
+        let (limits, now) = (ClientLimits(), ContinuousClock.now)
+        #expect((0..<100).count { _ in limits.open(from: "a") } == SeatLimits.connectionsPerClient)
+        limits.close(from: "a")
+        #expect(limits.open(from: "a") && limits.open(from: "b"))
+        let byProxy = (0..<1_000).count { _ in limits.open(from: nil) }
+        #expect(byProxy == SeatLimits.connections - SeatLimits.connectionsPerClient - 1)
+
+        for _ in 0..<SeatLimits.failedSignIns { _ = try limits.signIn(from: "a", at: now) { nil } }
+        #expect(throws: APIError.self) { try limits.signIn(from: "a", at: now) { "token" } }
+        #expect(try limits.signIn(from: "b", at: now) { "token" } == "token")
+        #expect(try limits.signIn(from: "a", at: now + .seconds(61)) { "token" } == "token")
+    }
+}

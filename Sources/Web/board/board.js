@@ -20,7 +20,7 @@ import { People } from "./people.js";
 import { guarded } from "./pointer.js";
 import { conflictsOf, hasWarning, missingFolders, pageReducer, selectBoard } from "./state.js";
 import { selectStatus } from "./status.js";
-import { attempt, say } from "./toast.js";
+import { attempt, say, unsay } from "./toast.js";
 import * as words from "./words.js";
 
 /** @import { Byline, NewsroomEvent } from "../redux/byline-redux.js" */
@@ -108,6 +108,7 @@ class Page {
       log(words.plain(news.text, news.article));
       if (isSeat) notify(news);
     }
+    if (event.event === "lost") unsay();
     if (!event.editorText) return;
     const text = words.clean(event.editorText);
     if (["given", "joined", "yield"].includes(event.event)) say(text);

@@ -26,6 +26,11 @@ export function say(text, kind = "good") {
     }, shownFor);
 }
 
+/** Withdraws a success that later news may contradict. */
+export function unsay() {
+  if (element("toast").dataset.kind === "good") element("toast").hidden = true;
+}
+
 /**
  * Runs `work`, and says why it has failed.
  * @param {() => unknown} work

@@ -95,7 +95,7 @@ def open_streams(token):
     assert statuses == [200] * 32 + [429] * 2, statuses
     for one in kept:
         one.close()
-    wait_until("closed streams make room", lambda: post(GUEST, "/v1/locks/lead/check", {}, token)[0] == 200, 10)
+    wait_until("there is room again", lambda: post(GUEST, "/v1/locks/lead/check", {}, token)[0] == 200, 10)
 
 
 check_fingerprint()

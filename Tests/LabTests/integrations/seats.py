@@ -172,11 +172,13 @@ def getting(phone, grace):
 
 def locking_her_screen(phone, grace):
     phone.click(f"{row(LEAD)} [data-verb=claim]")
+    phone.sees("#outcome", "You now hold")
     grace.sees("Mia", "possiblyUnsaved", article=LEAD)
     phone.call("Page.setWebLifecycleState", state="frozen")
     assert grace.byline("take", LEAD, "--yes", "--now")["lock"]["handover"]["state"] == "possiblyUnsaved"
     phone.call("Page.setWebLifecycleState", state="active")
     phone.sees(".card", "lead.docx", "Grace took over")
+    assert phone.texts("#outcome") == [], "the page no longer says that she holds it"
     phone.check("guest-loss")
 
 

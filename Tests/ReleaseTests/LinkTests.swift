@@ -15,7 +15,7 @@ import Testing
             "bylined",
             [
                 "Foundation", "FoundationEssentials", "FoundationInternationalization",
-                "avahi-client", "avahi-common", "avahi-core", "dbus-1", "sqlite3",
+                "avahi-client", "avahi-common", "avahi-core", "dbus-1", "qrencode", "sqlite3",
             ]
         ),
     ])

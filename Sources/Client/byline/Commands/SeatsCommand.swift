@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import BylineClient
-internal import Foundation
+internal import FoundationEssentials
 
 struct SeatsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(

@@ -34,8 +34,14 @@ extension LabSuite {
             asyncio.run(main())
             """
 
-        @Test("the daemon's validation and responses conform to openapi.yaml")
-        func described() async throws {
+        /// In two halves, because on a slow machine the whole comes near a test's time limit.
+        @Test(
+            "the daemon's validation and responses conform to openapi.yaml",
+            arguments: [
+                ["--include-path-regex", "^/v1/locks"],
+                ["--exclude-path-regex", "^/v1/(locks|documents|machine)"],
+            ])
+        func described(half: [String]) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try BoardLinks.token(on: lab[1])
                 // Excluded: streams never end, a page cannot request links or change peers,
@@ -47,8 +53,7 @@ extension LabSuite {
                 ]
                 try await check(
                     on: lab[1], port: 7948,
-                    ["--header", "Authorization: Bearer \(token)"]
-                        + ["--exclude-path-regex", "^/v1/(documents|machine)"]
+                    ["--header", "Authorization: Bearer \(token)"] + half
                         + left.flatMap { ["--exclude-path", $0] })
             }
         }

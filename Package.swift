@@ -218,7 +218,7 @@ let testTargets: [Target] = [
             "BylineClient", "LocalAPI", "Newsroom", "TestSupport", "Web", logging, lifecycle,
         ],
         exclude: ["redux"]),
-    tests("SeatsTests", on: ["BylineClient", "Seats", "TestSupport"]),
+    tests("SeatsTests", on: ["BylineClient", "Seats", logging]),
     tests("HooksTests", on: ["BylineClient", "Hooks", "TestSupport", logging]),
     tests("NotificationsTests", on: ["BylineClient", "Notifications", "TestSupport", logging]),
     tests(

@@ -1,5 +1,6 @@
 import BylineClient
 import Foundation
+import Logging
 import Testing
 
 @testable import Seats
@@ -69,6 +70,19 @@ import Testing
         #expect(throws: APIError.self) { try plain("0.0.0.0:7958", "https://desk.example") }
         #expect(throws: APIError.self) { try plain(nil, "http://desk.example") }
         #expect(throws: APIError.self) { try plain(nil, nil) }
+    }
+
+    @Test(arguments: [(31, APIError.Code.unavailable), (32, .limit)])
+    func `a host has at most 32 seats`(count: Int, refusal: APIError.Code) async throws {
+        let seats = (0..<count).map { SeatRegistry.Seat(name: "\($0)", member: "", directory: "") }
+        try files.write(json: SeatRegistry(seats: seats), to: files.registry)
+        let table = try SeatTable(
+            of: HomeLocation(home: home), interfaces: [], logger: Logger(label: "test"))
+        // Below the limit it goes on to ask the host's daemon, which does not run here.
+        let error = await #expect(throws: APIError.self) {
+            try await table.add(SeatRequest(name: "Mia"))
+        }
+        #expect(error?.error == refusal)
     }
 
     @Test func `one address cannot use up the connections or the sign-ins of another`() throws {

@@ -79,13 +79,12 @@ actor SeatDaemon {
     private func waitUntilReady(_ process: Task<String, Never>) async throws {
         let probe = DaemonClient(socketPath: home.socket)
         let end = ContinuousClock.now + .seconds(SeatLimits.startSeconds)
-        var answered: ContinuousClock.Instant?
+        var syncEnd: ContinuousClock.Instant?
         while self.process == process, .now < end {
             if let status = try? await probe.status() {
-                answered = answered ?? .now
-                guard status.cutOff, .now < (answered ?? .now) + SeatLimits.firstSync else {
-                    return
-                }
+                let limit = syncEnd ?? .now + SeatLimits.firstSync
+                guard status.cutOff, .now < limit else { return }
+                syncEnd = limit
             }
             try await Task.sleep(for: SeatLimits.startPause)
         }

@@ -123,7 +123,7 @@ class Page {
       this.#isDue = false;
       const board = this.#board();
       if (isSeat && board.connection.code === "unauthorized") {
-        // Further attempts would count as failed sign-ins.
+        // A revoked token never works again.
         this.#byline.stop();
         refuse(signedOut);
       }

@@ -5,7 +5,10 @@ extension Document {
     /// Has the file judged as a save if a program wrote it before it was found, as "save as"
     /// does. The kernel's report of that may come a scan later.
     mutating func noteSaveAs() {
-        guard let first = watch.writes.firstStamp, first == file.stamp, first == file.signs?.stamp,
+        guard let first = watch.writes.firstStamp, first == file.stamp,
+            let stamp = file.signs?.stamp,
+            // The save may have gone on between the first scan and the read, or after the read.
+            stamp == first || file.content?.stamp?.isRename(of: stamp) == true,
             let index = watch.own.programs.firstIndex(where: \.signs.hasWritten)
         else { return }
         (file.stamp, file.content) = (nil, nil)

@@ -1,0 +1,55 @@
+import BylineClient
+import Documents
+import Testing
+
+/// Vim writes its swap file just before "save as" writes the article, so the watcher's first look
+/// can fall into any step of that save.
+@Suite struct SaveAsTests {
+    private static let old = FileStamp.with(modified: .seconds(1), changed: .seconds(1))
+    private static let written = FileStamp.with(modified: .seconds(998), changed: .seconds(998))
+    /// Vim sets the file's mode after it has flushed the text.
+    private static let finished = FileStamp.with(modified: .seconds(998), changed: .seconds(999))
+
+    @Test(arguments: [
+        (old, written), (old, finished), (written, written), (written, finished),
+        (finished, finished),
+    ])
+    func `a text that the first read finds is a save`(scanned: FileStamp, read: FileStamp) {
+        #expect(keptVersions(scanned: scanned, read: read) == [.opened, .saved])
+    }
+
+    @Test func `writing the opened text again is no save`() {
+        #expect(keptVersions(scanned: Self.old, read: Self.old) == [.opened])
+    }
+
+    /// Every read finds one text. The kernel's report of the write comes after the first scan.
+    private func keptVersions(scanned: FileStamp, read: FileStamp) -> [VersionReason] {
+        var document = Document("a.md", .init(.watcher, access: .always))
+        var view = ArticleView()
+        (view.absence, view.isConnected) = (nil, true)
+        var program = ProgramSigns(id: 1, .vim)
+        program.marker = .own(isDirty: false, documentTime: nil)
+        var kept: [VersionReason] = []
+        for second in 0..<4 {
+            let time = ClockReading(monotonic: .seconds(second), wall: .seconds(1_000 + second))
+            var scan = Scan(view, FileSigns(second == 0 ? scanned : Self.finished))
+            program.hasWritten = second > 0
+            scan.programs = [program]
+            var content = FileContent(digest: "0123456789abcdef")
+            content.stamp = second == 0 ? read : Self.finished
+            var effects = document.reduce(.scan(scan), at: time)
+            while !effects.isEmpty {
+                switch effects.removeFirst() {
+                case .read: effects += document.reduce(.read(content), at: time)
+                case .send(.lookUp): effects += document.reduce(.lookedUp(Self.records), at: time)
+                case .keep(_, let reason): kept.append(reason)
+                default: break
+                }
+            }
+        }
+        return kept
+    }
+
+    private static let records = Records(
+        lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
+}

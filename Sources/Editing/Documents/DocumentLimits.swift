@@ -11,6 +11,8 @@ package enum DocumentLimits {
     package static let settle = Duration.milliseconds(250)
     /// A marker or file may be missing for this long during a save.
     package static let flicker = Duration.seconds(1)
+    /// A program that is seen to be saving may wait this long for a slow disk or server.
+    static let slowSave = Duration.seconds(30)
     /// LibreOffice may have its file closed for this long during a save that it refuses.
     static let reopening = Duration.seconds(3)
     /// A closed buffer keeps its lock for this long, because editors reload a file by closing and

@@ -70,6 +70,19 @@ extension LabSuite {
             }
         }
 
+        @Test("a save that waits for a slow disk alarms nobody")
+        func slowDisk() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                let slow = "strace -D -o /dev/null -e trace=fsync -e inject=fsync:delay_exit=2500ms"
+                let vim = try Terminal(ada, slow + " vim -u NONE -N -i NONE story.md")
+                try await grace.sees("Ada", holding: "story.md")
+                try vim.type("A More.", "Escape", ":w", "Enter")
+                try await vim.shows("written")
+                try await grace.seesSave(of: "story.md", on: ada)
+                #expect(try (ada.listing().alerts + grace.listing().alerts).map(\.text) == [])
+            }
+        }
+
         @Test(
             "a save under a name's old normal form is reported, and versions follow a move"
         )

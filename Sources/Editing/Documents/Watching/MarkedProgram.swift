@@ -29,6 +29,10 @@ package struct ProgramSigns: Hashable, Sendable {
     package var bypassesWatch = false
     /// Whether the document was written on this machine after the marker had appeared.
     package var hasWritten = false
+    /// Whether Vim has the document open for writing.
+    package var isWriting = false
+    /// The file to which Vim moves the document at the start of a save.
+    package var backup: FileStamp?
     /// Whether LibreOffice was in the middle of a save when it was found.
     package var wasSaving = false
     /// The base that an earlier watcher has stored for it.
@@ -75,6 +79,7 @@ package struct MarkedProgram: Hashable, Sendable {
     /// The time of the document that Vim has read or written since its last known base.
     private var newDocumentTime: UInt32?
     private var lastSeenOpen: Duration
+    private var lastSeenWriting: Duration?
     /// The process's output at the last two scans that found the file unchanged.
     private var olderOutput: Int64?
     private var newerOutput: Int64?
@@ -133,6 +138,7 @@ package struct MarkedProgram: Hashable, Sendable {
         {
             newDocumentTime = time
         }
+        if signs.isWriting || new.isWriting { lastSeenWriting = now }
         signs = new
         if hasOwnMarker || new.marker == nil && rules.changes != .stickyFlag {
             let isDirtyNow = if case .own(true, _) = new.marker { true } else { false }
@@ -244,6 +250,14 @@ package struct MarkedProgram: Hashable, Sendable {
 
     func isMarked(after file: FileStamp) -> Bool {
         signs.markerStamp.map { $0.changed > file.changed } ?? false
+    }
+
+    /// Whether a change of the file is its unfinished save. Vim waits for the disk after it has
+    /// moved the old file aside, and again before its marker shows the save.
+    func isSaving(_ new: FileStamp?, over old: FileStamp?, at now: Duration) -> Bool {
+        guard closed == nil else { return false }
+        guard new != nil else { return signs.backup?.hasSizeAndTime(of: old) == true }
+        return lastSeenWriting.map { now - $0 < DocumentLimits.settle } ?? false
     }
 
     /// Whether this program can have written the file that now has this stamp.

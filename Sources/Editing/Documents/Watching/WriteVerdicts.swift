@@ -31,6 +31,10 @@ extension Document {
     /// Judges a change once it has settled.
     mutating func judgeChange() -> Progress {
         guard let change = watch.writes.change, !change.isMoving else { return .done }
+        let isUnfinished = watch.own.programs.contains {
+            $0.isSaving(change.stamp, over: file.stamp, at: now.monotonic)
+        }
+        if isUnfinished, age(of: change.at) < DocumentLimits.slowSave { return .done }
         guard let stamp = change.stamp else {
             return age(of: change.at) < DocumentLimits.flicker ? .done : judgeDisappearance(change)
         }

@@ -65,6 +65,10 @@ final class ProgramProbe {
         {
             signs.hasFileOpen = process.hasOpen(markerPath, in: folder)
         }
+        if program.rules.saves == .documentTime {
+            signs.isWriting = process.hasOpen(path, in: folder, forWriting: true)
+            signs.backup = watched.listings.stamp(of: folder.absolute(path) + "~")
+        }
         guard path != originalPath else { return signs }
         signs.oldName = NewName(path: originalPath, article: folder.article(of: originalPath))
         signs.oldNameStamp = watched.listings.stamp(of: folder.absolute(originalPath))

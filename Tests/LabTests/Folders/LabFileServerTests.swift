@@ -58,14 +58,7 @@ extension GuestSuite {
                 if fileSystem == "smb" {
                     try await changeNames(ada, grace)
                 } else {
-                    // Where files have hashes, the late saves are conflicts until they are
-                    // resolved.
-                    for station in [ada, grace] {
-                        for name in ["story.md", "report.odt"] {
-                            try await station.isWarned("\(name) has a conflict")
-                            try station.sh("byline conflicts --resolved \(name)")
-                        }
-                    }
+                    try await resolveLateSaves(ada, grace)
                 }
                 try await loseServer(with: office, ada, grace)
             }
@@ -154,6 +147,19 @@ extension GuestSuite {
                 try grace.sh("byline release \(name)")
             }
             #expect(try ada.text(of: "story.md").hasSuffix("Too late.\n"))
+        }
+
+        /// Where files have hashes, the late saves are conflicts until one editor resolves them.
+        private func resolveLateSaves(_ ada: Workstation, _ grace: Workstation) async throws {
+            for name in ["story.md", "report.odt"] {
+                for station in [ada, grace] { try await station.isWarned("\(name) has a conflict") }
+                try ada.sh("byline conflicts --resolved \(name)")
+            }
+            try await eventually("they end on both machines", within: .seconds(25)) {
+                try [ada, grace].allSatisfy {
+                    try $0.sh("byline conflicts").contains("no conflict")
+                }
+            }
         }
 
         private func changeNames(_ ada: Workstation, _ grace: Workstation) async throws {

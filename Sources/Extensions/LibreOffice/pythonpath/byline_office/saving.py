@@ -107,7 +107,9 @@ def keep_copy(model: Any, url: str, server: Server) -> Copy:
         tempfile.TemporaryDirectory(prefix="byline-") as directory,
     ):
         copy, exported = pathlib.Path(directory, "copy"), pathlib.Path(directory, "exported")
-        model.storeToURL(copy.as_uri(), formats.open_document_arguments(model) + silently())
+        # Drawing a thumbnail would take most of the time, and a hand-over has only seconds.
+        arguments = formats.open_document_arguments(model) + properties(NoThumbnail=True)
+        model.storeToURL(copy.as_uri(), arguments + silently())
         server.request("byline/keep", {"uri": url, "path": str(copy)})
         if formats.may_drop_words(model):
             result = Copy.KEPT_MORE_THAN_FITS

@@ -12,9 +12,11 @@ import Testing
 
     init() throws { bus = try SessionBusDaemon() }
 
-    private func notifier(_ variables: [String: String]) -> Notifier {
+    private func notifier(_ variables: [String: String], answer: Duration = .seconds(10))
+        -> Notifier
+    {
         var limits = NotificationLimits()
-        limits.answer = .milliseconds(500)
+        limits.answer = answer
         limits.pause = .milliseconds(50)
         limits.tries = 200
         return Notifier(
@@ -139,6 +141,8 @@ import Testing
         let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
         for number in 1...NotificationLimits.waiting + 3 { notifier.take(lost("\(number)")) }
         #expect(notifier.counts.dropped == 3, "the oldest were dropped")
+        // An attempt that is under way may be for one of those.
+        notifier.queue.sync {}
         let service = NotificationService(at: bus.address)
         #expect(await eventually { notifier.counts.shown == UInt64(NotificationLimits.waiting) })
         #expect(service.shown.first?.summary == "4")
@@ -165,11 +169,11 @@ import Testing
         #expect(try await bus.start())
         let service = NotificationService(at: bus.address, answers: false)
         #expect(await eventually { service.isReady })
-        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address])
+        let notifier = notifier(["DBUS_SESSION_BUS_ADDRESS": bus.address], answer: .seconds(1))
         notifier.take(lost("a"))
         notifier.take(lost("b"))
         #expect(await eventually { notifier.counts.dropped == 2 })
-        #expect(service.shown.map(\.summary) == ["a", "b"])
+        #expect(await eventually { service.shown.map(\.summary) == ["a", "b"] })
         notifier.take(lost("c"))
         notifier.close()
         notifier.take(lost("d"))
@@ -236,7 +240,6 @@ import Testing
             service.expire()
             #expect(service.open.map(\.summary) == ["a", "b"])
             service.expire(all: true)
-            #expect(await eventually { service.isIdle })
             notifier.take(change)
             #expect(await eventually { service.open.map(\.summary) == ["a"] })
         }

@@ -102,9 +102,6 @@ public final class NotificationService: Sendable {
         }
     }
 
-    /// Whether all signals have been sent.
-    public var isIdle: Bool { state.withLock { $0.signals.isEmpty } }
-
     /// Answers notifications with this title with an error.
     public func refuse(_ summary: String) { state.withLock { $0.refusedSummary = summary } }
 
@@ -126,14 +123,13 @@ public final class NotificationService: Sendable {
         else { return }
         state.withLock { $0.isReady = true }
         while !state.withLock({ $0.isStopped }), dbus_connection_read_write(connection, 20) != 0 {
+            // What has happened before a call is signalled before its answer.
+            for (id, key) in state.withLock({ exchange(&$0.signals, with: []) }) {
+                Self.sendSignal(about: id, key: key, on: connection)
+            }
             while let message = dbus_connection_pop_message(connection) {
                 take(message, on: connection)
                 dbus_message_unref(message)
-            }
-            state.withLock { state in
-                for (id, key) in exchange(&state.signals, with: []) {
-                    Self.sendSignal(about: id, key: key, on: connection)
-                }
             }
         }
     }

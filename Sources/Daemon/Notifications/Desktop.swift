@@ -51,6 +51,8 @@ final class Desktop: @unchecked Sendable {
         } catch {
             return .absent(error.summary)
         }
+        // The notification to be replaced may have closed during that call.
+        receive()
         if exchange(&service, with: capabilities.service) != capabilities.service { open = [] }
         let earlier = open.first {
             notification.topic != nil && $0.notification.topic == notification.topic

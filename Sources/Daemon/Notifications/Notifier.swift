@@ -13,7 +13,7 @@ public final class Notifier: Sendable {
     private let desktop: Desktop
     private let limits: NotificationLimits
     private let logger: Logger
-    private let queue = DispatchQueue(label: "byline.notifications")
+    let queue = DispatchQueue(label: "byline.notifications")
     private let state = Mutex(State())
 
     /// The buttons that the editor presses. The stream supports only one consumer.

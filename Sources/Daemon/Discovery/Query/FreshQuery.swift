@@ -53,12 +53,17 @@ public enum FreshQuery {
         let ordinary = sources.compactMap { QuerySocket(from: $0, joinsGroup: true) }
         let all = ordinary + sources.compactMap { QuerySocket(from: $0, joinsGroup: false) }
         guard !all.isEmpty else { return }
-        let start = ContinuousClock.now
-        for (senders, time) in [
-            (all, DiscoveryLimits.queryRepeat), (ordinary, DiscoveryLimits.queryTime),
-        ] {
+        let rest = DiscoveryLimits.queryTime - DiscoveryLimits.queryRepeat
+        for (senders, time) in [(all, DiscoveryLimits.queryRepeat), (ordinary, rest)] {
             for socket in senders { socket.send(DNSMessage.query) }
-            receive(on: all, until: start + time, received)
+            receive(on: all, until: .now + time, received)
+        }
+        // A busy machine may not have read the answers that came in time.
+        for socket in all {
+            for _ in 0..<DiscoveryLimits.services {
+                guard let datagram = socket.receive() else { break }
+                received(datagram, socket)
+            }
         }
     }
 

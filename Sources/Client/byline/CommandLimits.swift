@@ -1,6 +1,6 @@
 enum CommandLimits {
     /// How long a new folder watcher waits for the previous one to exit.
-    static let watcherLock = Duration.seconds(3)
+    static let watcherLock = Duration.seconds(5)
     /// How long a shell prompt or completion waits for the daemon; too short to notice.
     static let quickRequestMicroseconds = 40_000
     /// The largest response that a prompt or completion reads, enough for a few thousand locks.

@@ -35,7 +35,7 @@ package enum FolderLimits {
     /// The longest that a directory's listing is used, however slow the server is.
     package static let listing = Duration.seconds(5)
     /// How long a watcher that is stopped goes on reporting saves and closed documents.
-    package static let lastPasses = Duration.milliseconds(1_500)
+    package static let lastPasses = Duration.milliseconds(2_500)
     /// A listing that nobody has renewed in this time is dropped.
     package static let unusedListing = Duration.seconds(600)
     /// A planted marker is dated this long before its lock, which allows for different clocks.

@@ -84,9 +84,10 @@ public final class FolderWatcher {
         // The machine may be shutting down right after the editor has saved and quit.
         let end = ContinuousClock.now + FolderLimits.lastPasses
         repeat {
+            let isLast = ContinuousClock.now >= end
             await pass(mirror, session)
-            guard files.contains(where: \.document.isSettling) else { break }
-        } while (try? await Task.sleep(for: DocumentLimits.busyPause)) != nil && .now < end
+            guard !isLast, files.contains(where: \.document.isSettling) else { break }
+        } while (try? await Task.sleep(for: DocumentLimits.busyPause)) != nil
         for folder in folders.values { folder.removeOwnMarkers(isFinal: false) }
     }
 

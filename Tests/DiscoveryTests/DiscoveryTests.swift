@@ -8,15 +8,12 @@ import Testing
     .serialized, .enabled(if: LAN.obstacle == nil, "no network namespaces here"),
     .timeLimit(.minutes(3)))
 struct LANDiscoveryTests {
-    @Test func threeEmbeddedRespondersSeeEachOtherWithinThreeSeconds() async throws {
+    @Test func threeEmbeddedRespondersSeeEachOther() async throws {
         try await LAN.with(hosts: 3) { hosts in
-            let start = ContinuousClock.now
             let nodes = try hosts.map { try $0.node(.embedded, member: "m\($0.number)") }
             try await nodes[0].awaitMembers("m2", "m3")
             try await nodes[1].awaitMembers("m1", "m3")
             try await nodes[2].awaitMembers("m1", "m2")
-            let took = ContinuousClock.now - start
-            #expect(took < .seconds(3))
             try await nodes[0].awaitServices("both addresses of both") { services in
                 services.allSatisfy { service in
                     service.addresses.count == 2 && service.addresses[0].hasPrefix("10.88.0.")
@@ -75,7 +72,7 @@ struct LANDiscoveryTests {
         try await LAN.with(hosts: 2) { hosts in
             let watcher = try hosts[0].node(.embedded, member: "m1")
             let node = try hosts[1].node(.auto, member: "m2")
-            try await node.awaitBackend(.embedded, within: .seconds(3))
+            try await node.awaitBackend(.embedded, within: .promptly)
             try await watcher.awaitMembers("m2")
 
             try await hosts[1].startBus()

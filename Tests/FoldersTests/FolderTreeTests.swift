@@ -32,7 +32,8 @@ import Testing
         let fresh = FolderTree(root: scratch.root, pollsOnly: true) {}
         let markers = fresh.update().markers
         try await eventually("it has caught up with \(script)", within: .seconds(30)) {
-            table.refresh(tree.update().markers)
+            // The pause between polls grows with the load of the machine.
+            table.refresh(tree.update(at: .now + .seconds(3_600)).markers)
             return Set(table.markers.keys) == markers && tree.fileCount == fresh.fileCount
                 && places.allSatisfy { tree.has(directory: $0) == fresh.has(directory: $0) }
                 && Set(tree.recent.newest.map(\.path)) == Set(fresh.recent.newest.map(\.path))

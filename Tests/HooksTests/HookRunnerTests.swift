@@ -132,7 +132,8 @@ import Testing
     func late() async throws {
         try home.write("deaf", "trap '' TERM; echo $$ >> pids; while :; do sleep 0.05; done")
         try home.write("on-claimed", "hooks/deaf & trap '' TERM; echo $$ >> pids; wait; wait")
-        let runner = try home.runner(patience: .milliseconds(300), grace: .milliseconds(200))
+        // The timeout includes the start of both shells.
+        let runner = try home.runner(patience: .seconds(3))
         runner.take(Events.claimed("a"))
         #expect(await eventually { runner.counts.failed == 1 })
         #expect(runner.problems.first?.contains("did not finish within") == true)

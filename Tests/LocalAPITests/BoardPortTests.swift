@@ -30,8 +30,12 @@ import Testing
     func `a chosen port that is taken on one address gives a warning, and the socket still works`(
         host: String, printed: String, otherHost: String
     ) async throws {
-        let taken = try await listen(on: host)
-        let port = try #require(taken.localAddress?.port)
+        // A port that the kernel picks for one address may be in use on the other.
+        let both = try await LoopbackSockets.bind(
+            ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup), to: 0)
+        let port = both.port
+        for channel in both.channels { try await channel.close() }
+        let taken = try await listen(on: host, port: port)
         let board = Board(ports: [UInt16(port)])
         try await TestServer.run(board: board) { server async throws in
             #expect(try await server.client.locks() == server.newsroom.locks())

@@ -9,11 +9,12 @@ import Testing
     private let lock = FakeNewsroom.lock("budget", FakeNewsroom.ada)
     private let loss = FakeNewsroom.lost("budget", .takenOver, "9999-aa")
 
-    /// A nested process that writes its pid, and exits with 7 once the file `stop` exists.
+    /// A nested process that writes its pid, and exits with 7 once the file `stop` exists. A
+    /// plain `sleep` would start with vfork(2), during which the shell cannot stop.
     private static let work = """
         sh -c 'echo $$ > "$BYLINE_HOME/pid"
         trap "exit 8" TERM INT
-        while [ ! -e "$BYLINE_HOME/stop" ]; do sleep 0.05; done; exit 7'; exit $?
+        while [ ! -e "$BYLINE_HOME/stop" ]; do sleep 0.05 & wait; done; exit 7'; exit $?
         """
 
     /// Waits until the inner process runs, and returns its pid.
@@ -36,22 +37,29 @@ import Testing
         async throws
     {
         try await TestServer.run { server async throws in
-            async let edited = Command.run(
-                ["edit", "budget", "--", "sh", "-c", Self.work], home: server.home)
+            async let edited = Command(
+                ["edit", "budget", "--", "sh", "-c", Self.work], home: server.home,
+                script: #"exec "$0" "$@" 2>"$BYLINE_HOME/errors""#
+            ).result()
             let pid = try await begun(in: server.home)
-            for _ in 1...2 {
-                server.newsroom.hub.publish(.change(.unverified, of: "budget", lock: lock))
+            func lines() throws -> [Substring] {
+                try String(contentsOfFile: server.home + "/errors", encoding: .utf8)
+                    .split(separator: "\n")
             }
-            for _ in 1...2 {
-                server.newsroom.hub.publish(.change(.verified, of: "budget", lock: lock))
-            }
+            let doubt = Event.change(.unverified, of: "budget", lock: lock)
+            let trust = Event.change(.verified, of: "budget", lock: lock)
+            server.newsroom.hub.publish(doubt)
+            try await eventually("the warning") { try lines().count == 1 }
             #expect(!isStopped(pid))
+            // Events are read in order, so the report of the loss follows all others.
+            for event in [doubt, trust, trust, loss] { server.newsroom.hub.publish(event) }
+            try await eventually("the loss") { try lines().last?.contains("still running") == true }
             try Data().write(to: URL(fileURLWithPath: server.home + "/stop"))
-            let result = try await edited
-            #expect(result.status == 7)
-            let lines = result.errors.split(separator: "\n")
-            #expect(lines.count <= 2, "\(result)")
-            #expect(lines.first?.hasPrefix("byline: budget is unverified, so someone") == true)
+            #expect(try await edited.status == 7)
+            let said = try lines()
+            try #require(said.count == 4, "\(said)")
+            #expect(said[0].hasPrefix("byline: budget is unverified, so someone"))
+            #expect(said[1] == "byline: budget is verified: you hold it")
         }
     }
 
@@ -79,7 +87,7 @@ import Testing
             // No nested shell here, so that the signal reaches the process that traps it.
             let script = """
                 trap 'exit 8' TERM INT; echo $$ > "$BYLINE_HOME/pid"
-                while :; do sleep 0.05; done
+                while :; do sleep 0.05 & wait; done
                 """
             let command = Command(
                 [

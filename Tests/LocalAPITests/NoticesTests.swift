@@ -69,12 +69,13 @@ import Testing
             server.newsroom.hub.publish(try await server.newsroom.notices()[0])
             for number in 1...30 { server.newsroom.hub.publish(Event(.line, "event \(number)")) }
             var text = ""
-            try await eventually("the last event is drawn") {
+            // A read can end in the middle of a screen.
+            try await eventually("one screen has the last event and the notice") {
                 text += terminal.read()
-                return text.contains("event 30")
+                return text.split(separator: "\u{1B}[H").contains { screen in
+                    ["event 30", "You lost essay", "Press Enter"].allSatisfy(screen.contains)
+                }
             }
-            let screen = try #require(text.split(separator: "\u{1B}[H").last)
-            #expect(screen.contains("You lost essay") && screen.contains("Press Enter"))
             #expect(try await server.newsroom.notices().count == 2)
             try await eventually("Enter marks them as seen") {
                 _ = terminal.read()

@@ -25,9 +25,10 @@ import Testing
 
     @Test func `sleep waits for the inhibitor, which is taken again after waking`() async throws {
         try #require(await bus.start())
-        let monitor = monitor()
-        let logind = try await startLogind()
+        let logind = try await LoginService(at: bus.address)
         defer { logind.stop() }
+        let monitor = monitor()
+        try await eventually("the inhibitor is taken") { logind.inhibitors == held }
         var events = monitor.events.makeAsyncIterator()
         for _ in 1...2 {
             logind.prepareForSleep(true)
@@ -75,9 +76,10 @@ import Testing
 
     @Test func `an addressed signal is ignored, since its sender is unchecked`() async throws {
         try #require(await bus.start())
-        let monitor = monitor()
-        let logind = try await startLogind()
+        let logind = try await LoginService(at: bus.address)
         defer { logind.stop() }
+        let monitor = monitor()
+        try await eventually("the inhibitor is taken") { logind.inhibitors == held }
         logind.prepareForSleep(true, isAddressed: true)
         try await steadily("the inhibitor is held", for: .milliseconds(500)) {
             logind.inhibitors == held

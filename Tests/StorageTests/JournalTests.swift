@@ -205,9 +205,10 @@ import Wire
         let changes = try (1...500).map { try change("article \($0)", stamp: $0, learned: 5) }
         for part in [changes.prefix(300), changes.dropFirst(300)] {
             journal.append(Array(part), at: time(day: 0))
-            #expect(await eventually { journal.blockedChanges ?? 0 >= part.count })
+            #expect(await eventually { journal.blockedChanges == part.endIndex })
         }
-        #expect(journal.blockedChanges == 500 && journal.dropped == 0)
+        #expect(await eventually { failures.withLock { !$0.isEmpty } })
+        #expect(journal.dropped == 0)
         #expect(failures.withLock { $0.count } == 1, "reported once")
         try await journal.queue.writeWithoutTransaction { db in
             try db.execute(sql: "PRAGMA max_page_count = 100000")

@@ -65,11 +65,14 @@ public final class Command: Sendable {
 
     private func start() throws -> Run {
         let (said, errors) = (try Self.scratchFile(), try Self.scratchFile())
-        let started = try Child(
-            words, in: directory, environment: environment, input: input, output: output ?? said,
-            errors: errors)
-        child.withLock { $0 = started }
-        return Run(child: started, output: said, errors: errors)
+        // The program can act before its spawn has returned, so `interrupt` must wait for that.
+        return try child.withLock { child in
+            let started = try Child(
+                words, in: directory, environment: environment, input: input,
+                output: output ?? said, errors: errors)
+            child = started
+            return Run(child: started, output: said, errors: errors)
+        }
     }
 
     /// Returns an unlinked temporary file. Unlike a pipe, it never blocks the writer.

@@ -9,6 +9,12 @@ public struct NotAsExpected: Error, CustomStringConvertible {
     }
 }
 
+extension Duration {
+    /// The limit for what must not wait for a timeout of the daemon; the shortest is 5 s. A lower
+    /// limit would measure how busy the machine is.
+    public static let promptly = Duration.seconds(4)
+}
+
 /// Waits at most `limit` until `probe` returns a value. A probe that throws is retried.
 ///
 /// Use it for events in the kernel, other processes or other threads, where no clock can be
@@ -22,12 +28,14 @@ public func eventually<Value>(
     let deadline = start + limit
     var last = "it was not so"
     while true {
+        // Only a probe that begins after the deadline can show that it was missed.
+        let isLast = ContinuousClock.now >= deadline
         do {
             if let value = try await probe() { return value }
         } catch {
             last = "\(error)"
         }
-        guard ContinuousClock.now < deadline else {
+        guard !isLast else {
             throw NotAsExpected(
                 description: "\(file):\(line): not within \(limit): \(what) (last: \(last))")
         }

@@ -60,6 +60,7 @@ struct DialTests {
             try await eventually("the next in line") {
                 server.strangers.count == TransportLimits.dialsAtOnce + 1
             }
+            try await eventually("the closed dial fails") { ada.dialFailures.count > 3 }
             #expect(ada.dialFailures.count == 4)
         }
         try await server.close()

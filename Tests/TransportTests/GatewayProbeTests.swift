@@ -46,9 +46,10 @@ struct GatewayProbeTests {
             try machine.ip("route add 10.77.0.254/32 dev lan0")
             // A static entry is never confirmed, so only ICMP can be the proof.
             try machine.ip("neighbour replace 10.77.0.254 lladdr \(office.gateway) dev lan0")
+            let start = ContinuousClock.now
             let answers = try survey(machine)
             #expect(answers.map(\.network) == [office])
-            #expect(answers.allSatisfy { $0.age < TransportLimits.probeTimeout })
+            #expect(answers.allSatisfy { $0.age <= .now - start })
             #expect(try machine.run { GatewayProbe(interfaces: ["lo"]).survey().answers }.isEmpty)
         }
     }

@@ -143,9 +143,9 @@ struct HostileTests {
             let link = try #require(ada.linksUp.first)
             try await stranger.channel?.setOption(.autoRead, value: false).get()
             let frame = [UInt8](repeating: 1, count: NewsroomLimits.frameBytes)
-            // Data in the kernel's buffers does not count, so reaching the limit takes some time.
+            // Data in the kernel's buffers does not count, so the number of frames is not known.
             try await eventually("the drop") {
-                try await ada.call { $0.send(frame, to: link) }
+                for _ in 1...8 { try await ada.call { $0.send(frame, to: link) } }
                 return ada.drops.contains(.slowReader)
             }
             try await eventually("the end") { ada.linksDown == [link] }
@@ -162,6 +162,7 @@ struct HostileTests {
             }
             let onceMore = try await Stranger.connect(to: ada.endpoint)
             try await eventually("the refusal") { !onceMore.isOpen }
+            try await eventually("the drop") { !ada.drops.isEmpty }
             #expect(ada.drops == [.tooManyHandshakes])
             try await eventually("the deadline") { silent.allSatisfy { !$0.isOpen } }
             try await eventually("the drops") {

@@ -15,6 +15,7 @@ struct StrangersTests {
             let onceMore = try await Stranger.connect(
                 to: ada.endpoint, tls: try Credentials().client())
             try await eventually("the refusal") { !onceMore.isOpen }
+            try await eventually("the drop") { !ada.drops.isEmpty }
             #expect(
                 ada.drops == [.tooManyStrangers], "the handshake must not count again as failed")
             #expect(ada.linksUp.count == strangers.count && strangers.allSatisfy(\.isOpen))

@@ -103,7 +103,9 @@ final class FolderTree {
     ///
     /// - Returns: the markers that may have changed, and what happened to documents and to
     ///   directories.
-    func update() -> (markers: Set<String>, activity: [String: Activity]) {
+    func update(at now: ContinuousClock.Instant = .now)
+        -> (markers: Set<String>, activity: [String: Activity])
+    {
         var restructured: Set<String> = []
         for event in inotify?.take() ?? [] {
             guard !event.has(IN_Q_OVERFLOW) else {
@@ -118,8 +120,8 @@ final class FolderTree {
         {
             recent.note(path, listings.stamp(of: Path.join(root, path)))
         }
-        if isPolled, nextPoll <= .now { nextPoll = paced(poll) }
-        if !uncounted.isEmpty, nextCount <= .now { nextCount = paced(recount) }
+        if isPolled, nextPoll <= now { nextPoll = paced(poll) }
+        if !uncounted.isEmpty, nextCount <= now { nextCount = paced(recount) }
         return (exchange(&changedMarkers, with: []), exchange(&activity, with: [:]))
     }
 

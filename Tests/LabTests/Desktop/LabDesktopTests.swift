@@ -19,7 +19,7 @@ extension LabSuite {
                 try lab[2].launch(options)
                 try await lab.meet()
                 #expect(try lab[1].claim(Self.article).outcome == "held")
-                _ = try await lab.agreeOnLock(of: Self.article, within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: Self.article, within: .promptly)
                 try await body(lab, ada, grace)
             }
         }

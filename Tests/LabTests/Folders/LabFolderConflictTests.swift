@@ -26,6 +26,7 @@ extension LabSuite {
             for (station, edit) in zip([ada, grace], edits) {
                 try write(name, on: station)
                 try station.sh(#"byline edit "./$1" -- sed -i "$2" "$1""#, name, edit)
+                try await station.host.lab.agree(within: .seconds(10))
             }
             for station in [grace, ada] {
                 try station.sh(#"cat "$1" > .part; mv .part "$2""#, ada.path(name), stem + copy)

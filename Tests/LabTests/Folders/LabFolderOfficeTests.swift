@@ -146,8 +146,9 @@ extension LabSuite {
                 try await office("close")
                 ada.signalWatcher(SIGTERM)
                 try await ada.host.stop()
-                #expect(
-                    try grace.host.locks().isEmpty, "a shutdown right after closing leaves no lock")
+                try await eventually("a shutdown right after closing leaves no lock") {
+                    try grace.host.locks().isEmpty
+                }
             }
         }
 

@@ -15,6 +15,11 @@ extension LabSuite {
                 try await grace.seesFree("story.md")
                 #expect(try ada.sh("byline claim story.md").contains(edited))
                 try await grace.sees("Ada", holding: "story.md")
+                // Once her watcher has read both of these, it has read the claimed text too.
+                for name in ["a.md", "b.md"] {
+                    try ada.sh(#"echo Text > "$1"; byline claim "$1""#, name)
+                    try await eventually("it is watched") { try !ada.versions(of: name).isEmpty }
+                }
                 try ada.sh("echo First >> story.md")
                 try await grace.seesSave(of: "story.md", on: ada)
                 let waiting = try grace.start(["byline", "claim", grace.path("story.md"), "--wait"])
@@ -61,6 +66,7 @@ extension LabSuite {
                 let first = try Terminal.vim(ada, "story.md")
                 try first.type("A By Ada.", "Escape")
                 try await grace.sees("Ada", holding: "story.md", as: "unsaved")
+                try await eventually("the markers come") { grace.markers.count == 3 }
                 try grace.sh("byline take story.md --yes --now")
                 try await eventually("the markers go") { grace.markers.isEmpty }
                 let second = try Terminal.vim(grace, "story.md")

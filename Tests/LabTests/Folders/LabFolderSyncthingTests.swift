@@ -106,6 +106,7 @@ extension LabSuite {
                 let vim = try Terminal.vim(grace, "story.md")
                 try vim.type("A By Grace.", "Escape")
                 try await ada.sees("Grace", holding: "story.md", as: "unsaved")
+                try await eventually("the markers come") { ada.markers.count == 3 }
                 try ada.host.lab.unplug(1)
                 try vim.type(":wq", "Enter")
                 try await grace.seesFree("story.md")

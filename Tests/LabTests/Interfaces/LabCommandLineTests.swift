@@ -35,14 +35,14 @@ extension LabSuite {
                 #expect(first.outcome == "held" && again.outcome == "held")
                 #expect(
                     first.lock?.token == again.lock?.token, "claiming what I hold changes nothing")
-                _ = try await lab.agreeOnLock(of: "a", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "a", within: .promptly)
 
                 try expect(lab[2], "claim", "a", exit: 3, outcome: "refused", holder: "Ada")
                 try expect(lab[2], "release", "a", exit: 3, outcome: "refused", holder: "Ada")
                 try expect(
                     lab[2], "release", "never claimed", exit: 3, outcome: "free", holder: nil)
                 try expect(lab[1], "release", "a", exit: 0, outcome: "released", holder: nil)
-                try await eventually("it is free for Grace", within: .seconds(2)) {
+                try await eventually("it is free for Grace", within: .promptly) {
                     try lab[2].lock("a") == nil
                 }
                 try expect(lab[2], "claim", "a", exit: 0, outcome: "held", holder: "Grace")
@@ -93,10 +93,18 @@ extension LabSuite {
                 try lab[3].succeed("join", lab[1].succeed("invite").lastWord, "--name", "Linus")
                 try await lab[3].start()
                 try await lab.meet()
+                try await lab.vote()
                 #expect(try lab[2].claim("budget").outcome == "held")
-                #expect(try lab[1].run("byline", "take", "budget", "--yes").status == 0)
+                try await lab[1].hears("budget", of: "Grace")
+                try lab[1].succeed("take", "budget", "--yes")
                 try lab[1].succeed("remove", "Linus", "--yes")
-                // The newsroom's key is rotated, too.
+                // Both follow the removal after a delay, and change the digest.
+                try await eventually("the key is rotated, and two vote", within: .seconds(20)) {
+                    try lab[3].status().counters["drop.wire.otherKey", default: 0] > 0
+                        && lab.hosts.prefix(2).allSatisfy {
+                            try $0.metrics().contains("\nbyline_voters 2\n")
+                        }
+                }
                 try await eventually("Ada and Grace alone agree", within: .seconds(10)) {
                     let (ada, grace) = try (lab[1].status(), lab[2].status())
                     return ada.members == 2 && ada.stateDigest == grace.stateDigest

@@ -11,7 +11,7 @@ extension LabSuite {
                 try lab[1].hook("on-claimed", "echo \"$BYLINE_EVENT $BYLINE_ARTICLE\" >> claims")
                 try lab[1].hook("on-released", "exit 7")
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(try lab[2].take("story").outcome == "held")
                 let lost = try await eventually("the hook ran", within: .seconds(5)) {
                     try JSONDecoder().decode(
@@ -19,7 +19,7 @@ extension LabSuite {
                 }
                 #expect(lost.event == "lost" && lost.reason == "takenOver")
                 #expect(lost.lock?.holder.editor == "Grace")
-                try await eventually("its variables are there", within: .seconds(2)) {
+                try await eventually("its variables are there", within: .promptly) {
                     try Command.text(of: lab[1].file("lost.home")) == lab[1].home.path + "\n"
                 }
                 #expect(try lab[2].release("story").outcome == "released")
@@ -51,7 +51,7 @@ extension LabSuite {
                     }
                 }
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 try lab[2].succeed("ask", "story", "only a comma")
                 let asked = try await events(lab[1], "asked story\n")
                 #expect(asked.map(\.by?.editor) == ["Grace"])
@@ -78,7 +78,7 @@ extension LabSuite {
                 try clone.commit("front-page.md")
                 try clone.git("push", "-q", "origin", "main")
                 #expect(try lab[2].claim("front-page").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "front-page", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "front-page", within: .promptly)
 
                 try clone.git("checkout", "-q", "-b", "discarding", "draft")
                 try clone.git("merge", "-q", "--no-edit", "-s", "ours", "main")
@@ -103,7 +103,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let clone = try lab[1].clone()
                 #expect(try lab[2].claim("front-page").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "front-page", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "front-page", within: .promptly)
 
                 try clone.commit("drafts/match.md")
                 #expect(try clone.push().status == 0, "nobody holds it")
@@ -117,7 +117,7 @@ extension LabSuite {
                 #expect(try clone.push("main:other").status != 0, "a new branch brings it as well")
 
                 #expect(try lab[2].claim("caf\u{E9}").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "caf\u{E9}", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "caf\u{E9}", within: .promptly)
                 try clone.git("reset", "-q", "--hard", "origin/main")
                 try clone.commit("drafts/cafe\u{301}.md")
                 let fromMac = try clone.push()

@@ -11,7 +11,7 @@ extension LabSuite {
                 let view = try Command.start(
                     ["scripts/lab", "exec", "1", "byline", "view", "story"], lab: lab.name,
                     output: output, errors: output)
-                try await eventually("Grace sees it", within: .seconds(4)) {
+                try await eventually("Grace sees it", within: .promptly) {
                     let ada = try lab[2].who().first { $0.editor == "Ada" }
                     return ada?.viewing == ["story"] && ada?.activity == "active"
                 }
@@ -22,7 +22,7 @@ extension LabSuite {
                     try lab[2].who().first { $0.editor == "Ada" }?.viewing == ["story"]
                 }
                 view.send(SIGINT)
-                try await eventually("and then no more", within: .seconds(4)) {
+                try await eventually("and then no more", within: .promptly) {
                     try lab[2].who().first { $0.editor == "Ada" }?.viewing == []
                 }
                 #expect(view.wait() == .exit(0))
@@ -38,17 +38,17 @@ extension LabSuite {
                 let session = try Command.start(
                     curl + ["-d", "{}", "http://localhost/v1/sessions"], lab: lab.name,
                     output: stream, errors: stream)
-                let id = try await eventually("a session is open", within: .seconds(3)) {
+                let id = try await eventually("a session is open", within: .promptly) {
                     try Command.text(of: stream).split(separator: "\"session\":\"").dropFirst()
                         .first.map { String($0.prefix(32)) }
                 }
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 let report = try lab[1].run(
                     "curl", "-s", "--unix-socket", socket, "-d", #"{"state":"idle"}"#,
                     "http://localhost/v1/sessions/\(id)/activity")
                 #expect(report.output == #"{"state":"idle","viewing":[]}"#)
-                try await eventually("Grace sees that nobody is there", within: .seconds(4)) {
+                try await eventually("Grace sees that nobody is there", within: .promptly) {
                     try lab[2].lock("story")?.activity == "idle"
                 }
                 #expect(try lab[2].succeed("locks").output.contains("Ada on host-1, idle"))

@@ -42,7 +42,7 @@ extension LabSuite {
             let losers = try watches.filter { try $0.host.lock(article)?.holder.isSelf == false }
             #expect(losers.count == claimants.count - 1)
             for (host, watch) in losers {
-                let loss = try await eventually("\(host) is told", within: .seconds(2)) {
+                let loss = try await eventually("\(host) is told", within: .promptly) {
                     try watch.events("lost", article).first
                 }
                 // With three claimants, a loser may first meet the other loser, and name it as the
@@ -58,7 +58,7 @@ extension LabSuite {
                     return times == (losers.contains { $0.host === host } ? 1 : 0)
                 }
             }
-            let still = try await lab.agreeOnLock(of: article, within: .seconds(1))
+            let still = try await lab.agreeOnLock(of: article, within: .promptly)
             #expect(still.holder.member == lock.holder.member)
         }
 
@@ -67,19 +67,19 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let first = try lab[1].claim("obituary")
                 let watch = try await lab[1].watch()
-                try await eventually("Grace sees Ada's claim", within: .seconds(2)) {
+                try await eventually("Grace sees Ada's claim", within: .promptly) {
                     try lab[2].lock("obituary") != nil
                 }
                 #expect(try lab[2].byline("claim", "obituary", "--json").status == 3)
                 let second = try lab[2].take("obituary")
                 #expect(second.outcome == "held")
                 #expect((second.lock?.token ?? 0) > (first.lock?.token ?? .max))
-                try await eventually("Ada is told", within: .seconds(2)) {
+                try await eventually("Ada is told", within: .promptly) {
                     let lost = try watch.events("lost", "obituary")
                     return lost.count == 1 && lost[0].by?.editor == "Grace"
                         && lost[0].reason == "takenOver"
                 }
-                try await lab.agree(within: .seconds(3))
+                try await lab.agree(within: .promptly)
             }
         }
     }

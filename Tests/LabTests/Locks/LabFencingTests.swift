@@ -4,7 +4,7 @@ import Testing
 extension LabSuite {
     @Suite struct Fencing {
         /// Up to 5 s until a member is gone, the grace period of 15 s, and a margin.
-        private static let orphaned = Duration.seconds(22)
+        private static let orphaned = Duration.seconds(20) + .promptly
 
         @Test(
             "a fenced store never loses a newer text to a stale or cut-off holder",
@@ -14,7 +14,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: editors, policy: policy) { lab in
                 let store = try FileStore(in: lab)
                 let ada = try #require(try lab[1].claim("story").lock)
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(try lab.hosts.allSatisfy { try $0.check("story", ada) == 0 })
                 #expect(try lab[1].check("story", nil) == 0 && lab[2].check("story", nil) == 3)
                 #expect(try store.checkAndSave("story", ada, "one", from: lab[1]).status == 0)
@@ -32,7 +32,7 @@ extension LabSuite {
                 try await eventually("it is orphaned", within: Self.orphaned) {
                     try lab[2].lock("story")?.state == "orphaned"
                 }
-                try await eventually("the holder is gone for Linus, too", within: .seconds(2)) {
+                try await eventually("the holder is gone for Linus, too", within: .promptly) {
                     try lab[3].check("story", ada) == 3
                 }
                 let grace = try #require(try lab[2].claim("story").lock)
@@ -81,6 +81,9 @@ extension LabSuite {
                 }
                 #expect(try store.checkAndSave("story", ada, "ada", from: lab[1]).status == 6)
                 try lab.heal()
+                try await eventually("Grace has answered the rival with a new claim") {
+                    try lab[2].lock("story").map { $0.claim != grace.claim } == true
+                }
                 let lock = try await lab.agreeOnLock(of: "story", within: .seconds(8))
                 #expect(lock.holder.editor == "Grace", "a majority had acknowledged her")
                 #expect(lock.token > ada.token)
@@ -96,7 +99,8 @@ extension LabSuite {
         func restarted() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let token = try #require(try lab[1].claim("story").lock)
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
+                try await lab[1].stores("story")
                 lab[1].crash()
                 try lab.cut(1, 2)
                 try await lab[1].start()

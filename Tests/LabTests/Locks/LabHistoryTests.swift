@@ -8,9 +8,9 @@ extension LabSuite {
         func sameOnBoth() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story", "--desk", "politics").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(try lab[2].take("story").outcome == "held")
-                try await eventually("Ada's machine knows", within: .seconds(2)) {
+                try await eventually("Ada's machine knows", within: .promptly) {
                     try lab[1].lock("story")?.holder.editor == "Grace"
                 }
                 #expect(try lab[2].release("story").outcome == "released")
@@ -31,7 +31,7 @@ extension LabSuite {
         }
 
         private func expectWhole(_ host: Host) async throws {
-            try await eventually("\(host) has journaled it all", within: .seconds(3)) {
+            try await eventually("\(host) has journaled it all", within: .promptly) {
                 try host.history().tenures.count == 3
             }
             let story = try host.history("story").tenures
@@ -64,7 +64,7 @@ extension LabSuite {
                 try lab[1].succeed("answer", "story", "--give")
                 try await lab[1].hears("story", of: "Grace")
                 for host in lab.hosts {
-                    let tenures = try await eventually("\(host) tells", within: .seconds(3)) {
+                    let tenures = try await eventually("\(host) tells", within: .promptly) {
                         let tenures = try host.history("story").tenures
                         return tenures.count == 4 ? tenures : nil
                     }
@@ -83,6 +83,7 @@ extension LabSuite {
                 let sports = try await lab[1].watch("--desk", "sports")
                 #expect(try lab[2].claim("match", "--desk", "sports").outcome == "held")
                 #expect(try lab[1].claim("vote", "--desk", "politics").outcome == "held")
+                try await lab[2].hears("vote", of: "Ada")
                 #expect(try lab[2].take("vote").outcome == "held")
                 #expect(try lab[2].release("match").outcome == "released")
                 try await eventually("both watchers heard the end", within: .seconds(5)) {
@@ -188,7 +189,8 @@ extension LabSuite {
                 }
                 let told = try await eventually("Ada has journaled it all", within: .seconds(5)) {
                     let tenures = try lab[1].history().tenures
-                    return tenures.count == 10 ? tenures.map(\.told) : nil
+                    let isComplete = tenures.count == 10 && tenures.count { $0.end == nil } == 1
+                    return isComplete ? tenures.map(\.told) : nil
                 }
                 try await lab[3].start()
                 try await lab.meet()
@@ -280,13 +282,6 @@ extension Host {
             directory.appendingPathComponent(signature).path, "-in",
             directory.appendingPathComponent(content).path
         ).status == 0
-    }
-
-    /// Waits until this host sees an editor hold an article.
-    fileprivate func hears(_ article: String, of editor: String) async throws {
-        try await eventually("\(self) hears that \(editor) has it", within: .seconds(3)) {
-            try lock(article)?.holder.editor == editor
-        }
     }
 
     func history(_ options: String...) throws -> HistoryAnswer {

@@ -10,7 +10,7 @@ extension LabSuite {
         private func held(_ body: (Lab) async throws -> Void) async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 #expect(try lab[1].claim(Self.article).outcome == "held")
-                _ = try await lab.agreeOnLock(of: Self.article, within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: Self.article, within: .promptly)
                 try await body(lab)
             }
         }
@@ -27,7 +27,7 @@ extension LabSuite {
         }
 
         private func holder(_ lab: Lab, is editor: String) async throws {
-            try await eventually("\(editor) has it everywhere", within: .seconds(3)) {
+            try await eventually("\(editor) has it everywhere", within: .promptly) {
                 try lab.hosts.allSatisfy { try $0.lock(Self.article)?.holder.editor == editor }
             }
         }
@@ -45,7 +45,10 @@ extension LabSuite {
                 let first: LockAnswer = try await grace.end().decoded()
                 #expect(first.outcome == "held" && first.lock?.holder.editor == "Grace")
                 try await holder(lab, is: "Grace")
-                #expect(linus.isRunning && linus.said.contains("you are number 1 in line"))
+                try await eventually("Linus is told that he has moved up") {
+                    linus.said.contains("you are number 1 in line")
+                }
+                #expect(linus.isRunning)
                 // Grace's claim remains after her command has exited.
                 try await steadily("it stays Grace's", for: .seconds(12)) {
                     try lab[1].lock(Self.article)?.holder.editor == "Grace"
@@ -93,7 +96,7 @@ extension LabSuite {
                 let interrupted = try await inLine(lab[2], at: 1, lab)
                 interrupted.send(SIGINT)
                 #expect(try await interrupted.end().status == 128 + SIGINT)
-                try await eventually("nobody waits", within: .seconds(2)) {
+                try await eventually("nobody waits", within: .promptly) {
                     try lab[1].lock(Self.article)?.line.isEmpty == true
                 }
                 #expect(
@@ -137,7 +140,7 @@ extension LabSuite {
         func edit() async throws {
             try await held { lab in
                 let grace = try Editing(lab[2], Self.article)
-                try await eventually("she waits", within: .seconds(3)) {
+                try await eventually("she waits", within: .promptly) {
                     grace.said.contains("you are number 1 in line")
                 }
                 let linus = try await inLine(lab[3], at: 2, lab)
@@ -155,7 +158,7 @@ extension LabSuite {
                 let ada = try await lab[1].watch()
                 let grace = try await lab[2].watch()
                 func asked(_ count: Int) async throws {
-                    try await eventually("Ada is asked", within: .seconds(3)) {
+                    try await eventually("Ada is asked", within: .promptly) {
                         try ada.events("asked", Self.article).count == count
                     }
                 }
@@ -167,14 +170,14 @@ extension LabSuite {
                 let question = try ada.events("asked", Self.article)[0]
                 #expect(question.by?.editor == "Grace" && question.message == "only a comma")
                 #expect(try lab[1].byline("answer", Self.article, "--decline").status == 0)
-                try await eventually("Grace is told no", within: .seconds(3)) {
+                try await eventually("Grace is told no", within: .promptly) {
                     try answers() == ["decline"] && lab[1].lock(Self.article)?.line.isEmpty == true
                 }
                 #expect(try lab[2].byline("ask", Self.article).status == 0)
                 try await asked(2)
                 #expect(
                     try lab[1].byline("answer", Self.article, "Grace", "--in", "20m").status == 0)
-                try await eventually("Grace is told when, and waits", within: .seconds(3)) {
+                try await eventually("Grace is told when, and waits", within: .promptly) {
                     try answers() == ["decline", "later"]
                         && lab[1].lock(Self.article)?.line.map(\.asks) == [false]
                 }
@@ -185,7 +188,7 @@ extension LabSuite {
                 try await holder(lab, is: "Linus")
                 #expect(try lab[3].release(Self.article).next?.editor == "Grace")
                 try await holder(lab, is: "Grace")
-                try await eventually("Grace is told who left it", within: .seconds(2)) {
+                try await eventually("Grace is told who left it", within: .promptly) {
                     try grace.events("given", Self.article).map(\.by?.editor) == ["Linus"]
                 }
                 ada.end()
@@ -198,7 +201,7 @@ extension LabSuite {
             try await held { lab in
                 try lab[2].succeed("ask", Self.article, "only a comma", "--within", "10m")
                 for host in [lab[1], lab[3]] {
-                    try await eventually("\(host) knows that Grace asks", within: .seconds(3)) {
+                    try await eventually("\(host) knows that Grace asks", within: .promptly) {
                         try host.lock(Self.article)?.line.map(\.asks) == [true]
                     }
                 }
@@ -207,7 +210,7 @@ extension LabSuite {
                     defer { watch.end() }
                     // A stream's initial events arrive before the event of this claim.
                     #expect(try host.claim("other \(UUID())").outcome == "held")
-                    try await eventually("\(host) heard what came later", within: .seconds(3)) {
+                    try await eventually("\(host) heard what came later", within: .promptly) {
                         try watch.events().contains { $0.event == "claimed" }
                     }
                     return try watch.events("asked", Self.article)
@@ -256,6 +259,7 @@ extension LabSuite {
                 let answered = try await asking.end(within: .seconds(10))
                 #expect(answered.status == 3, "\(answered)")
                 #expect(asking.said.contains("declines to hand over front-page"), "\(asking.said)")
+                try await eventually("it is stored") { try !lab[2].notices("--keep").isEmpty }
                 #expect(try lab[2].notices().map(\.answer) == ["decline"], "printing is not seeing")
                 try await eventually("nobody waits any more", within: .seconds(15)) {
                     try lab[1].lock(Self.article)?.line.isEmpty == true
@@ -268,7 +272,7 @@ extension LabSuite {
         func noIsKept() async throws {
             try await held { lab in
                 try lab[2].succeed("ask", Self.article, "--within", "4s")
-                try await eventually("Ada is asked", within: .seconds(3)) {
+                try await eventually("Ada is asked", within: .promptly) {
                     try lab[1].lock(Self.article)?.line.map(\.asks) == [true]
                 }
                 lab[2].crash()
@@ -329,13 +333,13 @@ extension LabSuite {
                         said.errors.contains("Ada on host-1 holds front-page, not you"), "\(said)")
                 }
                 try lab[2].succeed("ask", Self.article)
-                try await eventually("Ada is asked", within: .seconds(3)) {
+                try await eventually("Ada is asked", within: .promptly) {
                     try lab[1].lock(Self.article)?.line.count == 1
                 }
                 let wrong = try lab[1].byline("answer", Self.article, "Linus", "--decline")
                 #expect(wrong.status == 3 && wrong.errors.contains("Grace"), "\(wrong)")
                 try await lab[3].stop()
-                try await eventually("Linus is gone", within: .seconds(3)) {
+                try await eventually("Linus is gone", within: .promptly) {
                     try lab[1].sees("Linus") == "gone"
                 }
                 let absent = try lab[1].byline("give", Self.article, "Linus")
@@ -348,7 +352,7 @@ extension LabSuite {
         func quorum() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"], policy: "quorum") { lab in
                 #expect(try lab[1].claim(Self.article).outcome == "held")
-                _ = try await lab.agreeOnLock(of: Self.article, within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: Self.article, within: .promptly)
                 let grace = try await inLine(lab[2], at: 1, lab)
                 #expect(try lab[1].byline("give", Self.article, "Linus").status == 0)
                 try await holder(lab, is: "Linus")

@@ -12,14 +12,15 @@ extension LabSuite {
                 let watch = try await lab[3].watch()
                 let held = try lab[1].claim("story")
                 #expect(held.outcome == "held" && held.lock?.established == true)
-                let lock = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(lock.holder.editor == "Ada" && lock.state == "held")
-                try await eventually("Linus saw it pending, then held", within: .seconds(2)) {
+                try await eventually("Linus saw it pending, then held", within: .promptly) {
                     try watch.events("pending", "story").count == 1
                         && watch.events("claimed", "story").count == 1
                 }
                 #expect(try lab[2].byline("claim", "story").status == 3)
                 #expect(try lab[2].take("story").outcome == "held")
+                try await lab[3].hears("story", of: "Grace")
                 try lab[3].succeed("take", "story", "--agent", "linter", "--force")
                 #expect(try lab[3].lock("story")?.holder.agent == "linter", "acks change no name")
                 #expect(try lab[3].release("story").outcome == "released")
@@ -43,7 +44,7 @@ extension LabSuite {
                 let watch = try await lab[1].watch()
                 #expect(try lab[1].release("story").outcome == "released")
                 #expect(try lab[1].locks().isEmpty)
-                try await eventually("it is withdrawn", within: .seconds(1)) {
+                try await eventually("it is withdrawn", within: .promptly) {
                     try watch.events("withdrawn", "story").count == 1
                 }
                 #expect(try lab[1].byline("release", "story").status == 3)

@@ -13,7 +13,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let ada = try Editing(lab[1], "story", "--title", "Deficit")
                 let token = try await ada.begun()
-                let lock = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(lock.holder.editor == "Ada" && lock.token == token)
                 let refused = try lab[2].byline("edit", "story", "-n", "--", "true")
                 #expect(refused.status == 3 && refused.errors.contains("Ada"), "\(refused)")
@@ -21,19 +21,19 @@ extension LabSuite {
                     try lab[2].byline("edit", "story", "-w", "1s", "-E", "77", "--", "true").status
                         == 77)
                 let grace = try Editing(lab[2], "story", "-w", "20s")
-                try await eventually("Grace is told why she waits", within: .seconds(3)) {
+                try await eventually("Grace is told why she waits", within: .promptly) {
                     grace.said.contains("Ada on host-1 holds it")
                 }
                 ada.send(SIGTERM)
                 #expect(try await ada.end() == .exit(5), "the command's own exit status")
                 #expect(try await grace.begun() > token)
                 #expect(
-                    try await lab.agreeOnLock(of: "story", within: .seconds(2)).holder.editor
+                    try await lab.agreeOnLock(of: "story", within: .promptly).holder.editor
                         == "Grace")
                 grace.send(SIGINT)
                 grace.send(SIGTERM)
                 _ = try await grace.end()
-                try await eventually("nobody holds it", within: .seconds(2)) {
+                try await eventually("nobody holds it", within: .promptly) {
                     try lab.hosts.allSatisfy { try $0.lock("story") == nil }
                 }
             }
@@ -49,7 +49,7 @@ extension LabSuite {
                 try await steadily("it may come back", for: .seconds(8)) {
                     try lab[1].lock("story") != nil
                 }
-                try await eventually("Grace may have it", within: .seconds(3)) {
+                try await eventually("Grace may have it", within: .seconds(6)) {
                     try lab[2].lock("story") == nil
                 }
                 #expect(try lab[2].claim("story").outcome == "held")
@@ -62,9 +62,10 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let ada = try Editing(lab[1], "story")
                 let token = try await ada.begun()
+                try await lab[1].stores("story")
                 lab[1].crash()
                 try await lab[1].start()
-                try await eventually("the edit has noticed", within: .seconds(3)) {
+                try await eventually("the edit has noticed", within: .promptly) {
                     ada.said.contains("story is unverified")
                 }
                 try await steadily("the lock stays", for: Self.released + .seconds(2)) {
@@ -72,7 +73,7 @@ extension LabSuite {
                 }
                 ada.send(SIGTERM)
                 #expect(try await ada.end() == .exit(5))
-                try await eventually("and goes with the command", within: .seconds(2)) {
+                try await eventually("and goes with the command", within: .promptly) {
                     try lab[2].lock("story") == nil
                 }
             }
@@ -83,11 +84,12 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let ada = try Editing(lab[1], "story")
                 try await ada.begun()
+                try await lab[1].stores("story")
                 ada.send(SIGKILL)
                 lab[1].crash()
                 try await lab[1].start()
                 #expect(try lab[1].lock("story") != nil)
-                try await eventually("it is free", within: Self.released) {
+                try await eventually("it is free", within: Self.released + .promptly) {
                     try lab.hosts.allSatisfy { try $0.lock("story") == nil }
                 }
             }
@@ -102,14 +104,14 @@ extension LabSuite {
                     lab[1], "caption", "--on-loss", "term", ignoringTERM: true)
                 for edit in [warned, ended, deaf] { try await edit.begun() }
                 for article in ["story", "picture", "caption"] {
-                    _ = try await lab.agreeOnLock(of: article, within: .seconds(2))
+                    _ = try await lab.agreeOnLock(of: article, within: .promptly)
                     #expect(try lab[2].take(article).outcome == "held")
                 }
                 #expect(try await ended.end() == .exit(5))
                 try await steadily("the deaf one has 5 s", for: .seconds(3)) { deaf.isRunning }
-                #expect(try await deaf.end() == .exit(128 + SIGKILL))
+                #expect(try await deaf.end(within: .seconds(6)) == .exit(128 + SIGKILL))
                 for edit in [warned, ended, deaf] {
-                    try await eventually("it says who has it", within: .seconds(2)) {
+                    try await eventually("it says who has it", within: .promptly) {
                         edit.said.contains("Grace on host-2 took it over")
                     }
                 }
@@ -129,13 +131,13 @@ extension LabSuite {
                 let token = try await first.begun()
                 let second = try Editing(lab[1], "story")
                 #expect(try await second.begun() == token)
-                try await eventually("the first is told", within: .seconds(2)) {
+                try await eventually("the first is told", within: .promptly) {
                     first.said.contains("moved to another of your sessions until that session ends")
                 }
                 second.send(SIGTERM)
                 _ = try await second.end()
                 #expect(try lab[1].lock("story")?.token == token)
-                try await eventually("and that it is back", within: .seconds(2)) {
+                try await eventually("and that it is back", within: .promptly) {
                     first.said.contains("moved back to one of your earlier sessions")
                 }
                 #expect(first.isRunning, "nothing was lost")

@@ -9,8 +9,8 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let watch = try await lab[1].watch()
                 #expect(try lab[1].claim("story").outcome == "held")
-                let ada = try await lab.agreeOnLock(of: "story", within: .seconds(2))
-                try await eventually("Grace sees that Ada is at work", within: .seconds(3)) {
+                let ada = try await lab.agreeOnLock(of: "story", within: .promptly)
+                try await eventually("Grace sees that Ada is at work", within: .promptly) {
                     try lab[2].lock("story")?.activity == "active"
                 }
                 let asked = try lab[2].byline("take", "story", "--json")
@@ -20,7 +20,7 @@ extension LabSuite {
                 let taken = try lab[2].byline(
                     "take", "story", "--yes", "--reason", "deadline", "--json")
                 #expect(try taken.decoded(as: LockAnswer.self).outcome == "held")
-                try await eventually("Ada hears who, when and why", within: .seconds(2)) {
+                try await eventually("Ada hears who, when and why", within: .promptly) {
                     guard let loss = try watch.events("lost", "story").first else { return false }
                     return loss.by?.editor == "Grace" && loss.why == "deadline"
                         && loss.since != nil && loss.reason == "takenOver"
@@ -35,13 +35,13 @@ extension LabSuite {
         func agents() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 let refused = try lab[2].byline(
                     "take", "story", "--agent", "linter", "--yes", "--json")
                 #expect(refused.status == 3)
                 #expect(try refused.decoded(as: LockAnswer.self).refusal == "agentMustForce")
                 try lab[2].succeed("take", "story", "--agent", "linter", "--force")
-                try await eventually("Ada sees a program", within: .seconds(2)) {
+                try await eventually("Ada sees a program", within: .promptly) {
                     let lock = try lab[1].lock("story")
                     return lock?.holder.kind == "agent" && lock?.holder.agent == "linter"
                 }
@@ -62,10 +62,10 @@ extension LabSuite {
                 try await lab.meet()
                 #expect(try lab[1].succeed("who").output.contains("linter (agent)"))
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(try lab[2].byline("take", "story", "--yes").status == 3)
                 #expect(try lab[2].byline("take", "story", "--force").status == 0)
-                try await eventually("Ada has it back unasked", within: .seconds(3)) {
+                try await eventually("Ada has it back unasked", within: .promptly) {
                     try lab[1].byline("take", "story").status == 0
                 }
             }
@@ -76,20 +76,20 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Ada", "Grace"]) { lab in
                 let watch = try await lab[1].watch()
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(
                     try lab[2].byline("claim", "story").status == 3, "equal names prove nothing")
                 let keys = try lab.hosts.map { try $0.who().first(where: \.isSelf)?.member ?? "" }
                 try lab[2].succeed("devices", "--add", keys[0])
-                try await eventually("the first machine is told", within: .seconds(3)) {
+                try await eventually("the first machine is told", within: .promptly) {
                     try lab[1].succeed("devices").output.contains("wants to link")
                 }
                 #expect(try lab[2].byline("claim", "story").status == 3, "nor does one's own word")
                 try lab[1].succeed("devices", "--add", keys[1])
-                try await eventually("it goes on", within: .seconds(3)) {
+                try await eventually("it goes on", within: .promptly) {
                     try lab[2].byline("claim", "story").status == 0
                 }
-                try await eventually("and the first machine knows where", within: .seconds(2)) {
+                try await eventually("and the first machine knows where", within: .promptly) {
                     let losses = try watch.events("lost", "story")
                     return losses.count == 1 && losses[0].reason == "continued"
                         && losses[0].by?.device == "host-2"
@@ -104,15 +104,15 @@ extension LabSuite {
                 let grace = String(
                     try lab[2].who().first(where: \.isSelf)?.member.prefix(8) ?? "")
                 #expect(try lab[1].claim("story").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 try lab[2].succeed("ask", "story")
-                try await eventually("Ada is asked", within: .seconds(3)) {
+                try await eventually("Ada is asked", within: .promptly) {
                     try lab[1].lock("story")?.line.map(\.asks) == [true]
                 }
                 try lab[1].succeed("answer", "story", grace, "--decline")
                 try lab[1].succeed("give", "story", grace)
                 try lab[1].succeed("devices", "--add", grace)
-                try await eventually("her history tells of it", within: .seconds(3)) {
+                try await eventually("her history tells of it", within: .promptly) {
                     try lab[1].byline("history", "--editor", grace).output.contains("Grace")
                 }
                 #expect(try lab[1].byline("give", "story", String(grace.prefix(7))).status == 1)
@@ -123,13 +123,13 @@ extension LabSuite {
         func revisions() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 #expect(try lab[1].claim("story", "--revision", "41").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 try lab[2].succeed("take", "story", "--yes")
-                _ = try await eventually("Ada knows", within: .seconds(2)) {
+                _ = try await eventually("Ada knows", within: .promptly) {
                     try lab[1].lock("story")?.holder.editor == "Grace"
                 }
                 try lab[2].succeed("release", "story", "--revision", "42")
-                try await eventually("it is free", within: .seconds(2)) {
+                try await eventually("it is free", within: .promptly) {
                     try lab[1].lock("story") == nil
                 }
                 let claimed = try lab[1].byline("claim", "story", "--revision", "41", "--json")

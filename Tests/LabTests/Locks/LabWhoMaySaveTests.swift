@@ -49,7 +49,7 @@ extension LabSuite {
                     try lab[1].sees("Grace") == "here"
                 }
                 lab[2].crash()
-                try await lab[1].awaitCheck("story", "0 alone", within: .seconds(3))
+                try await lab[1].awaitCheck("story", "0 alone", within: .promptly)
             }
         }
     }

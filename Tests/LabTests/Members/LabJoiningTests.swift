@@ -15,7 +15,7 @@ extension LabSuite {
                 // They find each other by mDNS alone.
                 try lab[2].succeed("join", early, "--name", "Grace")
                 try await lab[2].start()
-                try await eventually("Grace knows both invites", within: .seconds(4)) {
+                try await eventually("Grace knows both invites", within: .promptly) {
                     try lab[1].status().stateDigest == lab[2].status().stateDigest
                 }
                 try await lab[1].stop()
@@ -35,7 +35,7 @@ extension LabSuite {
                     try lab[1].sees("Linus") == "here" && lab[3].sees("Ada") == "here"
                 }
                 #expect(try lab[1].claim("front-page").outcome == "held")
-                try await eventually("Linus sees the claim", within: .seconds(2)) {
+                try await eventually("Linus sees the claim", within: .promptly) {
                     try lab[3].lock("front-page")?.holder.editor == "Ada"
                 }
             }
@@ -63,7 +63,7 @@ extension LabSuite {
                 }
                 try expectRefusal(of: code, saying: "the code has already been used")
                 try expectRefusal(of: withdrawn, saying: "withdrew the invite")
-                try await eventually("the code has expired", within: .seconds(3)) {
+                try await eventually("the code has expired", within: .promptly) {
                     Date() > expired
                 }
                 try expectRefusal(of: brief, saying: "the code has expired")
@@ -109,6 +109,9 @@ extension LabSuite {
                     defer {
                         attack.send(SIGTERM)
                         attack.wait()
+                    }
+                    try await eventually("the rogue listens") {
+                        try !lab[3].run("ss", "-Hltn", "sport = :7947").output.isEmpty
                     }
                     let outcome = try lab[4].run(join + [rogue, "--timeout", "4s"])
                     #expect(

@@ -22,21 +22,20 @@ extension LabSuite {
                 try lab[1].succeed("remove", "Grace", "--yes", "--reason", "the laptop is stolen")
 
                 for host in rest {
-                    try await eventually("\(host) has let go of Grace", within: .seconds(2)) {
+                    try await eventually("\(host) has let go of Grace", within: .promptly) {
                         try host.lock("budget") == nil && host.status().members == 3
                     }
                 }
-                try await eventually("nobody keeps a link to her", within: .seconds(2)) {
+                try await eventually("nobody keeps a link to her", within: .promptly) {
                     try lab[2].status().counters["links"] == 0
                 }
                 let said =
                     "Ada on host-1 removed you from the newsroom, saying \"the laptop is stolen\""
-                try await eventually("Grace is told of it, and of her article", within: .seconds(3))
-                {
+                try await eventually("Grace is told of it, and of her article", within: .promptly) {
                     try lab[2].notices("--keep").map(\.text).contains(said)
                         && watches[1].events("lost", "budget").first?.reason == "removed"
                 }
-                try await eventually("and so is everybody", within: .seconds(3)) {
+                try await eventually("and so is everybody", within: .promptly) {
                     let told = try watches[0].events().first { $0.event == "removed" }
                     return told?.member?.editor == "Grace" && told?.why == "the laptop is stolen"
                 }
@@ -72,7 +71,7 @@ extension LabSuite {
                 #expect(ambiguous.errors.contains("one of host-2, host-3"), "\(ambiguous)")
                 #expect(try lab[2].byline("invite").status == 1)
                 try lab[1].succeed("promote", "host-2", "--yes")
-                try await eventually("the new admin is told", within: .seconds(3)) {
+                try await eventually("the new admin is told", within: .promptly) {
                     try lab[2].notices().map(\.text) == ["Ada on host-1 made you an admin"]
                 }
                 #expect(try lab[2].notices().isEmpty)
@@ -106,7 +105,7 @@ extension LabSuite {
                 #expect(slip.status == 64 && slip.errors.contains("letters"), "\(slip)")
                 #expect(try lab[2].byline("invite").status == 1)
                 #expect(try recover(with: founded.recovery).status == 0)
-                try await eventually("everybody knows the new admin", within: .seconds(3)) {
+                try await eventually("everybody knows the new admin", within: .promptly) {
                     try lab[3].succeed("members").output.matches(of: /Grace.*admin/).count == 1
                 }
                 try lab[2].succeed("remove", "Ada", "--yes", "--reason", "lost with the machine")
@@ -125,7 +124,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let watch = try await lab[1].watch()
                 try lab[2].succeed("rename", "Grace Hopper", "--device", "laptop")
-                try await eventually("the others hear of the new name", within: .seconds(3)) {
+                try await eventually("the others hear of the new name", within: .promptly) {
                     try watch.events().contains {
                         $0.text == "Grace on host-2 is now Grace Hopper on laptop"
                     }
@@ -135,7 +134,7 @@ extension LabSuite {
                 _ = try await lab.agreeOnLock(of: "budget", within: .seconds(5))
                 try lab[2].succeed("leave", "--yes")
                 #expect(try lab[2].byline("leave", "--yes").errors.contains("no longer a member"))
-                try await eventually("the others have let go", within: .seconds(2)) {
+                try await eventually("the others have let go", within: .promptly) {
                     try lab[1].status().members == 1 && lab[1].lock("budget") == nil
                         && watch.events().contains { $0.event == "left" }
                 }

@@ -61,7 +61,7 @@ extension LabSuite {
                     try lab[1].byline("status").output.contains("Grace on host-2 removed you")
                 }
                 #expect(try lab[3].claim("story").outcome == "held")
-                try await eventually("Grace sees it", within: .seconds(3)) {
+                try await eventually("Grace sees it", within: .promptly) {
                     try lab[2].lock("story")?.holder.editor == "Linus"
                 }
             }

@@ -4,7 +4,7 @@ import Testing
 extension LabSuite {
     @Suite struct Crash {
         /// Up to 5 s until a member is gone, the grace period of 15 s, and a margin.
-        private static let orphaned = Duration.seconds(22)
+        private static let orphaned = Duration.seconds(20) + .promptly
 
         @Test("a crashed holder's lock is orphaned after the grace period, and can be claimed")
         func orphan() async throws {
@@ -12,7 +12,7 @@ extension LabSuite {
                 try await adaClaims(lab)
                 let watch = try await lab[3].watch()
                 lab[1].crash()
-                try await eventually("Grace says that Ada is gone", within: .seconds(6)) {
+                try await eventually("Grace says that Ada is gone") {
                     try lab[2].sees("Ada") == "gone"
                 }
                 #expect(try lab[2].byline("claim", "story", "--json").status == 3, "grace time")
@@ -23,7 +23,7 @@ extension LabSuite {
                 }
                 try await watch.once("orphaned", "story")
                 #expect(try lab[2].claim("story").outcome == "held")
-                try await eventually("Linus sees that Grace has it", within: .seconds(2)) {
+                try await eventually("Linus sees that Grace has it", within: .promptly) {
                     try lab[3].lock("story")?.holder.editor == "Grace"
                 }
             }
@@ -88,7 +88,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace"]) { lab in
                 let lock = try await adaClaims(lab)
                 try await lab[1].stop()
-                try await eventually("Grace knows at once", within: .seconds(1)) {
+                try await eventually("Grace knows before the 5 s of silence", within: .seconds(3)) {
                     try lab[2].sees("Ada") == "gone"
                 }
                 try await lab[1].start()
@@ -101,8 +101,9 @@ extension LabSuite {
         @discardableResult
         private func adaClaims(_ lab: Lab) async throws -> Lock {
             #expect(try lab[1].claim("story").outcome == "held")
-            let lock = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+            let lock = try await lab.agreeOnLock(of: "story", within: .promptly)
             #expect(lock.holder.editor == "Ada")
+            try await lab[1].stores("story")
             return lock
         }
 

@@ -7,12 +7,12 @@ extension LabSuite {
         func cable() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 #expect(try lab[1].claim("mine").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "mine", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "mine", within: .promptly)
                 try lab.unplug(1)
-                try await eventually("the others call Ada gone", within: .seconds(6)) {
+                try await eventually("the others call Ada gone") {
                     try lab.hosts.dropFirst().allSatisfy { try $0.sees("Ada") == "gone" }
                 }
-                try await eventually("Ada calls herself cut off", within: .seconds(2)) {
+                try await eventually("Ada calls herself cut off", within: .promptly) {
                     try lab[1].status().cutOff
                 }
                 #expect(try lab[2].claim("meanwhile").outcome == "held")
@@ -22,7 +22,7 @@ extension LabSuite {
                 try await lab.agree(within: .seconds(5))
                 #expect(try lab[1].lock("meanwhile")?.holder.editor == "Grace")
                 #expect(try lab[3].lock("mine")?.holder.editor == "Ada")
-                try await eventually("nobody is cut off", within: .seconds(2)) {
+                try await eventually("nobody is cut off", within: .promptly) {
                     try lab.hosts.allSatisfy { try !$0.status().cutOff }
                 }
             }
@@ -57,7 +57,7 @@ extension LabSuite {
             for host in lab.hosts {
                 let article = "\(round)-\(host.number)"
                 #expect(try host.claim(article).outcome == "held")
-                let lock = try await lab.agreeOnLock(of: article, within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: article, within: .promptly)
                 #expect(lock.term == 1)
             }
         }

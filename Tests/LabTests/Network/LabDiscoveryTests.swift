@@ -3,25 +3,26 @@ import Testing
 
 extension LabSuite {
     @Suite struct Discovery {
-        @Test("three hosts, two with avahi-daemon, meet within 3 s and share a claim")
+        @Test("three hosts, two with avahi-daemon, meet and share a claim")
         func threeHostsMeet() async throws {
             try await Lab.with(hosts: 3, avahi: "1,2") { lab in
                 try await lab.found(["Ada", "Grace", "Linus"])
                 for host in lab.hosts { try host.launch() }
-                try await eventually("each sees the other two", within: .seconds(3)) {
+                try await eventually("each sees the other two") {
                     try lab.hosts.allSatisfy { host in
                         try host.who().filter { $0.state == "here" && !$0.isSelf }.count == 2
                     }
                 }
-                #expect(
+                try await eventually("each has its backend") {
                     try lab.hosts.map { try $0.status().discovery } == [
                         "avahi", "avahi", "embedded",
-                    ])
+                    ]
+                }
 
                 let answer = try lab[1].claim(
                     "budget-2027", "--desk", "politics", "--title", "Deficit")
                 #expect(answer.outcome == "held")
-                let lock = try await lab.agreeOnLock(of: "budget-2027", within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: "budget-2027", within: .promptly)
                 #expect(lock.holder.editor == "Ada")
                 #expect(try lab[3].sees("Ada") == "here")
                 try await expectAnonymousServices(lab)

@@ -25,7 +25,7 @@ extension LabSuite {
                 #expect(try ada.succeed().output.contains("alone"))
 
                 try lab.carryAway(1)
-                try await ada.awaitCheck("story", "6 cutOff", within: .seconds(3))
+                try await ada.awaitCheck("story", "6 cutOff", within: .promptly)
                 try await ada.stop()
                 try await ada.start()
                 #expect(try ada.claim("essay").outcome == "held")

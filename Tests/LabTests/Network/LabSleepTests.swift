@@ -8,7 +8,7 @@ extension LabSuite {
         func short() async throws {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let ada = try #require(try lab[1].claim("story").lock)
-                _ = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "story", within: .promptly)
                 try await asleep(lab[1], seenBy: lab[2]) {
                     try lab.unplug(1)
                 }
@@ -18,7 +18,7 @@ extension LabSuite {
                 try await eventually("Ada holds her lock again", within: .seconds(8)) {
                     try lab[1].check("story", ada) == 0
                 }
-                let lock = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(lock.token == ada.token)
                 #expect(try lab[1].notices().isEmpty)
             }
@@ -29,7 +29,7 @@ extension LabSuite {
             try await Lab.withNewsroom(of: ["Ada", "Grace", "Linus"]) { lab in
                 let ada = try #require(try lab[1].claim("story").lock)
                 #expect(try lab[1].claim("kept").outcome == "held")
-                _ = try await lab.agreeOnLock(of: "kept", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "kept", within: .promptly)
                 try await asleep(lab[1], seenBy: lab[2]) {
                     try await eventually("the lock is orphaned", within: .seconds(22)) {
                         try lab[2].lock("story")?.state == "orphaned"

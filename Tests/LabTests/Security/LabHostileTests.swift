@@ -105,7 +105,7 @@ extension LabSuite {
                 try await foundOnTwo(lab)
                 let recording = try await Recording(on: lab[3])
                 #expect(try lab[2].claim("brief").outcome == "held")
-                try await eventually("Ada sees it", within: .seconds(2)) {
+                try await eventually("Ada sees it", within: .promptly) {
                     try lab[1].lock("brief") != nil
                 }
                 let heard = try lab[1].status().counters["received.multicast.packets"] ?? 0
@@ -123,7 +123,7 @@ extension LabSuite {
                     }
                     let before = try lab[1].status().counters["received.multicast.packets"] ?? 0
                     try lab[3].attack("replay", recording.file.path, lab[2].address)
-                    try await eventually("the packets arrive", within: .seconds(2)) {
+                    try await eventually("the packets arrive", within: .promptly) {
                         try lab[1].status().counters["received.multicast.packets"] ?? 0 > before + 2
                     }
                     #expect(try lab[1].sees("Grace") == "gone")
@@ -202,7 +202,7 @@ extension LabSuite {
             #expect(try lab[2].claim("next").outcome == "held")
             #expect(ContinuousClock.now - asked < .seconds(5), "most of it is the command's start")
             for article in ["kept", "next"] {
-                try await eventually("both see \(article)", within: .seconds(2)) {
+                try await eventually("both see \(article)", within: .promptly) {
                     let holders = try lab.hosts.prefix(2).compactMap {
                         try $0.lock(article)?.holder
                     }

@@ -7,11 +7,11 @@ extension LabSuite {
         func comesBack() async throws {
             try await Lab.withRogue(among: ["Ada", "Grace"]) { lab, rogue in
                 try rogue.attack("come_back", lab[1].address, lab[2].address)
-                let lock = try await lab.agreeOnLock(of: "regained", within: .seconds(3))
+                let lock = try await lab.agreeOnLock(of: "regained", within: .promptly)
                 #expect(lock.holder.editor == "Mallory", "a member may")
 
                 try lab[1].succeed("remove", "Mallory", "--yes")
-                try await eventually("both have heard of it", within: .seconds(3)) {
+                try await eventually("both have heard of it", within: .promptly) {
                     try lab.hosts.allSatisfy { try $0.status().members == 2 && $0.locks().isEmpty }
                 }
                 try rogue.attack("come_back", lab[1].address, lab[2].address)
@@ -31,7 +31,7 @@ extension LabSuite {
                 try lab[1].succeed("promote", "Mallory", "--yes")
                 let editors = try lab.hosts.map { try $0.memberID() }
                 try rogue.attack("depose", lab[1].address, editors[0], editors[1])
-                try await eventually("Grace is removed", within: .seconds(3)) {
+                try await eventually("Grace is removed", within: .promptly) {
                     try lab[1].status().members == 2 && lab[1].sees("Grace") == nil
                 }
                 try lab[1].succeed("remove", "Mallory", "--yes")

@@ -38,6 +38,9 @@ extension LabSuite {
                         try host.byline("status").output.contains("signed two different entries")
                     }
                 }
+                try await eventually("the watcher is told") {
+                    try watch.events().contains { $0.event == "forked" }
+                }
                 #expect(try watch.events().count { $0.event == "forked" } == 1)
                 try await lab.agree(within: .seconds(5))
                 try await lab.expectSound()

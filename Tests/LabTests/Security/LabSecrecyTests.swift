@@ -20,13 +20,13 @@ extension LabSuite {
                 try lab[1].succeed(
                     "claim", "front-page", "--title", "Budget passes", "--desk", "politics",
                     "--note", "half done")
-                _ = try await lab.agreeOnLock(of: "front-page", within: .seconds(2))
+                _ = try await lab.agreeOnLock(of: "front-page", within: .promptly)
                 try lab[2].succeed("ask", "front-page", "are you there")
                 try await eventually("Ada is asked", within: .seconds(5)) {
                     try lab[1].lock("front-page")?.line.map(\.asks) == [true]
                 }
                 try lab[2].succeed("take", "front-page", "--yes", "--reason", "deadline")
-                try await eventually("Ada's machine knows", within: .seconds(2)) {
+                try await eventually("Ada's machine knows", within: .promptly) {
                     try lab[1].lock("front-page")?.holder.isSelf == false
                 }
                 for host in lab.hosts { try await host.stop() }

@@ -26,7 +26,7 @@ struct Background {
     var told: String { (try? Command.text(of: output)) ?? "" }
 
     /// Waits until the command exits, and returns its outcome.
-    func end(within limit: Duration = .seconds(3)) async throws -> Outcome {
+    func end(within limit: Duration = .promptly) async throws -> Outcome {
         try await eventually("byline ends (it said \(said))", within: limit) { !process.isRunning }
         let status: Int32
         switch process.wait() {

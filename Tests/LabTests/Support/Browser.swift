@@ -53,7 +53,7 @@ final class Browser {
     func openWindow() async throws {
         let known = try windows()
         _ = try run("window.open('about:blank', '_blank', 'popup, noopener'); return ''")
-        try await eventually("the window is open", within: .seconds(5)) {
+        try await eventually("the window is open") {
             guard let new = try windows().first(where: { !known.contains($0) }) else {
                 return false
             }
@@ -87,7 +87,7 @@ final class Browser {
     /// Clicks the element that matches a selector. Retries until the timeout, because the page may
     /// still be adding or replacing the element.
     func press(_ selector: String) async throws {
-        try await eventually("\(selector) can be pressed", within: .seconds(5)) {
+        try await eventually("\(selector) can be pressed") {
             try ask("POST", "/element/\(find(selector))/click", Nothing(), for: Ignored.self)
             return true
         }
@@ -96,7 +96,7 @@ final class Browser {
     /// Types into a field, once it exists.
     func type(_ text: String, into selector: String) async throws {
         let body = ["text": text]
-        try await eventually("\(selector) takes text", within: .seconds(5)) {
+        try await eventually("\(selector) takes text") {
             try ask("POST", "/element/\(find(selector))/value", body, for: Ignored.self)
             return true
         }

@@ -25,7 +25,7 @@ struct Editing {
 
     /// Waits until the command runs, and returns its token.
     @discardableResult
-    func begun(within limit: Duration = .seconds(3)) async throws -> Int {
+    func begun(within limit: Duration = .promptly) async throws -> Int {
         try await eventually("the command runs", within: limit) {
             try Command.text(of: output).split(whereSeparator: \.isWhitespace).last
                 .flatMap { Int($0) }
@@ -38,7 +38,7 @@ struct Editing {
     var said: String { (try? Command.text(of: errors)) ?? "" }
 
     /// Waits until `byline edit` exits.
-    func end(within limit: Duration = .seconds(3)) async throws -> Child.Ending {
+    func end(within limit: Duration = .promptly) async throws -> Child.Ending {
         try await eventually("byline edit ends", within: limit) { !process.isRunning }
         return process.wait()
     }

@@ -143,6 +143,20 @@ extension Host {
         try ask(["take", article, "--yes", "--json"])
     }
 
+    /// Waits until this host sees an editor hold an article.
+    func hears(_ article: String, of editor: String) async throws {
+        try await eventually("\(self) hears that \(editor) has it", within: .promptly) {
+            try lock(article).map { $0.holder.editor == editor && $0.state != "pending" } == true
+        }
+    }
+
+    /// Waits until this host's claim survives a crash. It is reported before it is on disk.
+    func stores(_ article: String) async throws {
+        try await eventually("\(self) has stored \(article)") {
+            try lock(article)?.established == true
+        }
+    }
+
     /// The exit status of `byline check`.
     func check(_ article: String, _ lock: Lock?) throws -> Int32 {
         let named = lock.map { ["--token", "\($0.token)", "--claim", $0.claim] } ?? []

@@ -19,6 +19,7 @@ extension Lab {
             for host in lab.hosts { try host.launch() }
             try await lab.meet()
             for host in lab.hosts { try await host.learnNetwork() }
+            try await lab.hearBeacons()
             try await body(lab)
         }
     }

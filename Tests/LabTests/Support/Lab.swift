@@ -45,11 +45,7 @@ final class Lab {
             try await eventually("nobody is cut off", within: .seconds(15)) {
                 try lab.hosts.allSatisfy { try $0.status().cutOffReason == nil }
             }
-            // A link shows that a member is here up to a second before its first beacon arrives.
-            // Until then it has no path, and the doctor does not judge it.
-            try await eventually("all have heard each other's beacons") {
-                try lab.hosts.allSatisfy { try !$0.paths().contains("unheard") }
-            }
+            try await lab.hearBeacons()
             try await body(lab)
         }
     }
@@ -146,6 +142,14 @@ extension Lab {
         // then.
         try await eventually("all have synced", within: limit) {
             try hosts.allSatisfy { try $0.status().cutOffReason != "syncing" }
+        }
+    }
+
+    /// A link shows that a member is here up to a second before its first beacon arrives. Until
+    /// then it has no path, and the doctor does not judge it.
+    func hearBeacons() async throws {
+        try await eventually("all have heard each other's beacons") {
+            try hosts.allSatisfy { try !$0.paths().contains("unheard") }
         }
     }
 

@@ -66,13 +66,13 @@ extension Lab {
         let asked = ContinuousClock.now
         let ada = try #require(try self[1].claim("sound").lock)
         #expect(ContinuousClock.now - asked < .seconds(5))
-        #expect(try await agreeOnLock(of: "sound", within: .seconds(3)).holder.editor == "Ada")
+        #expect(try await agreeOnLock(of: "sound", within: .promptly).holder.editor == "Ada")
         let refusal = try self[2].byline("claim", "sound")
         #expect(refusal.status == 3, "\(refusal)")
         #expect(try self[1].check("sound", nil) == 0 && self[2].check("sound", nil) == 3)
         let grace = try #require(try self[2].take("sound").lock)
         #expect(grace.token > ada.token)
-        try await eventually("Ada may not save any more", within: .seconds(3)) {
+        try await eventually("Ada may not save any more", within: .promptly) {
             try self[1].check("sound", ada) == 3
         }
         #expect(try self[2].check("sound", grace) == 0)

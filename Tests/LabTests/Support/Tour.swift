@@ -35,7 +35,9 @@ struct TourStep: CustomStringConvertible {
     /// Returns whether the output, or its first `count` lines, matches the page. Times, dates and
     /// tokens may differ.
     func isShown(_ output: String, lines count: Int = .max) throws -> Bool {
-        let said = output.split(separator: "\n", omittingEmptySubsequences: true)
+        // A join that takes over 3 s reports its progress.
+        let progress = /byline: (looking for a member|a member has answered)/
+        let said = output.split(separator: "\n").filter { !$0.starts(with: progress) }
         let pattern = NSRegularExpression.escapedPattern(
             for: shown.prefix(count).joined(separator: "\n")
         )

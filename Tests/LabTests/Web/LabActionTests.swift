@@ -45,7 +45,7 @@ extension LabSuite {
                     told.filter { $0 == "Ada on host-1 emitted cms/count" }.count == 6
                         && told.count { $0 == "you emitted chat/said" } == 1 && told.count == 7)
                 for host in lab.hosts {
-                    try await eventually("\(host) knows all", within: .seconds(5)) {
+                    try await eventually("\(host) knows all") {
                         try known(to: host).compactMap(\.payload).sorted() == Array(0..<7)
                     }
                     let counts = try known(to: host, "?type=cms/")
@@ -79,7 +79,7 @@ extension LabSuite {
                 for number in 1...4 {
                     try lab[1 + number % 2].succeed("emit", "story/told", "\(number)")
                 }
-                try await eventually("each side has its own", within: .seconds(5)) {
+                try await eventually("each side has its own") {
                     try told() == ["0 2 4", "0 1 3"]
                 }
                 try lab.heal()
@@ -108,7 +108,7 @@ extension LabSuite {
                 // The limit applies to the whole of `{"payload":"..."}`.
                 let longest = "\"" + String(repeating: "x", count: 16_384 - 14) + "\""
                 try lab[1].succeed("emit", "cms/text", longest)
-                try await eventually("Grace has it", within: .seconds(5)) {
+                try await eventually("Grace has it") {
                     try known(to: lab[2], as: Typed.self).map(\.type) == ["cms/text"]
                 }
                 let refusals = [

@@ -13,7 +13,7 @@ extension LabSuite.BoardPage {
             try await eventually("it is released") { try lab[1].lock("budget") == nil }
             try await browser.type("budg", into: "#find")
             try await choose("history", "budget", in: browser)
-            try await eventually("its day is drawn and told", within: .seconds(5)) {
+            try await eventually("its day is drawn and told") {
                 try browser.text("dialog .past").contains("released, revision r42")
                     && browser.count("dialog .day .own") == 1
             }
@@ -32,7 +32,7 @@ extension LabSuite.BoardPage {
         try await withBoard { lab, browser, _ in
             try await browser.press("[data-editor=Grace]")
             try await browser.press("dialog [data-verb=promote]")
-            try await eventually("it explains", within: .seconds(5)) {
+            try await eventually("it explains") {
                 try browser.text("dialog").contains("Grace would become an admin")
             }
             try await browser.press("dialog [type=submit]")
@@ -50,7 +50,7 @@ extension LabSuite.BoardPage {
                 try lab[2].succeed("claim", article)
             }
             try lab[2].succeed("release", "weather")
-            try await eventually("all is shown", within: .seconds(5)) {
+            try await eventually("all is shown") {
                 try browser.count("[data-group=used]") == 2
                     && events(in: browser).contains { $0.contains("weather was released") }
             }

@@ -55,7 +55,7 @@ extension LabSuite {
                 #expect(try Self.ask(claim, on: lab[1], body: "{}").status == "401")
                 let claimed = try Self.ask(claim, on: lab[1], token: token, body: "{}")
                 #expect(claimed.status == "200" && claimed.body.contains("\"outcome\":\"held\""))
-                let lock = try await lab.agreeOnLock(of: "story", within: .seconds(2))
+                let lock = try await lab.agreeOnLock(of: "story", within: .promptly)
                 #expect(lock.holder.editor == "Ada")
                 let metrics = try Self.ask("\(board)metrics", on: lab[1], token: token)
                 #expect(metrics.body.contains("\nbyline_locks 1\n"), "\(metrics)")
@@ -100,7 +100,7 @@ extension LabSuite {
                         "127.0.0.1", "7999",
                     ], lab: lab.name, output: log, errors: log)
                 defer { other.send(SIGTERM) }
-                try await eventually("the port is taken", within: .seconds(5)) {
+                try await eventually("the port is taken") {
                     try Self.ask("http://127.0.0.1:7999/", on: host).status == "200"
                 }
                 try await host.start("--board-port", "7999")

@@ -54,7 +54,7 @@ extension LabSuite {
                 #expect(try httpStatus(of: "http://[::1]:7948/", on: host) == "000")
 
                 try lab.run("exec", "1", "sysctl", "net.ipv6.conf.all.disable_ipv6=0")
-                try await eventually("the board answers on ::1", within: .seconds(5)) {
+                try await eventually("the board answers on ::1") {
                     try httpStatus(of: "http://[::1]:7948/", on: host) != "000"
                 }
                 #expect(

@@ -24,7 +24,7 @@ extension LabSuite {
             try await browser.press("#reserve")
             try await browser.type(title, into: "dialog [name=title]")
             try await browser.press("dialog [type=submit]")
-            try await eventually("the page says so", within: .seconds(5)) {
+            try await eventually("the page says so") {
                 try browser.text("#outcome").contains("You now hold \(article)")
             }
         }
@@ -60,7 +60,7 @@ extension LabSuite {
                 #expect(try !browser.address.contains("code"), "the code left the address")
                 let note = "<img src=x onerror=\"document.title='owned'\">"
                 try lab[2].succeed("claim", "front-page", "--desk", "politics", "--note", note)
-                try await eventually("a colleague's claim appears by itself", within: .seconds(5)) {
+                try await eventually("a colleague's claim appears by itself") {
                     try browser.text(row("front-page")).contains("Grace, since")
                 }
                 #expect(try browser.text("\(row("front-page")) .state").contains(note))
@@ -72,12 +72,12 @@ extension LabSuite {
                 #expect(try lab[2].succeed("locks").output.contains("Budget passes"))
 
                 try lab[2].succeed("take", "budget", "--yes", "--reason", "deadline")
-                try await eventually("the loss is told first", within: .seconds(5)) {
+                try await eventually("the loss is told first") {
                     try browser.text(cards).contains("deadline")
                 }
                 #expect(try browser.title == "(1) The Daily Example")
                 try await browser.press(".card [data-verb=seen]")
-                try await eventually("it was seen", within: .seconds(5)) {
+                try await eventually("it was seen") {
                     try lab[1].notices("--keep").isEmpty && browser.count(cards) == 0
                 }
                 #expect(try browser.title == "The Daily Example")
@@ -98,33 +98,33 @@ extension LabSuite {
                 _ = try await lab.agreeOnLock(of: "other", within: .seconds(5))
 
                 try lab[2].succeed("ask", "story", "only a comma", "--within", "5m")
-                try await eventually("the question is shown", within: .seconds(5)) {
+                try await eventually("the question is shown") {
                     try browser.text(cards).contains("Grace would like story")
                 }
                 #expect(try browser.text(cards).contains("only a comma"))
                 try await browser.press(".card [data-verb=reply]")
                 try await browser.type("not before six", into: "dialog [name=message]")
                 try await browser.press("dialog [type=submit]")
-                try await eventually("the asker has the answer", within: .seconds(5)) {
+                try await eventually("the asker has the answer") {
                     try watch.events("answered", "story").first?.message == "not before six"
                 }
-                try await eventually("the question is gone", within: .seconds(5)) {
+                try await eventually("the question is gone") {
                     try browser.count(cards) == 0
                 }
 
                 try await browser.press("\(row("other")) [data-verb=ask]")
                 try await browser.type("for five minutes", into: "dialog [name=message]")
                 try await browser.press("dialog [type=submit]")
-                try await eventually("the holder is asked", within: .seconds(5)) {
+                try await eventually("the holder is asked") {
                     try watch.events("asked", "other").first?.message == "for five minutes"
                 }
                 try lab[2].succeed("answer", "other", "--in", "20m", "--message", "after print")
-                try await eventually("the answer is shown", within: .seconds(5)) {
+                try await eventually("the answer is shown") {
                     let text = try browser.text(cards)
                     return text.contains("other in 20 min") && text.contains("after print")
                 }
                 try await browser.press(".card [data-verb=seen]")
-                try await eventually("and was seen", within: .seconds(5)) {
+                try await eventually("and was seen") {
                     try lab[1].notices("--keep").isEmpty && browser.count(cards) == 0
                 }
                 let complaints = try browser.console()
@@ -141,17 +141,17 @@ extension LabSuite {
                 #expect(try browser.text("dialog").contains("Grace has had it since"))
                 try await browser.type("deadline", into: "dialog [name=reason]")
                 try await browser.press("dialog [type=submit]")
-                try await eventually("it is taken", within: .seconds(5)) {
+                try await eventually("it is taken") {
                     try browser.count("\(row("story"))[data-group=yours]") == 1
                         && lab[2].notices("--keep").first?.why == "deadline"
                 }
                 try await choose("give", "story", in: browser)
                 try await browser.press("dialog [type=submit]")
-                try await eventually("it is given back", within: .seconds(5)) {
+                try await eventually("it is given back") {
                     try lab[2].lock("story")?.holder.isSelf == true
                 }
                 try await choose("history", "story", in: browser)
-                try await eventually("its history tells", within: .seconds(5)) {
+                try await eventually("its history tells") {
                     try browser.text("dialog .past").contains("taken over by you")
                 }
             }
@@ -190,7 +190,7 @@ extension LabSuite {
                 try lab[2].succeed("claim", "story")
                 for (number, window) in try browser.windows().enumerated() {
                     try browser.show(window)
-                    try await eventually("each window hears of it", within: .seconds(5)) {
+                    try await eventually("each window hears of it") {
                         try events(in: browser).contains("Grace claimed story.")
                             && browser.showsLiveBoard
                     }
@@ -210,12 +210,12 @@ extension LabSuite {
                 _ = try await lab.agreeOnLock(of: "mine", within: .seconds(5))
                 try lab[2].succeed("claim", "old")
                 try lab[2].succeed("claim", "kept")
-                try await eventually("all are shown", within: .seconds(5)) {
+                try await eventually("all are shown") {
                     try browser.count("\(row("story"))[data-group=yours]") == 1
                         && browser.count(row("old")) + browser.count(row("kept")) == 2
                 }
                 lab[1].crash()
-                try await eventually("the page says that it is alone", within: .seconds(5)) {
+                try await eventually("the page says that it is alone") {
                     try browser.text("#status").contains("Byline is not running")
                         && browser.count("\(row("story")) button:enabled") == 0
                 }
@@ -244,7 +244,7 @@ extension LabSuite {
                 #expect(told.filter { $0.contains("You lost mine") }.count == 1, "\(told)")
                 #expect(!told.contains { $0.hasPrefix("mine is") }, "it was told as a loss")
                 try await browser.press("\(row("story")) [data-verb=release]")
-                try await eventually("it can be used", within: .seconds(5)) {
+                try await eventually("it can be used") {
                     try lab[1].lock("story") == nil
                 }
             }
@@ -255,13 +255,13 @@ extension LabSuite {
             try await withBoard { _, browser, link in
                 try await browser.openWindow()
                 try browser.open(link)
-                try await eventually("a used link is refused", within: .seconds(5)) {
+                try await eventually("a used link is refused") {
                     try browser.text("#gate").contains("has been used")
                 }
                 #expect(try browser.count("#board[hidden]") == 1)
                 try await browser.openWindow()
                 try browser.open(String(link.prefix { $0 != "#" }))
-                try await eventually("a bookmark leads to the menu", within: .seconds(5)) {
+                try await eventually("a bookmark leads to the menu") {
                     try browser.text("#gate").contains("Choose Byline in the application menu")
                 }
             }

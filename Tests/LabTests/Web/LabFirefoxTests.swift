@@ -46,7 +46,7 @@ extension LabSuite {
                     try text("#newsroom", on: lab[1]) == "The Daily Example"
                 }
                 try lab[2].succeed("claim", "front-page")
-                try await eventually("a colleague's claim appears", within: .seconds(5)) {
+                try await eventually("a colleague's claim appears") {
                     try text("#rows", on: lab[1]).contains("Grace")
                 }
                 let find = """
@@ -56,7 +56,7 @@ extension LabSuite {
                     }
                     """
                 _ = try ask(lab[1], "run", find)
-                try await eventually("it offers a reservation", within: .seconds(5)) {
+                try await eventually("it offers a reservation") {
                     try text("#reserve:not([hidden])", on: lab[1]).contains("budget")
                 }
                 for button in ["#reserve", "dialog [type=submit]"] {

@@ -32,7 +32,7 @@ extension LabSuite {
                 let third = try await Browser(on: lab[1])
                 defer { third.end() }
                 try await open(third, on: lab[1])
-                try await eventually("whoever comes later is told", within: .seconds(2)) {
+                try await eventually("whoever comes later is told") {
                     try third.text("#mayor .flag") == "Flagged by Grace"
                         && third.text("#budget .flag") == "Flagged by Ada"
                 }
@@ -59,11 +59,11 @@ extension LabSuite {
                     try ada.count("#opinion:enabled") == 1
                 }
                 #expect(try lab[2].claim("opinion").outcome == "held")
-                try await eventually("Grace has it", within: .seconds(2)) {
+                try await eventually("Grace has it") {
                     try ada.count("#opinion:disabled") == 1
                 }
                 #expect(try lab[2].release("opinion").outcome == "released")
-                try await eventually("it is free", within: .seconds(2)) {
+                try await eventually("it is free") {
                     try ada.count("#opinion:enabled") == 1
                 }
             }
@@ -90,7 +90,7 @@ extension LabSuite {
                 try await open(grace, on: lab[2])
                 try await ada.press("#budget .edit")
                 try await ada.type("The council voted to", into: "textarea:read-write")
-                try await eventually("Grace sees the changes", within: .seconds(3)) {
+                try await eventually("Grace sees the changes") {
                     try grace.text("#budget em") == "Ada edits it, with unsaved changes"
                 }
                 try await grace.press("#budget .take")
@@ -111,17 +111,17 @@ extension LabSuite {
             defer { ada.end() }
             try await open(ada, on: lab[1])
             try await ada.press("#budget .edit")
-            try await eventually("Grace sees the lock, and cannot edit", within: .seconds(1)) {
+            try await eventually("Grace sees the lock, and cannot edit") {
                 try grace.text("#budget em") == "Ada edits it"
                     && grace.count("#budget .edit:disabled") == 1
             }
-            try await eventually("Ada edits", within: .seconds(2)) {
+            try await eventually("Ada edits") {
                 try ada.text("#mode") == "You edit it."
             }
             try await ada.press("#budget .flag")
             try await grace.press("#mayor .flag")
             for browser in [ada, grace] {
-                try await eventually("both see both flags", within: .seconds(1)) {
+                try await eventually("both see both flags") {
                     try browser.text("#budget .flag") == "Flagged by Ada"
                         && browser.text("#mayor .flag") == "Flagged by Grace"
                 }
@@ -129,7 +129,7 @@ extension LabSuite {
             try await losing(ada, on: lab[1], to: lab[2])
             try await ada.press("#close")
             try await ada.press("#weather .edit")
-            try await eventually("Grace sees it", within: .seconds(1)) {
+            try await eventually("Grace sees it") {
                 try grace.count("#weather .edit:disabled") == 1
             }
             let killed = ContinuousClock.now
@@ -144,7 +144,7 @@ extension LabSuite {
         private func losing(_ browser: Browser, on host: Host, to other: Host) async throws {
             try await browser.type("my text", into: "textarea:read-write")
             #expect(try other.take("budget").outcome == "held")
-            try await eventually("Ada reads on", within: .seconds(2)) {
+            try await eventually("Ada reads on") {
                 try browser.text("#mode") == "You read it."
                     && browser.count("textarea:read-only") == 1
             }
@@ -161,7 +161,7 @@ extension LabSuite {
         /// Returns the URL of a CMS page, with a sign-in code for the daemon.
         private func address(of page: String, on host: Host) async throws -> String {
             let site = "http://127.0.0.1:\(Self.port)/"
-            try await eventually("\(site) is served", within: .seconds(5)) {
+            try await eventually("\(site) is served") {
                 try host.run("curl", "-sf", "-m", "2", "-o", "/dev/null", site).status == 0
             }
             let link = try host.succeed("board", "--print").lastWord

@@ -27,7 +27,8 @@ def finding(page, ada, grace):
     grace.byline("claim", LEAD, "--desk", "politics", "--wait")
     page.fill("#find", "lead.md")
     page.sees(row(LEAD), "Grace", "politics", "Ask")
-    assert len(page.texts(".row")) == 1 and not page.texts("#reserve")
+    page.until("only it is found", lambda: len(page.texts(".row")) == 1)
+    assert not page.texts("#reserve")
     page.fill("#find", "cafe")
     page.sees(row(CAFE), "Café.md", "2026", "Open")
     page.fill("#find", "wire-4999")
@@ -38,6 +39,7 @@ def finding(page, ada, grace):
     page.key("Enter")
     page.sees(row("harbour strike"), "no file", "Release")
     grace.sees("Ada", article="harbour strike")
+    page.sees(row(LEAD))
     assert len(page.texts(row(LEAD))) == 1
 
 
@@ -275,7 +277,7 @@ def limits(ada, _grace):
         assert ask(ada, path, body, *other)[0] == 403, path
     assert not opened.exists()
     assert ask(ada, on_document(STORY, "open"), {}, *own)[0] == 200
-    assert opened.read_text() == f"{ada.story}\n"
+    eventually("her program gets it", lambda: opened.exists() and opened.read_text() == f"{ada.story}\n")
 
 
 if __name__ == "__main__":

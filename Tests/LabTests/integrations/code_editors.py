@@ -123,7 +123,7 @@ def helix_saves_and_quits(ada, grace):
     ada.watch_folder()
     terminal = Terminal(ada, "toml", ".config/helix/languages.toml", "sh")
     for turn in range(4):
-        terminal.type("hx story.md", "Enter")
+        terminal.type("hx story.md; echo ended$?", "Enter")
         grace.sees_viewing("Ada", [STORY])
         terminal.type(f"ggiTurn{turn} ", "Escape")
         grace.sees("Ada", "unsaved")
@@ -131,7 +131,6 @@ def helix_saves_and_quits(ada, grace):
         grace.sees_free(seconds=8)
         grace.sees_viewing("Ada", [])
         assert ada.revision() in grace.run("why", STORY).stdout
-        terminal.type("echo ended$?", "Enter")
         terminal.shows("ended0")
         terminal.type("clear", "Enter")
     steadily("nobody is alarmed", lambda: not ada.byline("folder", "list")["alerts"], 3)

@@ -81,6 +81,9 @@ class Desktop:
         start(self.command("bylined"), stderr=subprocess.DEVNULL)
         eventually("the daemon answers", self.status)
 
+    def sees_neighbour(self):
+        eventually("a newsroom answers by mDNS", lambda: json.loads(self.run("bylined", "neighbours").stdout))
+
     def sees_setup_end(self):
         eventually("the set-up ends", lambda: not (self.home / ".local/state/byline/setup.sock").exists())
 
@@ -171,6 +174,7 @@ def without_multicast():
 def refusals(*machines):
     ada, grace = map(Desktop, machines)
     ada.found()
+    grace.sees_neighbour()
     expired, used, good = ada.invite("--expires", "1s"), ada.invite(), ada.invite()
     result = ada.run("byline", "join", "-", "--name", "Linus", "--home", ada.home / "linus", input=used)
     assert result.returncode == 0, result
@@ -203,11 +207,16 @@ def refusals(*machines):
         join(good, "Nobody answered", "enter its address")
         page.check("setup-nobody")
         page.fill("[name=address]", "10.77.0.1")
+        # As if this tab were closed during the join: the next one finishes it.
+        page.call("Network.enable")
+        page.call("Network.setBlockedURLs", urls=["*/v1/setup/finish"])
         page.click("#welcome [type=submit]")
+        page.until("the join begins", lambda: "Nobody answered" not in str(page.texts("#welcome .problem")))
         page = grace.choose_in_menu()
         page.sees("#newsroom", "Gazette")
         page.sees("[data-editor=Ada][data-here=true]")
     assert "10.77.0.1" in grace.run("byline", "peers").stdout
+    grace.sees_setup_end()
 
     grace.stop_daemon()
     grace.choose_in_menu().sees("#newsroom", "Gazette")
@@ -226,6 +235,7 @@ def refusals(*machines):
 def wrong_turn(*machines):
     ada, grace = map(Desktop, machines)
     ada.found()
+    grace.sees_neighbour()
     home = grace.home / ".local/state/byline"
     result = grace.run("byline", "init", "Gazette", "--name", "Grace", "Okafor")
     assert result.returncode == 64 and '--name "Grace Okafor"' in result.stderr, result

@@ -22,10 +22,12 @@ children = []
 def eventually(what, probe, seconds=25):
     """Returns the first true result of the probe."""
     end = time.monotonic() + seconds
-    while not (result := probe()):
-        assert time.monotonic() < end, f"not within {seconds} s: {what}"
+    while True:
+        is_last = time.monotonic() >= end
+        if result := probe():
+            return result
+        assert not is_last, f"not within {seconds} s: {what}"
         time.sleep(0.05)
-    return result
 
 
 def steadily(what, probe, seconds):

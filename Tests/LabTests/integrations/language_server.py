@@ -297,7 +297,7 @@ def restart(ada, grace):
     editor.shows("unverified", "not running")
     editor.save("New First draft.\n")
     time.sleep(2)
-    assert len(editor.messages("the daemon is not running")) == 1
+    assert len(eventually("she is told", lambda: editor.messages("the daemon is not running"))) == 1
     ada.start_daemon()
     assert grace.sees("Ada", "saved")["token"] == token
     grace.sees_save(ada)

@@ -11,7 +11,11 @@ import time
 from harness import ROOT, eventually, start
 
 PATIENCE_SECONDS = 60
-OPTIONS = "--headless=new --no-sandbox --disable-dev-shm-usage --no-first-run --disable-background-networking"
+# Without the last option, a click before a page's first frame is discarded.
+OPTIONS = (
+    "--headless=new --no-sandbox --disable-dev-shm-usage --no-first-run --disable-background-networking "
+    "--allow-pre-commit-input"
+)
 # Returns the middle of the first such element, if a click there would reach it.
 LOCATE = """(selector, text) => {
   const found = [...document.querySelectorAll(selector)]
@@ -19,7 +23,8 @@ LOCATE = """(selector, text) => {
   found?.scrollIntoView({ block: "nearest" });
   const box = found?.getBoundingClientRect();
   const point = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-  return point && !found.disabled && found.contains(document.elementFromPoint(point.x, point.y)) && point;
+  const isOnTop = point && found.contains(document.elementFromPoint(point.x, point.y));
+  return isOnTop && !found.matches(":disabled") && point;
 }"""
 KEY_CODES = {"Enter": 13, "Escape": 27, "Tab": 9, "ArrowDown": 40}
 
@@ -62,12 +67,15 @@ class Page:
         launcher = [ROOT / "scripts/lab", "exec", str(machine.number)]
         return cls(url or machine.byline("board")["url"], launcher, machine.scratch / "browser")
 
-    def call(self, method, **params):
+    def send(self, method, **params):
         self.count += 1
         session = {} if method.startswith(("Target.", "Browser.")) else {"sessionId": self.session}
         message = {"id": self.count, "method": method, "params": params, **session}
         self.process.stdin.write(json.dumps(message).encode() + b"\0")
         self.process.stdin.flush()
+
+    def call(self, method, **params):
+        self.send(method, **params)
         while True:
             while b"\0" not in self.buffer:
                 data = os.read(self.process.stdout.fileno(), 1 << 20)

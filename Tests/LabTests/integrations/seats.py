@@ -45,7 +45,8 @@ class Phone(Guest):
         pass
 
     def click_at(self, point):
-        self.call("Input.dispatchTouchEvent", type="touchStart", touchPoints=[point])
+        # A wait for the answer could make it a long press.
+        self.send("Input.dispatchTouchEvent", type="touchStart", touchPoints=[point])
         self.call("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
 
     def check(self, name):
@@ -114,6 +115,7 @@ def claiming(phone, grace):
     steadily("she stays in, with her claim", lambda: grace.lock()["state"] == "held", 1)
     assert grace.lock()["claim"] == claim
     phone.click(f"{row(STORY)} .more")
+    phone.sees(".menu button")
     assert phone.texts(".menu button") == ["Release with a note…", "Give…", "History…"]
     phone.click(".menu [data-verb=history]")
     phone.sees("dialog .past .why")
@@ -139,6 +141,7 @@ def being_asked(phone, grace):
     phone.sees(".card", "Grace would like story.md")
     phone.check("guest-request")
     phone.click(".card [data-verb=give]")
+    phone.sees("dialog [value=saved]")
     phone.check("guest-give")
     let_go(phone, "saved")
     assert grace.sees("Grace")["handover"]["state"] == "saved"
@@ -162,6 +165,7 @@ def getting(phone, grace):
     phone.click("dialog [type=submit]")
     grace.sees("Mia", "possiblyUnsaved")
     phone.choose(STORY, "give")
+    phone.sees("dialog select")
     phone.run("""() => {
       const list = document.querySelector("dialog select");
       list.value = [...list.options].find(({ text }) => text === "Ada").value;
@@ -188,7 +192,7 @@ def board(ada, grace):
     own, link = add_on_board(ada)
     phone = Phone(link, ada.scratch / "phone")
     phone.sees("#status[data-tone=good]", "Connected to 2 colleagues")
-    own.click("[data-editor=Mia]")
+    own.click("[data-editor=Mia][data-here=true]")
     own.sees("dialog", "Mia: in now", "guest on this machine")
     assert own.texts("dialog li button") == ["Remove…"]
     own.key("Escape")
@@ -196,6 +200,7 @@ def board(ada, grace):
         step(phone, grace)
 
     phone.click("#details > summary")
+    phone.sees("#add-device")
     assert phone.texts("#details button") == ["Use another device"]
     phone.check("guest-details")
     phone.click("#add-device")

@@ -84,6 +84,7 @@ async function cachedPage(open) {
   const tab = await open();
   await tab.start("cached-a");
   await tab.start("cached-b");
+  for (const id of ["cached-a", "cached-b"]) await isHeldBy("Ada", id);
   await tab.run(() => { setTimeout(() => location.assign("other.html")); });
   await isFree("cached-a", 20);
   await isFree("cached-b");

@@ -17,6 +17,7 @@ export const daemonURL = "http://127.0.0.1:7948";
 export async function eventually(what, condition, seconds = 10) {
   const end = Date.now() + seconds * 1000;
   for (;;) {
+    const isLast = Date.now() > end;
     let cause = "";
     try {
       const value = await condition();
@@ -24,7 +25,7 @@ export async function eventually(what, condition, seconds = 10) {
     } catch (error) {
       cause = `: ${error.message}`;
     }
-    if (Date.now() > end) throw new Error(`not within ${seconds} s: ${what}${cause}`);
+    if (isLast) throw new Error(`not within ${seconds} s: ${what}${cause}`);
     await sleep(20);
   }
 }

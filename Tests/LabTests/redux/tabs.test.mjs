@@ -62,6 +62,7 @@ async function oldTabIsStale(browser) {
   await grace.take("budget");
   await grace.ask("release", "budget", { revision: "42" });
   await eventually("Ada's daemon knows", async () => !await ada.holderOf("budget"));
+  await old.until("the old tab knows of its loss", () => app.editing("budget") === "lost");
   const fresh = await browser.openLive();
   assert.equal((await fresh.start("budget", { revision: 42 })).outcome, "held");
   await old.until("the old tab sees the new lock", () => app.holderOf("budget") === "Ada");

@@ -206,7 +206,11 @@ extension AgentSession {
             guard !isLate else { return waiting(arguments, answer.lock, place: answer.place) }
             try? await Task.sleep(for: AgentLimits.poll)
         }
-        return result("left", arguments, nil, next: "You have left the line. Do not edit it.")
+        return left(arguments, nil)
+    }
+
+    private func left(_ arguments: ToolArguments, _ lock: Lock?) -> ToolResult {
+        result("left", arguments, lock, next: "You have left the line. Do not edit it.")
     }
 
     private func waiting(_ arguments: ToolArguments, _ lock: Lock?, place: Int?) -> ToolResult {
@@ -244,12 +248,16 @@ extension AgentSession {
 
     private func release(_ arguments: ToolArguments) async throws(ClientError) -> ToolResult {
         let article = arguments.article
+        let wasWaiting = waits.values.contains(article)
         waits = waits.filter { $0.value != article }
         let own = try await open()
         let session = try await session(of: client.lock(of: article)) ?? own
         let answer = try await client.release(article, in: session, note: arguments.text("note"))
         note(article, isHeld: false)
-        guard answer.outcome.isSuccess else { return notHeld(arguments, answer.lock) }
+        guard answer.outcome.isSuccess else {
+            // The waiting call may have left the line first.
+            return wasWaiting ? left(arguments, answer.lock) : notHeld(arguments, answer.lock)
+        }
         return result(
             answer.outcome.rawValue, arguments, answer.lock,
             next: "Claim it again before you make further changes.")

@@ -9,9 +9,10 @@ struct DialTests {
     @Test func `a dial to a closed port is refused`() async throws {
         let server = try await StrangerServer()
         let endpoint = server.endpoint
-        try await server.close()
         let ada = try Node()
         try await Node.running(ada) {
+            // Only now, so that Ada's listener cannot get its port.
+            try await server.close()
             for host in ["127.0.0.1", "localhost"] {
                 let endpoint = Endpoint(host: host, port: endpoint.port)
                 try await ada.call { $0.dial(endpoint) }

@@ -132,15 +132,17 @@ extension LabSuite {
 
                 try ada.sh("mkdir published; mv story.odt published/")
                 try await grace.sees("Ada", holding: "published/story.odt")
-                let before = try ada.alerts("fileChanged") + grace.alerts("fileChanged")
                 try await office("type", " Late.")
                 #expect(try await office("save") == "saved")
                 try await ada.isTold(
                     "fileChanged", "so Articles/published/story.odt lacks that change")
                 try await grace.seesSave(of: "story.odt", on: ada)
                 try await steadily("nobody is blamed", for: .seconds(4)) {
-                    try (ada.alerts("fileChanged") + grace.alerts("fileChanged")).count == before
-                        .count + 1
+                    // On a share, each watcher may report the move once, in its own time.
+                    let alerts = try [ada, grace].map { try $0.alerts("fileChanged") }
+                    let moves = alerts.map { $0.count { $0.contains("was renamed to") } }
+                    return moves.allSatisfy { $0 <= 1 }
+                        && alerts.joined().count == moves.reduce(0, +) + 1
                 }
 
                 try await office("close")

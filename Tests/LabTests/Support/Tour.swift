@@ -46,6 +46,8 @@ struct TourStep: CustomStringConvertible {
         .replacing(/\d{4}-\d\d-\d\d/, with: #"\d{4}-\d\d-\d\d"#)
         .replacing(/token \d+/, with: #"token \d+"#)
         .replacing("just now", with: #"(just now|\d+ s ago)"#)
+        // That column is one cell narrower for "2 s ago".
+        .replacing("SINCE ", with: "SINCE ?")
         return try Regex(pattern).wholeMatch(in: said.prefix(count).joined(separator: "\n")) != nil
     }
 }

@@ -89,7 +89,7 @@ extension LabSuite {
                 try await open(ada, on: lab[1])
                 try await open(grace, on: lab[2])
                 try await ada.press("#budget .edit")
-                try await ada.type("The council voted to", into: "textarea:read-write")
+                try await write("The council voted to", in: ada)
                 try await eventually("Grace sees the changes") {
                     try grace.text("#budget em") == "Ada edits it, with unsaved changes"
                 }
@@ -142,12 +142,21 @@ extension LabSuite {
 
         /// Verifies that the editor becomes read-only after a take-over.
         private func losing(_ browser: Browser, on host: Host, to other: Host) async throws {
-            try await browser.type("my text", into: "textarea:read-write")
+            try await write("my text", in: browser)
             #expect(try other.take("budget").outcome == "held")
             try await eventually("Ada reads on") {
                 try browser.text("#mode") == "You read it."
                     && browser.count("textarea:read-only") == 1
             }
+        }
+
+        /// The field is read-only until the page has seen its claim, and would drop the keys.
+        private func write(_ text: String, in browser: Browser) async throws {
+            try await eventually("she may edit") { try browser.text("#mode") == "You edit it." }
+            try await browser.type(text, into: "textarea")
+            let typed = try browser.finish(
+                "arguments[0]([document.querySelector('textarea').value])")
+            try #require(typed == [text])
         }
 
         /// Opens the CMS with a new code, and waits until it is live.

@@ -32,6 +32,9 @@ class Terminal:
 
     def shows(self, text, after=()):
         def probe():
+            # The keys erase a late answer to the last ones.
+            if text in self.screen():
+                return True
             self.type(*after)
             return text in self.screen()
 

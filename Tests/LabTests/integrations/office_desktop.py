@@ -220,7 +220,11 @@ class Desktop:
         return self.file.with_name(f".~lock.{self.name}#").exists()
 
     def has_handle(self):
-        return str(self.file) in map(os.path.realpath, pathlib.Path(f"/proc/{self.process.pid}/fd").iterdir())
+        for link in pathlib.Path(f"/proc/{self.process.pid}/fd").iterdir():
+            with contextlib.suppress(FileNotFoundError):
+                if link.readlink() == self.file:
+                    return True
+        return False
 
     def save_as(self, file, title="Save as"):
         """Completes the file dialog."""

@@ -164,7 +164,9 @@ class Probe(unohelper.Base, XJob, XCallback, XDocumentEventListener):
 
     def dialog_buttons(self):
         """The centre of each button of the open dialogs, with GTK."""
-        windows = [one for one in gtk().Window.list_toplevels() if isinstance(one, gtk().Dialog)]
+        # GTK calls a dialog mapped before the window manager has shown it.
+        active = [one for one in gtk().Window.list_toplevels() if one.is_active()]
+        windows = [one for one in active if isinstance(one, gtk().Dialog)]
         buttons = gtk_buttons(widget for window in windows for widget in widgets_in(window))
         # An extension's message box is not native.
         toolkit = service("awt.Toolkit")

@@ -154,6 +154,7 @@ def input_line(*machines):
         grace.press("Ask")
         wait("Ada is asked", lambda: "asks you" in ada.log.read_text())
         ada.type(HALF[12:])
+        grace.sees(bar="You asked for it")
         take_over(ada, grace)
 
 

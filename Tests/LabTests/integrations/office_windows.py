@@ -97,7 +97,8 @@ def kills(*machines):
 
         ada.ask("write_recovery_files")
         ada.kill()
-        grace.sees(button="Edit anyway")
+        # The bar is replaced when Ada's window is known to be gone.
+        grace.sees(bar="or was when that crashed", button="Edit anyway")
         grace.picture("marker")
         grace.press("Edit anyway")
         grace.answer("Document in Use", "alt+o")

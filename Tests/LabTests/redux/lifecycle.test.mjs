@@ -90,6 +90,8 @@ async function cachedPage(open) {
   await isFree("cached-b");
   await grace.ask("claim", "cached-b");
   await grace.ask("release", "cached-b");
+  await eventually("Ada's daemon knows of that tenure", async () =>
+    (await ada.get("/v1/history?article=cached-b")).tenures.some(({ holder, end }) => holder.editor === "Grace" && end));
   await tab.run(() => { setTimeout(() => history.back()); });
   await tab.until("the untouched article is back", () => app.isMine("cached-a"));
   assert.ok(await tab.run(() => app.wasCached), "the page came from the cache");

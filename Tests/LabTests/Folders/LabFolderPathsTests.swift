@@ -75,6 +75,29 @@ extension LabSuite {
             }
         }
 
+        @Test("the lock follows a file that is moved before its last save was seen")
+        func movedAfterSave() async throws {
+            try await Lab.withFolder("--copy") { ada, grace in
+                let vim = try Terminal.vim(ada, "story.md")
+                try vim.type("A Last words.", "Escape")
+                try await grace.sees("Ada", holding: "story.md", as: "unsaved")
+                ada.signalWatcher(SIGSTOP)
+                try vim.type(":w", "Enter")
+                try await vim.shows("written")
+                try ada.sh("mv story.md draft.md; mv draft.md final.md")
+                ada.signalWatcher(SIGCONT)
+                try await grace.sees("Ada", holding: "final.md")
+                try await grace.seesFree("story.md")
+                let revision = try ada.revision(of: "final.md")
+                try await eventually("the text is kept") {
+                    try ada.versions(of: "final.md").contains { $0.hasSuffix(revision) }
+                }
+                try await steadily("nobody is alarmed", for: .seconds(3)) {
+                    try (ada.listing().alerts + grace.listing().alerts).isEmpty
+                }
+            }
+        }
+
         @Test("folder add asks how the folder is shared, and offers the colleagues' names")
         func adding() async throws {
             try await Lab.withFolder("--copy") { ada, grace in

@@ -15,6 +15,9 @@ final class WatchedFile {
     var wasOpened = false
     private unowned let folder: WatchedFolder
     private var readers = ReaderSearch()
+    /// Where the kernel has seen it go, while it is missing. Its stamp does not find a file that
+    /// was saved just before the move.
+    private(set) var movedTo: String?
 
     /// - Parameter isNew: the file has appeared during a tenure, so its content counts as a change.
     init(_ article: String, at path: String, in folder: WatchedFolder, isNew: Bool) {
@@ -37,6 +40,10 @@ final class WatchedFile {
     var runningMarkers: [String] {
         let open = document.programs.filter(\.isOpen).map(\.id)
         return probes.filter { open.contains($0.id) && $0.process.isRunning }.map(\.markerPath)
+    }
+
+    func noteMove(from old: String, to new: String) {
+        if old == path || old == movedTo { movedTo = new }
     }
 
     /// One pass.
@@ -71,6 +78,7 @@ final class WatchedFile {
         }
         var signs = FileSigns(
             folder.listings.stamp(of: absolutePath).flatMap { $0.isFile ? $0 : nil })
+        if signs.stamp != nil { movedTo = nil }
         signs.activity = exchange(&activity, with: FileActivity())
         signs.tellsLocalChanges = folder.tellsLocalChanges(of: path)
         signs.outside = probes.isEmpty ? nil : folder.outsideMarker(of: path)
@@ -103,7 +111,7 @@ final class WatchedFile {
 
     private func perform(_ effect: Effect) -> Observation? {
         switch effect {
-        case .findName(let stamp): return .foundName(folder.newName(of: stamp, from: path))
+        case .findName(let stamp): return .foundName(folder.newName(of: self, stamp))
         case .storeBase(let base, let id): probes.first { $0.id == id }.map { store(base, of: $0) }
         case .transfer(let transfer): folder.perform(transfer, from: self)
         case .keep: folder.context.hasCopied = true

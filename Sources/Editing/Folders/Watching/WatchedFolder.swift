@@ -123,7 +123,10 @@ final class WatchedFolder {
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
-        for (old, new) in tree.takeMoves() { noteMove(from: old, to: new) }
+        for (old, new) in tree.takeMoves() {
+            noteMove(from: old, to: new)
+            for file in files.values { file.noteMove(from: old, to: new) }
+        }
         updateConflicts(in: tree)
         // Git may have discarded her last save.
         for (path, activity) in reported
@@ -222,11 +225,12 @@ final class WatchedFolder {
     }
 
     /// Where a file is now that has left its path.
-    func newName(of stamp: FileStamp, from old: String) -> NewName? {
-        newPath(of: stamp, from: old).map {
+    func newName(of file: WatchedFile, _ stamp: FileStamp) -> NewName? {
+        let moved = file.movedTo.flatMap { tree?.document(at: $0) }
+        return (newPath(of: stamp, from: file.path) ?? moved).map {
             NewName(
                 path: $0, article: folder.article(of: $0),
-                isRespelled: folder.key($0) == folder.key(old))
+                isRespelled: folder.key($0) == folder.key(file.path))
         }
     }
 

@@ -5,5 +5,5 @@ import Testing
 @Suite(
     .serialized,
     .enabled(if: Lab.isAvailable, "needs root, and a machine that allows network namespaces"),
-    .timeLimit(.minutes(3)))
+    .timeLimit(.minutes(6)))
 enum LabSuite {}

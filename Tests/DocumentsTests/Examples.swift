@@ -12,3 +12,32 @@ extension FileStamp {
             identity: Identity(device: 1, inode: 1), size: 10, modified: modified, changed: changed)
     }
 }
+
+extension ArticleView {
+    /// A free article, as a connected daemon shows it.
+    static var connected: ArticleView {
+        var view = ArticleView()
+        (view.absence, view.isConnected) = (nil, true)
+        return view
+    }
+}
+
+extension Document {
+    /// Takes a scan and answers its questions. Returns the other effects.
+    mutating func take(_ scan: Scan, atSecond second: Int, reading content: FileContent) -> [Effect]
+    {
+        let time = ClockReading(monotonic: .seconds(100 + second), wall: .seconds(1_000 + second))
+        let records = Records(
+            lock: scan.newsroom.lock, revisions: RevisionList(last: nil, known: []), arrived: nil)
+        var (effects, others) = (reduce(.scan(scan), at: time), [Effect]())
+        while !effects.isEmpty {
+            switch effects.removeFirst() {
+            case .read: effects += reduce(.read(content), at: time)
+            case .send(.lookUp): effects += reduce(.lookedUp(records), at: time)
+            case .findName: effects += reduce(.foundName(nil), at: time)
+            case let other: others.append(other)
+            }
+        }
+        return others
+    }
+}

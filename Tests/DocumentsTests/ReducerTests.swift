@@ -11,11 +11,7 @@ import Testing
         lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
     private let note = HandoverReport(from: .ada, changes: nil, note: "check the quotes")
 
-    private var view: ArticleView {
-        var view = ArticleView()
-        (view.absence, view.isConnected) = (nil, true)
-        return view
-    }
+    private let view = ArticleView.connected
 
     private var content: FileContent {
         var content = FileContent(digest: "0123456789abcdef")

@@ -25,31 +25,20 @@ import Testing
     /// Every read finds one text. The kernel's report of the write comes after the first scan.
     private func keptVersions(scanned: FileStamp, read: FileStamp) -> [VersionReason] {
         var document = Document("a.md", .init(.watcher, access: .always))
-        var view = ArticleView()
-        (view.absence, view.isConnected) = (nil, true)
         var program = ProgramSigns(id: 1, .vim)
         program.marker = .own(isDirty: false, documentTime: nil)
         var kept: [VersionReason] = []
         for second in 0..<4 {
-            let time = ClockReading(monotonic: .seconds(second), wall: .seconds(1_000 + second))
-            var scan = Scan(view, FileSigns(second == 0 ? scanned : Self.finished))
+            var scan = Scan(.connected, FileSigns(second == 0 ? scanned : Self.finished))
             program.hasWritten = second > 0
             scan.programs = [program]
             var content = FileContent(digest: "0123456789abcdef")
             content.stamp = second == 0 ? read : Self.finished
-            var effects = document.reduce(.scan(scan), at: time)
-            while !effects.isEmpty {
-                switch effects.removeFirst() {
-                case .read: effects += document.reduce(.read(content), at: time)
-                case .send(.lookUp): effects += document.reduce(.lookedUp(Self.records), at: time)
-                case .keep(_, let reason): kept.append(reason)
-                default: break
-                }
+            for case .keep(_, let reason) in document.take(scan, atSecond: second, reading: content)
+            {
+                kept.append(reason)
             }
         }
         return kept
     }
-
-    private static let records = Records(
-        lock: nil, revisions: RevisionList(last: nil, known: []), arrived: nil)
 }

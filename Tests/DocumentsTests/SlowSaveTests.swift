@@ -12,13 +12,10 @@ import Testing
         backup: FileStamp?, delay: Int
     ) {
         var document = Document("a.md", .init(.watcher, access: .always))
-        var view = ArticleView()
-        (view.absence, view.isConnected) = (nil, true)
+        var view = ArticleView.connected
         view.lock = Lock(
             article: "a.md", state: .held, holder: .me, term: 1, token: 1, claim: "1-bb",
             since: Timestamp(milliseconds: 1), established: true)
-        let records = Records(
-            lock: view.lock, revisions: RevisionList(last: nil, known: []), arrived: nil)
         var content = FileContent(digest: "0123456789abcdef")
         content.stamp = Self.old
         var program = ProgramSigns(id: 1, .vim)
@@ -26,20 +23,11 @@ import Testing
         var alarms: [Int] = []
         // The file goes at second 0.
         for second in -3...40 {
-            let time = ClockReading(
-                monotonic: .seconds(100 + second), wall: .seconds(1_000 + second))
             var scan = Scan(view, FileSigns(second < 0 ? Self.old : nil))
             program.backup = second < 0 ? nil : backup
             scan.programs = [program]
-            var effects = document.reduce(.scan(scan), at: time)
-            while !effects.isEmpty {
-                switch effects.removeFirst() {
-                case .read: effects += document.reduce(.read(content), at: time)
-                case .send(.lookUp): effects += document.reduce(.lookedUp(records), at: time)
-                case .findName: effects += document.reduce(.foundName(nil), at: time)
-                case .alert: alarms.append(second)
-                default: break
-                }
+            for case .alert in document.take(scan, atSecond: second, reading: content) {
+                alarms.append(second)
             }
         }
         #expect(alarms == [delay])

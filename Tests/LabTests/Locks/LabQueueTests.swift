@@ -339,7 +339,8 @@ extension LabSuite {
                 let wrong = try lab[1].byline("answer", Self.article, "Linus", "--decline")
                 #expect(wrong.status == 3 && wrong.errors.contains("Grace"), "\(wrong)")
                 try await lab[3].stop()
-                try await eventually("Linus is gone", within: .promptly) {
+                try await eventually("Linus is gone before the 5 s of silence", within: .seconds(3))
+                {
                     try lab[1].sees("Linus") == "gone"
                 }
                 let absent = try lab[1].byline("give", Self.article, "Linus")

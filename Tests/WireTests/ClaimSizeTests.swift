@@ -31,7 +31,9 @@ import Testing
             reason: try longest(NewsroomLimits.reasonBytes),
             revision: Revision(
                 name: name, member: member, at: time, position: .init(term: term, lamport: .max),
-                base: .init(name: name, lamport: .max)), isTakeover: true)
+                base: .init(name: name, lamport: .max),
+                run: .init(id: .max, origin: .init(name: name, lamport: .max), originRun: .max)),
+            isTakeover: true)
         claim.context = [UInt8](repeating: 0x31, count: NewsroomLimits.contextBytes)
         claim.changes = Changes(.saved, since: time, revision: name)
         claim.handover = Handover(from: id, changes: claim.changes, note: note)

@@ -981,7 +981,15 @@ components:
     Revision:
       type: object
       required: [revision, by, at]
-      properties: { revision: { type: string }, base: { type: string, description: 'The revision that its text was made from, if that is known' }, by: { $ref: '#/components/schemas/Holder' }, at: { $ref: '#/components/schemas/Time' } }
+      properties:
+        revision: { type: string }
+        base: { type: string, description: 'The revision that its text was made from, if that is known' }
+        by: { $ref: '#/components/schemas/Holder' }
+        at: { $ref: '#/components/schemas/Time' }
+        stamp: { type: integer, description: 'The Lamport stamp of the save. Since 0.11.0.' }
+        baseStamp: { type: integer, description: 'The stamp of the save of `base`, if the saver knew it. Since 0.11.0.' }
+        run: { type: string, description: 'The same for consecutive saves of one member, each made from the one before. Since 0.11.0.' }
+        origin: { type: object, description: 'The save from which the run began. Since 0.11.0.', required: [revision], properties: { revision: { type: string }, stamp: { type: integer }, run: { type: string } } }
     Holder:
       type: object
       required: [member, editor, device, self, kind, agent]

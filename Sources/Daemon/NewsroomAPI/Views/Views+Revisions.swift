@@ -9,6 +9,12 @@ extension Views {
             revision: revision.name.description, by: author(of: revision, article),
             at: timestamp(state.peers.localTime(revision.at, of: revision.member)))
         shown.base = revision.base?.name.description
+        shown.stamp = revision.position?.lamport.value
+        shown.baseStamp = revision.base?.lamport?.value
+        shown.run = revision.run?.id.hex
+        shown.origin = revision.run?.origin.map {
+            .init("\($0.name)", stamp: $0.lamport?.value, run: revision.run?.originRun?.hex)
+        }
         return shown
     }
 

@@ -25,23 +25,37 @@ extension Revision {
             $0.lamport = position?.lamport.value ?? 0
             $0.base = base?.name.description ?? ""
             $0.baseLamport = base?.lamport?.value ?? 0
+            $0.run = run?.id ?? 0
+            $0.origin = run?.origin?.name.description ?? ""
+            $0.originLamport = run?.origin?.lamport?.value ?? 0
+            $0.originRun = run?.originRun ?? 0
         }
     }
 
-    /// Earlier versions relay the position and base unchecked, so an invalid value must not
+    /// Earlier versions relay the position, base and run unchecked, so an invalid value must not
     /// invalidate the message.
     init(field: Byline_V1_Revision) throws(WireError) {
         let limit = NewsroomLimits.revisionBytes
         let position = Position(
             term: Term(clamping: field.term), lamport: LamportStamp(clamping: field.lamport))
-        let baseStamp = field.baseLamport == 0 ? nil : LamportStamp(clamping: field.baseLamport)
+        let run = Run(
+            id: field.run, origin: Base(field: field.origin, lamport: field.originLamport),
+            originRun: field.originRun == 0 ? nil : field.originRun)
         self.init(
             name: try Text(field: field.name, limit: limit),
             member: try MemberID(field: field.member),
             at: WallTime(millisecondsSinceEpoch: field.at),
             position: field.term == 0 ? nil : position,
-            base: (try? Text(field: field.base, limit: limit)).map {
-                Base(name: $0, lamport: baseStamp)
-            })
+            base: Base(field: field.base, lamport: field.baseLamport),
+            run: field.run == 0 ? nil : run)
+    }
+}
+
+extension Revision.Base {
+    fileprivate init?(field: String, lamport: UInt64) {
+        guard let name = try? Text(field: field, limit: NewsroomLimits.revisionBytes) else {
+            return nil
+        }
+        self.init(name: name, lamport: lamport == 0 ? nil : LamportStamp(clamping: lamport))
     }
 }

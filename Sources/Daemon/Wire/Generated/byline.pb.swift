@@ -829,6 +829,18 @@ nonisolated struct Byline_V1_Revision: Sendable {
   /// The stamp of that revision; 0 if the saver had no record of it.
   var baseLamport: UInt64 = 0
 
+  /// The id of the save's run. 0 from daemons before 0.11.0.
+  var run: UInt64 = 0
+
+  /// The base of the run's first save; empty if none is known.
+  var origin: String = String()
+
+  /// The stamp of that revision; 0 if the saver had no record of it.
+  var originLamport: UInt64 = 0
+
+  /// The run of that revision; 0 if it is unknown.
+  var originRun: UInt64 = 0
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3367,7 +3379,7 @@ nonisolated extension Byline_V1_Certificate: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Revision"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}member\0\u{1}at\0\u{1}term\0\u{1}lamport\0\u{1}base\0\u{3}base_lamport\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}member\0\u{1}at\0\u{1}term\0\u{1}lamport\0\u{1}base\0\u{3}base_lamport\0\u{1}run\0\u{1}origin\0\u{3}origin_lamport\0\u{3}origin_run\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3382,6 +3394,10 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.lamport) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.base) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.baseLamport) }()
+      case 8: try { try decoder.decodeSingularFixed64Field(value: &self.run) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.origin) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.originLamport) }()
+      case 11: try { try decoder.decodeSingularFixed64Field(value: &self.originRun) }()
       default: break
       }
     }
@@ -3409,6 +3425,18 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
     if self.baseLamport != 0 {
       try visitor.visitSingularUInt64Field(value: self.baseLamport, fieldNumber: 7)
     }
+    if self.run != 0 {
+      try visitor.visitSingularFixed64Field(value: self.run, fieldNumber: 8)
+    }
+    if !self.origin.isEmpty {
+      try visitor.visitSingularStringField(value: self.origin, fieldNumber: 9)
+    }
+    if self.originLamport != 0 {
+      try visitor.visitSingularUInt64Field(value: self.originLamport, fieldNumber: 10)
+    }
+    if self.originRun != 0 {
+      try visitor.visitSingularFixed64Field(value: self.originRun, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3420,6 +3448,10 @@ nonisolated extension Byline_V1_Revision: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.lamport != rhs.lamport {return false}
     if lhs.base != rhs.base {return false}
     if lhs.baseLamport != rhs.baseLamport {return false}
+    if lhs.run != rhs.run {return false}
+    if lhs.origin != rhs.origin {return false}
+    if lhs.originLamport != rhs.originLamport {return false}
+    if lhs.originRun != rhs.originRun {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -66,15 +66,26 @@ extension LockLayer {
         let copy = workingCopies[claim.article].flatMap {
             $0.isAccepted || $0.name == name ? $0 : nil
         }
-        let base = (base ?? copy?.name ?? last?.name).map { name in
-            let known = [copy?.comparedWith, last, claim.revision].compactMap(\.self)
-                .first { $0.name == name }
-            return Revision.Base(name: name, lamport: known?.position?.lamport)
-        }
+        let baseName = base ?? copy?.name ?? last?.name
+        let parent = [copy?.comparedWith, last, claim.revision].compactMap(\.self)
+            .first { $0.name == baseName }
+        let base = baseName.map { Revision.Base(name: $0, lamport: parent?.position?.lamport) }
+        let stamp = node.clock.now.advanced()
+        let newRun = Revision.Run(
+            id: max(1, member.key.mixed(into: stamp.value)), origin: base,
+            originRun: parent?.run?.id)
         return Revision(
             name: name, member: member, at: now.wall,
-            position: Revision.Position(term: claim.term, lamport: node.clock.now.advanced()),
-            base: base
-        )
+            position: Revision.Position(term: claim.term, lamport: stamp), base: base,
+            run: run(continuedFrom: base, of: claim.article) ?? newRun)
+    }
+
+    /// Returns the run of this member's latest save, if that save is the base.
+    private func run(continuedFrom base: Revision.Base?, of article: ArticleID) -> Revision.Run? {
+        guard let base, let latest = revisions.latest(of: article, by: member),
+            latest.revision.name == base.name,
+            base.lamport ?? latest.id.lamport == latest.id.lamport
+        else { return nil }
+        return latest.revision.run
     }
 }

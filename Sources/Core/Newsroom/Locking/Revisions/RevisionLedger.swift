@@ -26,6 +26,11 @@ struct RevisionLedger: Hashable, Sendable {
         return last
     }
 
+    /// Returns the save that a member made most recently.
+    func latest(of article: ArticleID, by member: MemberID) -> Save? {
+        saves[article]?.filter { $0.id.member == member }.max { $0.id < $1.id }
+    }
+
     private func follows(_ save: Save, _ earlier: Save) -> Bool {
         guard let base = save.revision.base else { return false }
         guard base.lamport == nil else {
@@ -79,7 +84,12 @@ struct RevisionLedger: Hashable, Sendable {
         var dropped: [Save] = []
         if known.count >= NewsroomLimits.savesPerArticle {
             let last = last(of: save.article)?.id
-            dropped = Array((saves[save.article] ?? []).filter { $0.id != last }.prefix(1))
+            let others = (saves[save.article] ?? []).filter { $0.id != last }
+            // A member's latest save may be one side of a conflict, so it is spared if possible.
+            let superseded = others.prefix(others.count / 2).first {
+                $0.id != latest(of: save.article, by: $0.id.member)?.id
+            }
+            dropped = [superseded ?? others[0]]
         } else if countByReporter[save.reporter] ?? 0 > NewsroomLimits.savesPerMember {
             dropped = oldest(reportedBy: save.reporter).filter { $0 != save }
         }

@@ -36,6 +36,24 @@ public struct Revision: Hashable, Sendable, Codable {
         }
     }
 
+    /// One member's consecutive saves of an article, each made from the one before. A claim carries
+    /// only its last save, so a colleague who was away needs the run to find that save's ancestors.
+    public struct Run: Hashable, Sendable, Codable {
+        /// Distinguishes the run from the article's other runs; never 0.
+        public let id: UInt64
+        /// The base of its first save.
+        public let origin: Base?
+        /// The id of the run that includes the origin, if that is known.
+        public let originRun: UInt64?
+
+        /// Creates a run.
+        public init(id: UInt64, origin: Base?, originRun: UInt64?) {
+            self.id = id
+            self.origin = origin
+            self.originRun = originRun
+        }
+    }
+
     /// The name: a number, a hash, or whatever the CMS uses.
     public let name: Text
     /// The member who saved it.
@@ -47,16 +65,21 @@ public struct Revision: Hashable, Sendable, Codable {
     public var position: Position?
     /// The revision that this one was made from, or nil if no earlier revision is known.
     public var base: Base?
+    /// The save's run. It is nil from daemons before 0.11.0, which also drop it when they carry a
+    /// revision forward.
+    public var run: Run?
 
     /// Creates a revision.
     public init(
-        name: Text, member: MemberID, at: WallTime, position: Position? = nil, base: Base? = nil
+        name: Text, member: MemberID, at: WallTime, position: Position? = nil, base: Base? = nil,
+        run: Run? = nil
     ) {
         self.name = name
         self.member = member
         self.at = at
         self.position = position
         self.base = base
+        self.run = run
     }
 
     /// Returns whether both describe the same save, with or without its position.

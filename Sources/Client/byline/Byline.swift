@@ -56,7 +56,7 @@ struct Byline: AsyncParsableCommand {
                     UndoCommand.self, UnwaitCommand.self, AwayCommand.self, DevicesCommand.self,
                 ]),
             CommandGroup(
-                name: "Programs",
+                name: "Integration",
                 subcommands: [
                     EditCommand.self, ViewCommand.self, CheckCommand.self, UnsavedCommand.self,
                     SavedCommand.self, EmitCommand.self, PromptCommand.self, LSPCommand.self,

@@ -10,13 +10,13 @@ public import Wire
 
 /// The sole owner of the store. It dispatches incoming events and performs effects in order.
 ///
-/// It runs on the transport's action loop, so a datagram is reduced and answered without switching
+/// It runs on the transport's event loop, so a datagram is reduced and answered without switching
 /// threads.
 public actor NodeActor {
     /// Receives a command's result and the state at that moment.
     public typealias ReplyHandler = (Result<Reply, Obstacle>, NewsroomState) -> Void
 
-    /// The action loop on which the node runs.
+    /// The event loop on which the node runs.
     public nonisolated let eventLoop: any EventLoop
     /// The executor of ``eventLoop``.
     public nonisolated var unownedExecutor: UnownedSerialExecutor {

@@ -4,7 +4,7 @@ internal import Glibc
 /// Starting over, for a machine that no colleague counts on.
 extension HomeLocation {
     /// Nil if the home has no newsroom that can be read.
-    func standing() async -> Standing? {
+    func standing() async -> StoredMembership? {
         guard hasNewsroom, !isAlwaysOn else { return nil }
         return try? await DaemonProgram.ask(["standing", "--home=" + state])
     }
@@ -17,7 +17,7 @@ extension HomeLocation {
     }
 }
 
-extension Standing {
+extension StoredMembership {
     /// What ``HomeLocation/setAside()`` would do, for a confirmation.
     var consequence: String {
         let name = newsroom.withoutControls

@@ -14,7 +14,7 @@ struct StandingCommand: AsyncParsableCommand {
     @ParentCommand var daemon: Bylined
 
     func run() async throws {
-        try await answer { Standing(of: try HomeLocation(home: daemon.home)) }
+        try await answer { StoredMembership(of: try HomeLocation(home: daemon.home)) }
     }
 }
 
@@ -35,7 +35,7 @@ struct SetAsideCommand: AsyncParsableCommand {
         try await answer {
             let location = try HomeLocation(home: daemon.home)
             let lock = try await lock(Home.open(at: location.state))
-            guard Standing(of: location)?.maySetAside == true else {
+            guard StoredMembership(of: location)?.maySetAside == true else {
                 throw Obstacle("a colleague has joined meanwhile, so nothing was moved")
             }
             let aside = try move(from: location.state)
@@ -71,7 +71,7 @@ struct SetAsideCommand: AsyncParsableCommand {
     }
 }
 
-extension Standing {
+extension StoredMembership {
     /// Nil if the home has no newsroom that can be read.
     init?(of home: HomeLocation) {
         guard let boot = try? HomeSurvey.boot(at: home.state) else { return nil }

@@ -15,7 +15,7 @@ final class Setup: Service {
     /// The response of most routes.
     struct Progress: Encodable {
         var hasNewsroom = false
-        var standing: Standing?
+        var standing: StoredMembership?
         var isJoining = false
         var problem: JoinProblem?
         /// The founder's new home, with the only copy of its recovery code.
@@ -92,7 +92,7 @@ final class Setup: Service {
         }
         guard !progress.isJoining else { return progress }
         progress.hasNewsroom = access(home.state + "/byline.sqlite", F_OK) == 0
-        progress.standing = Standing(of: home)
+        progress.standing = StoredMembership(of: home)
         return progress
     }
 
@@ -151,7 +151,9 @@ final class Setup: Service {
     private func complete(_ attempt: JoinAttempt, keeping address: String?) async {
         var progress = Progress()
         do {
-            if Standing(of: home)?.maySetAside == true { try await pages.perform(.setAside) }
+            if StoredMembership(of: home)?.maySetAside == true {
+                try await pages.perform(.setAside)
+            }
             try await attempt.join(within: DaemonLimits.setupJoin)
             try? await pages.perform(.install)
             if let address { try? await EditorsCommand(home: home).run("peers add", "--", address) }

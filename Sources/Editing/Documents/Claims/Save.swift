@@ -26,7 +26,7 @@ package struct Save: Codable, Hashable, Sendable {
 /// Every save counts: under the lock, just after its end, or without it.
 extension Document {
     /// - Parameter claimID: the claim under which it was made; nil if there was none.
-    mutating func noteSave(
+    mutating func queueSave(
         of revision: String?, from base: String?, under claimID: String?, isKept: Bool,
         isByProgram: Bool = true
     ) {
@@ -89,7 +89,7 @@ extension Document {
         let isTold = isLockCurrent == true && isHeard
         let base = save.isByProgram ? save.base : nil
         if isTold {
-            noteConflict(
+            storeConflict(
                 text(save.revision, by: ConflictText.you, from: base),
                 heldText(lock.lastRevision?.revision ?? save.base))
         }
@@ -106,13 +106,13 @@ extension Document {
         }
         var notice = ChangeNotice(article: article, kind: .written, revision: save.revision)
         (notice.bytes, notice.byEditor, notice.base) = (save.bytes, true, base)
-        watch.notices.note(.change(notice.outcome))
+        watch.notices.markReported(.change(notice.outcome))
         emit(.broadcast(notice))
         claim.setNeeded(false)
         return forgetSave()
     }
 
-    mutating func noteRecording(of save: Save, remaining: ChangeState?, _ answer: LockAnswer?) {
+    mutating func finishRecording(of save: Save, remaining: ChangeState?, _ answer: LockAnswer?) {
         guard let answer, answer.outcome != .pending else {
             claim.nextReport = now.monotonic + DocumentLimits.retry
             return storeSave()

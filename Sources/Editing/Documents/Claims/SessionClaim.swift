@@ -171,7 +171,7 @@ extension Document {
 
     // MARK: Observations
 
-    mutating func noteLock() {
+    mutating func updateClaimFromLock() {
         let isInTouch = newsroom.isLive && newsroom.isConnected && newsroom.isHolderHere
         claim.inTouchSince = isInTouch ? claim.inTouchSince ?? now.monotonic : nil
         guard newsroom.isLive else { return }
@@ -191,7 +191,7 @@ extension Document {
         }
     }
 
-    mutating func noteSession(_ event: SessionEvent) {
+    mutating func handleSessionEvent(_ event: SessionEvent) {
         switch event {
         case .connected(let hasArticle):
             (claim.session, claim.reported) = (.open, nil)
@@ -237,7 +237,7 @@ extension Document {
         // The daemon itself notifies the desktop.
         guard buffer != nil else {
             if newsroom.obstacle == nil {
-                watch.notices.note(.loss)
+                watch.notices.markReported(.loss)
             } else {
                 watch.notices.forget(.loss)
             }
@@ -248,26 +248,26 @@ extension Document {
         alert(.lost(cause: cause))
     }
 
-    mutating func noteChoice(_ choice: Choice) {
+    mutating func handleChoice(_ choice: Choice) {
         switch choice {
         case .session: openSession()
         case .answer(let answer):
-            if !noteHeld(answer), answer.outcome == .waiting, !claim.isHeld {
+            if !markClaimHeld(answer), answer.outcome == .waiting, !claim.isHeld {
                 claim.hold = .waiting
             }
         case .takeOver(let answer, let rival):
             claim.unreachableClaim = answer.refusal == .cutOff ? rival : nil
-            noteChoice(.answer(answer))
+            handleChoice(.answer(answer))
         case .edit: chooseToEdit()
         case .leaveLine: claim.leaveLine()
         case .release: claim.intent = .none
         }
     }
 
-    mutating func noteAnswer(_ answer: LockAnswer?, to request: Request) {
+    mutating func handleAnswer(_ answer: LockAnswer?, to request: Request) {
         switch request {
-        case .claim: noteClaim(answer)
-        case .save(let save, let remaining): noteRecording(of: save, remaining: remaining, answer)
+        case .claim: handleClaimAnswer(answer)
+        case .save(let save, let remaining): finishRecording(of: save, remaining: remaining, answer)
         case .changes(let changes, _):
             guard let answer else { return claim.nextReport = now.monotonic + DocumentLimits.retry }
             claim.reported = changes
@@ -282,12 +282,12 @@ extension Document {
         claim.nextClaim = now.monotonic + DocumentLimits.retry
     }
 
-    private mutating func noteClaim(_ answer: LockAnswer?) {
+    private mutating func handleClaimAnswer(_ answer: LockAnswer?) {
         if answer?.outcome != .held { claim.nextClaim = now.monotonic + DocumentLimits.retry }
         guard let answer else { return }
         let wasMine = isMine
         claim.isExcluded = answer.refusal == .exclusive
-        if !noteHeld(answer) { claim.drop() }
+        if !markClaimHeld(answer) { claim.drop() }
         guard answer.outcome == .held else {
             return claim.failure = (claim.failure?.since ?? now.monotonic, answer.text)
         }
@@ -298,7 +298,7 @@ extension Document {
     }
 
     /// Returns whether an answer gives the session the lock or a pending claim.
-    private mutating func noteHeld(_ answer: LockAnswer) -> Bool {
+    private mutating func markClaimHeld(_ answer: LockAnswer) -> Bool {
         guard let lock = answer.lock, lock.holder.isSelf,
             [.held, .pending].contains(answer.outcome)
         else { return false }

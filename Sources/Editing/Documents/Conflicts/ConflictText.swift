@@ -100,7 +100,7 @@ extension Document {
     }
 
     /// Records two texts that compete, right before their alert.
-    mutating func noteConflict(_ one: ConflictText, _ other: ConflictText) {
+    mutating func storeConflict(_ one: ConflictText, _ other: ConflictText) {
         guard one.revision != nil, other.revision != nil, one.revision != other.revision else {
             return
         }

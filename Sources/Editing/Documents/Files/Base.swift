@@ -52,7 +52,7 @@ extension Document {
     mutating func reportStaleSave(over save: Revision?, from base: String?) {
         // A save without the lock has a message of its own.
         guard newsroom.obstacle == nil else { return }
-        noteConflict(text(revision, by: ConflictText.you, from: base), text(save?.revision))
+        storeConflict(text(revision, by: ConflictText.you, from: base), text(save?.revision))
         alert(.savedOverNewer(save))
         guard let save else { return }
         var notice = ChangeNotice(article: article, kind: .written, revision: revision)

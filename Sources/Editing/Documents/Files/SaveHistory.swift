@@ -38,7 +38,7 @@ extension Document {
         return send(.lookUp)
     }
 
-    mutating func noteRecords(_ records: Records?) {
+    mutating func updateHistory(_ records: Records?) {
         history.records = records
         history.arrived = records?.arrived ?? history.arrived
         compareWithHistory()

@@ -86,40 +86,42 @@ package struct Document: Sendable {
             (newsroom, pause) = (scan.newsroom, DocumentLimits.idlePause)
             if scan.hasNews { history.isCurrent = false }
             see(scan.file)
-            noteLock()
-            if setup.role == .watcher { watch.note(scan, quietTime: setup.quietTime, at: now) }
+            updateClaimFromLock()
+            if setup.role == .watcher {
+                watch.update(with: scan, quietTime: setup.quietTime, at: now)
+            }
         case .buffer(let event, let text, let signs):
             see(signs)
-            noteBuffer(event, text)
+            queueBufferEvent(event, text)
         case .writer(let event, let signs):
             see(signs)
-            noteWriter(event)
-        case .session(let event): noteSession(event)
-        case .chose(let choice): noteChoice(choice)
+            queueWriterEvent(event)
+        case .session(let event): handleSessionEvent(event)
+        case .chose(let choice): handleChoice(choice)
         case .readerFound: watch.notices.schedule(.holder)
-        case .reported(let notice, let by): noteReport(notice, by: by)
+        case .reported(let notice, let by): handleChangeNotice(notice, by: by)
         case .received(let transfer): receive(transfer)
         case .recalled(let save): recall(save)
         case .unwatched: watch.abandon()
-        case .read(let content): noteRead(content)
+        case .read(let content): handleRead(content)
         case .foundName(let name):
             question = nil
-            watch.writes.noteChange(newName: name)
+            watch.writes.updateChange(newName: name)
         case .askedGit(let isCommitted):
             question = nil
-            watch.writes.noteChange(isCheckout: isCommitted)
+            watch.writes.updateChange(isCheckout: isCommitted)
         case .lookedUp(let records):
             request = nil
-            noteRecords(records)
+            updateHistory(records)
         case .checked(let outcome): (request, writer.check) = (nil, outcome)
-        case .answered(let answer): if let sent = request.take() { noteAnswer(answer, to: sent) }
+        case .answered(let answer): if let sent = request.take() { handleAnswer(answer, to: sent) }
         }
     }
 
-    private mutating func noteRead(_ content: FileContent?) {
+    private mutating func handleRead(_ content: FileContent?) {
         switch question.take() {
-        case .change?: noteChangedContent(content)
-        case .lastSave?: noteLastSave(content)
+        case .change?: attachToPendingChange(content)
+        case .lastSave?: keepAndQueueLastSave(content)
         default:
             file.content = content
             compareWithHistory()

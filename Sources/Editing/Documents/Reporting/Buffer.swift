@@ -87,7 +87,7 @@ extension Document {
     /// A marker of a program that does not use Byline.
     package var openOutside: FolderReport.OpenOutside? { file.signs?.outside }
 
-    mutating func noteBuffer(_ event: Buffer.Event, _ text: BufferText) {
+    mutating func queueBufferEvent(_ event: Buffer.Event, _ text: BufferText) {
         var new = buffer ?? Buffer()
         (new.text, new.due) = (text, event)
         buffer = new
@@ -106,7 +106,7 @@ extension Document {
             buffer?.end(at: now.monotonic)
         case .window(let event)?:
             followListing()
-            noteWindow(event)
+            handleWindowEvent(event)
         case nil: followFile()
         }
         advanceWindow()
@@ -285,7 +285,7 @@ extension Document {
             reportStaleSave(over: replaced, from: before.isBaseGuessed ? nil : base)
         }
         let isKept = keep(content, because: .saved)
-        noteSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)
+        queueSave(of: content.revision, from: base, under: claim.held?.claim, isKept: isKept)
     }
 
     private mutating func confirmUnreadSave() {
@@ -298,7 +298,7 @@ extension Document {
         guard before.isDirty || claim.isHeld else { return }
         buffer?.isSaveInDoubt = !hasSize && before.changes.isUnsaved
         emit(.keep(.buffer, .saved))
-        noteSave(
+        queueSave(
             of: before.text.revision, from: before.base.revision, under: claim.held?.claim,
             isKept: before.text.id != nil)
     }

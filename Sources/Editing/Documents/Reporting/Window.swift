@@ -122,7 +122,7 @@ extension Document {
         return isMarked && !window.ignoresWarnings ? .marker : nil
     }
 
-    mutating func noteWindow(_ event: WindowEvent) {
+    mutating func handleWindowEvent(_ event: WindowEvent) {
         if window == nil || buffer?.isClosed == true {
             buffer = Buffer(base: currentBase, window: Window(mode: .opening(since: now.monotonic)))
         }
@@ -189,7 +189,7 @@ extension Document {
         let new = currentBase
         buffer?.base = new
         modify(false)
-        noteSave(
+        queueSave(
             of: revision, from: base, under: claim.held?.claim,
             isKept: keep(file.content, because: .saved))
     }

@@ -41,7 +41,7 @@ extension Document {
     /// The base to report with a writer's save.
     package var writersBase: String? { reportedBase(writer.copy?.revision) }
 
-    mutating func noteWriter(_ event: WriterEvent) {
+    mutating func queueWriterEvent(_ event: WriterEvent) {
         (writer.due, writer.hasRead, writer.check, history.isCurrent) = (event, false, nil, false)
     }
 

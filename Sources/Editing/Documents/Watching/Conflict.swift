@@ -65,7 +65,7 @@ extension Document {
         {
             let isMerged =
                 file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
-            if !isMerged, watch.notices.note(.conflictFile(conflict.file.name)) {
+            if !isMerged, watch.notices.markReported(.conflictFile(conflict.file.name)) {
                 alert(.conflict(conflict))
             }
         }

@@ -31,15 +31,17 @@ struct FileWrites: Sendable {
     }
 
     /// The kernel has reported a save while nothing watched this name.
-    mutating func noteMissedReport(canRead: Bool) {
+    mutating func addMissedReport(canRead: Bool) {
         if canRead { activity.hasGap = true } else { activity.add(.written) }
     }
 
     mutating func touch(at now: Duration) { lastTouched = now }
 
-    mutating func noteText(isOwn: Bool) { isOwnText = isOwn }
+    mutating func markText(isOwn: Bool) { isOwnText = isOwn }
 
-    mutating func noteMove(to article: String, _ stamp: FileStamp?) { movedTo = (article, stamp) }
+    mutating func rememberMove(to article: String, _ stamp: FileStamp?) {
+        movedTo = (article, stamp)
+    }
 
     @discardableResult
     mutating func takeMove() -> (article: String, stamp: FileStamp?)? { movedTo.take() }
@@ -54,15 +56,15 @@ struct FileWrites: Sendable {
 
     mutating func beginChange(_ new: PendingChange) { change = new }
 
-    mutating func noteChange(isMoving: Bool) { change?.isMoving = isMoving }
+    mutating func updateChange(isMoving: Bool) { change?.isMoving = isMoving }
 
-    mutating func noteChange(content: FileContent) { change?.content = content }
+    mutating func updateChange(content: FileContent) { change?.content = content }
 
-    mutating func noteChange(isByOwnProgram: Bool) { change?.isByOwnProgram = isByOwnProgram }
+    mutating func updateChange(isByOwnProgram: Bool) { change?.isByOwnProgram = isByOwnProgram }
 
-    mutating func noteChange(isCheckout: Bool) { change?.isCheckout = isCheckout }
+    mutating func updateChange(isCheckout: Bool) { change?.isCheckout = isCheckout }
 
-    mutating func noteChange(newName: NewName?) { change?.newName = .some(newName) }
+    mutating func updateChange(newName: NewName?) { change?.newName = .some(newName) }
 
     /// Accepts a change without a verdict.
     mutating func skipChange(at now: Duration) { (change, lastTouched) = (nil, now) }

@@ -184,7 +184,7 @@ package struct MarkedProgram: Hashable, Sendable {
 
     mutating func takeUse() -> Bool { exchange(&wasUsed, with: false) }
 
-    mutating func noteAnnouncement(of file: FileStamp?) { announcedFile = file }
+    mutating func markAnnounced(of file: FileStamp?) { announcedFile = file }
 
     // MARK: The base
 
@@ -213,14 +213,14 @@ package struct MarkedProgram: Hashable, Sendable {
 
     mutating func beginSaveAs() { (base, isSavingAs) = (nil, true) }
 
-    mutating func noteSave(of revision: String) { base = revision }
+    mutating func setBase(to revision: String) { base = revision }
 
-    mutating func noteUnreadWrite(isMissed: Bool) { hasMissedWrite = isMissed && !hasLoadedChange }
+    mutating func markUnreadWrite(isMissed: Bool) { hasMissedWrite = isMissed && !hasLoadedChange }
 
     // MARK: Saves
 
     /// Takes a scan that found the file unchanged.
-    mutating func noteUnchanged(_ file: FileStamp?, revision: String?, at now: Duration) {
+    mutating func detectReload(_ file: FileStamp?, revision: String?, at now: Duration) {
         (olderOutput, newerOutput) = (newerOutput, signs.bytesWritten)
         (hasLoadedChange, isSavingAs) = (false, false)
         if let file, hasReloaded(file, at: now) { (base, hasMissedWrite) = (revision, false) }
@@ -295,7 +295,7 @@ package struct MarkedProgram: Hashable, Sendable {
     }
 
     /// The file's change has been examined, so the signs so far say nothing about the next one.
-    mutating func noteExamined(_ revision: String?, isOwnSave: Bool, at now: Duration) {
+    mutating func resetSignsOfSave(_ revision: String?, isOwnSave: Bool, at now: Duration) {
         if hasLoadedChange { (base, hasMissedWrite) = (revision, false) }
         (hasLoadedChange, isSavingAs) = (false, false)
         if isOwnSave { newDocumentTime = nil }

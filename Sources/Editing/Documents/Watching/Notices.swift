@@ -29,7 +29,7 @@ struct Notices: Sendable {
 
     /// Records a notice, and returns whether it is news.
     @discardableResult
-    mutating func note(_ topic: Topic) -> Bool { topics.insert(topic).inserted }
+    mutating func markReported(_ topic: Topic) -> Bool { topics.insert(topic).inserted }
 
     /// Makes a topic news again, and returns whether it had been reported.
     @discardableResult
@@ -49,7 +49,7 @@ struct Notices: Sendable {
 
     mutating func finish(_ check: Check) { due.remove(check) }
 
-    mutating func noteUnattributed(_ outcome: String) { unattributedChange = outcome }
+    mutating func rememberUnattributed(_ outcome: String) { unattributedChange = outcome }
 
     mutating func takeUnattributed() -> String? { unattributedChange.take() }
 

@@ -7,8 +7,8 @@ extension Document {
         _ notice: ChangeNotice, under lock: Lock?, from origin: ChangeOrigin, isKept: Bool,
         hasReporter: Bool = false
     ) {
-        guard let lock, watch.notices.note(.change(notice.outcome)) else { return }
-        if lock.holder.isSelf { noteAnnouncement() }
+        guard let lock, watch.notices.markReported(.change(notice.outcome)) else { return }
+        if lock.holder.isSelf { markAnnounced() }
         // On a share of unknown origin, every watcher sees the change and none can claim it.
         let isHere = origin == .local || setup.isCopy && origin != .remote
         if isHere {
@@ -16,7 +16,7 @@ extension Document {
             notice.byEditor = origin == .local
             emit(.broadcast(notice))
         } else {
-            watch.notices.noteUnattributed(notice.outcome)
+            watch.notices.rememberUnattributed(notice.outcome)
         }
         let program =
             watch.own.programs.first?.program.rawValue ?? (hasReporter ? "your editor" : nil)
@@ -29,16 +29,16 @@ extension Document {
         alert(.changed(notice, holder: lock.holder, source, isKept: isKept))
     }
 
-    mutating func noteReport(_ notice: ChangeNotice, by sender: Holder) {
+    mutating func handleChangeNotice(_ notice: ChangeNotice, by sender: Holder) {
         guard notice.replaced == nil else { return watch.notices.addStaleSave(notice, by: sender) }
-        let isNew = watch.notices.note(.change(notice.outcome))
+        let isNew = watch.notices.markReported(.change(notice.outcome))
         // A fast sync may have brought the change first.
         guard let lock, lock.holder.isSelf, watch.notices.takeUnattributed() != notice.outcome,
             isNew || notice.kind != .written
         else { return }
         let isKept = keep(file.content, because: .replaced)
         let source: Alert.Source = notice.byEditor == true ? .colleague(sender) : .copy(sender)
-        noteConflict(
+        storeConflict(
             heldText(revision == notice.revision ? lock.lastRevision?.revision : revision),
             text(
                 notice.revision, by: notice.byEditor == true ? "\(sender)" : nil,
@@ -53,7 +53,7 @@ extension Document {
         for (notice, sender) in watch.notices.takeStaleSaves() {
             let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
             guard let own else { continue }
-            noteConflict(
+            storeConflict(
                 text(own.revision), text(notice.revision, by: "\(sender)", from: notice.base))
             alert(.replaced(revision: own.revision, by: sender))
         }

@@ -55,7 +55,7 @@ struct OwnDocument: Sendable {
         programs.contains { $0.changes(at: now).isUnsaved }
     }
 
-    mutating func note(_ scan: Scan, quietTime: Duration, at now: ClockReading) {
+    mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
         wasReportedOn = scan.newsroom.hasReporter || wasReportedOn && !programs.isEmpty
         if !scan.holdsFormerArticle { formerArticle = nil }
         for signs in scan.programs {

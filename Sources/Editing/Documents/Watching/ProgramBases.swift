@@ -4,7 +4,7 @@ internal import BylineClient
 extension Document {
     /// Has the file judged as a save if a program wrote it before it was found, as "save as"
     /// does. The kernel's report of that may come a scan later.
-    mutating func noteSaveAs() {
+    mutating func detectSaveAs() {
         guard let first = watch.writes.firstStamp, first == file.stamp,
             let stamp = file.signs?.stamp,
             // The save may have gone on between the first scan and the read, or after the read.
@@ -36,15 +36,15 @@ extension Document {
             guard lookUp() == .done else { return .waiting }
             let save = othersSave(of: revision)
             guard save != nil || program.hasMissedWrite else { continue }
-            watch.own[index].noteAnnouncement(of: file.stamp)
+            watch.own[index].markAnnounced(of: file.stamp)
             alert(.outdated(save))
         }
         return .done
     }
 
     /// The editor has just been told of the file's new text.
-    mutating func noteAnnouncement() {
-        watch.own.updatePrograms { [file] in $0.noteAnnouncement(of: file.stamp) }
+    mutating func markAnnounced() {
+        watch.own.updatePrograms { [file] in $0.markAnnounced(of: file.stamp) }
     }
 
     /// Records that git has discarded this editor's last save. Colleagues would wait for it.
@@ -57,7 +57,7 @@ extension Document {
             history.records?.lock == nil, history.records?.revert == file.stamp
         else { return .done }
         history.restart = nil
-        noteSave(of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
+        queueSave(of: revision, from: last.revision, under: nil, isKept: false, isByProgram: false)
         claim.save?.isRevert = true
         scanAgain(within: DocumentLimits.busyPause)
         return .done

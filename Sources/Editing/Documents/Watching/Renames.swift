@@ -44,7 +44,7 @@ extension Document {
         // Syncthing gives a name its normal form. The article stays, but the program's file has
         // gone.
         guard found?.article != article else {
-            watch.writes.noteMove(to: article, stamp)
+            watch.writes.rememberMove(to: article, stamp)
             return .done
         }
         guard lock != nil else { return .done }
@@ -52,7 +52,7 @@ extension Document {
             article: article, kind: found == nil ? .deleted : .renamed, to: found?.article)
         if isHeld, let found, origin == .local || setup.isCopy || found.isRespelled {
             // A rename by the holder is announced, and raises no alarm.
-            if watch.notices.note(.change(notice.outcome)) { emit(.broadcast(notice)) }
+            if watch.notices.markReported(.change(notice.outcome)) { emit(.broadcast(notice)) }
         } else if isHeld || isSuspect && change.isCheckout != true {
             raise(notice, under: lock, from: origin, isKept: isKept)
         }
@@ -72,7 +72,7 @@ extension Document {
             } else if watch.own.programs.isEmpty {
                 // Another program's session holds the old name, and decides when both end.
                 transfer.formerArticle = watch.own.takeFormerArticle() ?? article
-                watch.writes.noteMove(to: name.article, stamp)
+                watch.writes.rememberMove(to: name.article, stamp)
             }
         }
         watch.own.removePrograms { $0.closed == nil }
@@ -98,10 +98,10 @@ extension Document {
 
     mutating func receive(_ transfer: Transfer) {
         watch.own.adopt(transfer.programs)
-        watch.writes.noteText(isOwn: watch.writes.isOwnText || transfer.isOwnText)
+        watch.writes.markText(isOwn: watch.writes.isOwnText || transfer.isOwnText)
         if let article = transfer.leftBehind {
-            watch.writes.noteMove(to: article, nil)
-            watch.writes.noteMissedReport(canRead: isSafeToRead)
+            watch.writes.rememberMove(to: article, nil)
+            watch.writes.addMissedReport(canRead: isSafeToRead)
         }
         guard let former = transfer.formerArticle, former != article else { return }
         watch.own.mirror(former)
@@ -109,7 +109,7 @@ extension Document {
     }
 
     /// Tells the editor if the file that is back under this name is a later save on this machine.
-    mutating func noteReturn(isOwnSave: Bool) {
+    mutating func warnOfSaveUnderOldName(isOwnSave: Bool) {
         guard let moved = watch.writes.takeMove(), isOwnSave,
             file.stamp?.hasSizeAndTime(of: moved.stamp) == false
         else {

@@ -43,17 +43,18 @@ extension Document {
         let wasOutdated = watch.own.programs.contains {
             $0.hasMissedWrite && $0.hasWrittenEnough(for: stamp)
         }
-        noteUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
+        markUnreadWrite(isMissed: origin != .local && facts.verdict != .ownSave)
         accept(nil)
-        if facts.isReported, isMine { noteAnnouncement() }
-        watch.writes.noteText(isOwn: facts.verdict == .ownSave)
-        noteReturn(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)
+        if facts.isReported, isMine { markAnnounced() }
+        watch.writes.markText(isOwn: facts.verdict == .ownSave)
+        warnOfSaveUnderOldName(isOwnSave: watch.writes.isOwnText || facts.isLastRevision)
         switch facts.verdict {
         case .expected: break
         case .ownSave:
             watch.writes.touch(at: now.monotonic)
             if wasOutdated { reportStaleSave(over: nil, from: nil) }
-            noteOwnSave(from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
+            queueOwnSave(
+                from: nil, change, isByProgram: facts.isByOwnProgram == true, isKept: false)
         case .overwrite:
             raise(
                 notice, under: lock, from: origin == .local ? .local : .remote, isKept: false,
@@ -66,13 +67,13 @@ extension Document {
     /// change was the last holder's save.
     mutating func acceptPredecessorsSave() {
         guard !isSafeToRead, let signs = file.signs, !wasWrittenHere else { return }
-        if signs.stamp?.size != file.stamp?.size { noteUnreadWrite(isMissed: true) }
+        if signs.stamp?.size != file.stamp?.size { markUnreadWrite(isMissed: true) }
         file.stamp = signs.stamp
         watch.writes.skipChange(at: now.monotonic)
     }
 
-    private mutating func noteUnreadWrite(isMissed: Bool) {
-        watch.own.updatePrograms { $0.noteUnreadWrite(isMissed: isMissed) }
+    private mutating func markUnreadWrite(isMissed: Bool) {
+        watch.own.updatePrograms { $0.markUnreadWrite(isMissed: isMissed) }
     }
 
     /// Keeps and names this editor's last save, between the end of the program and the release.
@@ -82,7 +83,7 @@ extension Document {
             !watch.own.programs.isEmpty
         else { return .done }
         guard lookUp() == .done else { return .waiting }
-        watch.writes.noteText(isOwn: false)
+        watch.writes.markText(isOwn: false)
         guard watch.own.state != .rewritten, !watch.own.programs.contains(where: \.signs.isRunning),
             let lock = history.records?.lock, lock.isEditorsOwn, lock.state == .held,
             // A claim by hand stands for a program that the watcher cannot see.
@@ -91,9 +92,9 @@ extension Document {
         return ask(.lastSave, .read(isIdle: true))
     }
 
-    mutating func noteLastSave(_ content: FileContent?) {
+    mutating func keepAndQueueLastSave(_ content: FileContent?) {
         guard let content, let claim = history.records?.lock?.claim else { return }
         let isKept = keep(content, because: .saved)
-        noteSave(of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
+        queueSave(of: content.revision, from: nil, under: claim, isKept: isKept, isByProgram: false)
     }
 }

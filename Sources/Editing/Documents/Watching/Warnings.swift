@@ -98,7 +98,7 @@ extension Document {
     private mutating func resume(_ program: MarkedProgram, from base: String) {
         watch.own.allowResuming(revision == base && missingSave == nil)
         guard watch.own.mayResume else {
-            if watch.notices.note(.blockedSave) { alert(.saveBlocked) }
+            if watch.notices.markReported(.blockedSave) { alert(.saveBlocked) }
             return
         }
         guard !isMine else { return emit(.unblockSave(program: program.id)) }

@@ -15,9 +15,9 @@ struct Watch: Sendable {
     /// - Parameter isNew: the file has appeared during a tenure, so its content is a change.
     init(isNew: Bool) { if isNew { phase = .watching } }
 
-    mutating func note(_ scan: Scan, quietTime: Duration, at now: ClockReading) {
+    mutating func update(with scan: Scan, quietTime: Duration, at now: ClockReading) {
         isScanNew = true
-        own.note(scan, quietTime: quietTime, at: now)
+        own.update(with: scan, quietTime: quietTime, at: now)
         if let activity = scan.file?.activity { writes.add(activity, at: now.monotonic) }
     }
 
@@ -86,7 +86,7 @@ extension Document {
         if watch.begin(with: file.signs, at: now.monotonic), readIfChanged() == .waiting { return }
         if watch.takeScan() {
             returnToOldNames()
-            noteSaveAs()
+            detectSaveAs()
             takePrograms()
             takeHolder()
             if file.signs != nil { compareWithLastScan() }
@@ -96,7 +96,7 @@ extension Document {
         guard placeSave() == .done, updateClaim() == .done, reportReplacements() == .done else {
             return
         }
-        watch.lock.noteOwnClaim(isMine ? lock?.claim : nil)
+        watch.lock.setLastOwnClaim(isMine ? lock?.claim : nil)
         guard file.signs != nil else { return }
         warnOfHolder()
         guard warnOfStaleCopy() == .done, updateShownLock() == .done, guardSaves() == .done,
@@ -154,7 +154,7 @@ extension Document {
             let revision, ![opened, lock.lastRevision?.revision].contains(revision)
         else { return }
         let isKept = keep(file.content, because: .saved)
-        watch.own.updatePrograms { $0.noteSave(of: revision) }
-        noteSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
+        watch.own.updatePrograms { $0.setBase(to: revision) }
+        queueSave(of: revision, from: nil, under: lock.claim, isKept: isKept)
     }
 }

@@ -64,9 +64,9 @@ struct WatchedLock: Sendable {
 
     mutating func show(_ lock: Shown) { shown = lock }
 
-    mutating func noteOwnClaim(_ claim: String?) { lastOwnClaim = claim }
+    mutating func setLastOwnClaim(_ claim: String?) { lastOwnClaim = claim }
 
-    mutating func noteOpenWithoutLock() { wasOpenWithoutLock = true }
+    mutating func markOpenWithoutLock() { wasOpenWithoutLock = true }
 
     mutating func offerButtons(at now: Duration) { buttonsUntil = now + DocumentLimits.buttons }
 

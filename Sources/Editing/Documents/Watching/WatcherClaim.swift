@@ -34,7 +34,7 @@ extension Document {
         demand.mayClaim =
             isOpen && (watch.own.mayResume || !watch.own.programs.contains(where: \.isBlocked))
         if newsroom.colleaguesLock != nil, !claim.isHeld {
-            watch.lock.noteOpenWithoutLock()
+            watch.lock.markOpenWithoutLock()
             // Reading is not editing.
             if demand.changes != .unsaved { claim.setNeeded(false) }
         }
@@ -44,7 +44,7 @@ extension Document {
         let isProtected = lock?.isEditorsOwn == true && lock?.state == .held
         if let failure = claim.failure, isOpen, !isProtected {
             if age(of: failure.since) > DocumentLimits.failingClaim,
-                watch.notices.note(.failingClaim)
+                watch.notices.markReported(.failingClaim)
             {
                 alert(.unprotected(cause: failure.cause))
             }

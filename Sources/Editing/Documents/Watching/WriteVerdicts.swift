@@ -8,13 +8,13 @@ extension Document {
         guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
             watch.writes.conclude()
             watch.own.updatePrograms { [revision, now] in
-                $0.noteUnchanged(
+                $0.detectReload(
                     stamp, revision: revision, at: now.monotonic)
             }
             return
         }
         scanAgain(within: DocumentLimits.busyPause)
-        watch.writes.noteChange(isMoving: false)
+        watch.writes.updateChange(isMoving: false)
         let earlier = watch.writes.change
         guard earlier == nil || earlier?.stamp != stamp else { return }
         // What was still waiting for its verdict is gone from the disk now.
@@ -44,12 +44,12 @@ extension Document {
         return lookUp() == .done ? judgeWrite(of: new, change, stamp) : .waiting
     }
 
-    mutating func noteChangedContent(_ content: FileContent?) {
+    mutating func attachToPendingChange(_ content: FileContent?) {
         guard let content else { return accept(nil) }
         if content.stamp != watch.writes.change?.stamp {
-            watch.writes.noteChange(isMoving: true)
+            watch.writes.updateChange(isMoving: true)
         } else if content.digest != file.content?.digest {
-            watch.writes.noteChange(content: content)
+            watch.writes.updateChange(content: content)
         } else {
             // Only its times have changed, possibly in the middle of a save.
             file.stamp = content.stamp
@@ -74,7 +74,7 @@ extension Document {
 
     mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
         watch.own.updatePrograms { [now] in
-            $0.noteExamined(
+            $0.resetSignsOfSave(
                 new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
         }
         (file.stamp, file.content) = (watch.writes.change?.stamp, new)
@@ -92,7 +92,7 @@ extension Document {
         let isByOwnProgram = watch.own.programs.contains {
             $0.mayHaveSaved(stamp, at: time) || isHere && $0.hasJustSaved(before: stamp)
         }
-        watch.writes.noteChange(isByOwnProgram: isByOwnProgram)
+        watch.writes.updateChange(isByOwnProgram: isByOwnProgram)
     }
 
     private mutating func judgeWrite(
@@ -126,11 +126,11 @@ extension Document {
         accept(new, isOwnSave: isByProgram)
         // After a save by the holder, the same overwrite would be news again.
         if facts.isLastRevision { watch.notices.forgetChanges() }
-        noteReturn(
+        warnOfSaveUnderOldName(
             isOwnSave: facts.verdict == .ownSave
                 || facts.isLastRevision && lastSave?.by.isSelf == true)
         switch facts.verdict {
-        case .expected: noteExpectedWrite(over: old, facts)
+        case .expected: handleExpectedWrite(over: old, facts)
         case .ownSave:
             if hasMissedText || newsroom.obstacle != nil { keep(old, because: .replaced) }
             if base != old?.revision, !watch.own.wasReportedOn,
@@ -138,7 +138,7 @@ extension Document {
             {
                 reportStaleSave(over: save, from: base)
             }
-            noteOwnSave(
+            queueOwnSave(
                 from: base, change, isByProgram: isByProgram, isKept: keep(new, because: .saved))
         case .overwrite:
             let isKept = keep(old, because: .replaced)
@@ -150,7 +150,7 @@ extension Document {
             {
                 let place = facts.origin == .local ? "this machine" : "another machine"
                 let name = facts.origin == .unknown ? "over it" : "on \(place)"
-                noteConflict(
+                storeConflict(
                     heldText(old?.revision), text(new.revision, called: "the text written \(name)"))
             }
             let notice = ChangeNotice(article: article, kind: .written, revision: new.revision)
@@ -162,7 +162,7 @@ extension Document {
         return .done
     }
 
-    mutating func noteOwnSave(
+    mutating func queueOwnSave(
         from base: String?, _ change: PendingChange, isByProgram: Bool, isKept: Bool
     ) {
         // The editor's program has no part in an agent's claim.
@@ -171,11 +171,11 @@ extension Document {
             watch.notices.forgetChanges()
             watch.lock.restartReservation()
         }
-        noteSave(
+        queueSave(
             of: revision, from: base, under: ownClaim, isKept: isKept, isByProgram: isByProgram)
     }
 
-    private mutating func noteExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
+    private mutating func handleExpectedWrite(over old: FileContent?, _ facts: WriteFacts) {
         if watch.own.programs.isEmpty, facts.holder == .nobody, !facts.isLastRevision {
             watch.writes.restart(with: file.stamp)
         }
@@ -197,7 +197,7 @@ extension Document {
         watch.notices.stopExpecting()
         guard facts.isLastRevision || facts.origin == .remote, !newsroom.hasReporter else { return }
         alert(.arrived(awaited))
-        noteAnnouncement()
+        markAnnounced()
     }
 
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {

@@ -1,5 +1,5 @@
-/// A home's place in its newsroom, which `bylined standing` reads from the disk.
-package struct Standing: Codable, Sendable {
+/// A home's membership of its newsroom, which `bylined standing` reads from the disk.
+package struct StoredMembership: Codable, Sendable {
     package let newsroom: String
     /// Nil if this machine has left, or was removed.
     package let member: Holder?

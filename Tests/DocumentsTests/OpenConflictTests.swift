@@ -50,8 +50,8 @@ import Testing
 
     @Test func `a resolved conflict returns only with a new text`() {
         var conflict = conflict([text("a1", at: 1), text("g1", at: 2, in: "copy")])
-        let rivalry = Rivalry(conflict, revision: "a1", saves: [])
-        conflict.apply(rivalry.resolution(of: rivalry.rivals[0], at: now), by: "a")
+        let view = ConflictView(conflict, revision: "a1", saves: [])
+        conflict.apply(view.resolution(of: view.rivals[0], at: now), by: "a")
         conflict.add([text("a2", at: 3), text("g1", at: 2, in: "copy")])
         #expect(!conflict.isOpen)
         conflict.add([text("h1", at: 4), text("a1", at: 1, in: "another copy")])
@@ -60,12 +60,12 @@ import Testing
 
     @Test func `each of three texts is resolved by itself, on every machine`() {
         var conflict = threeTexts
-        let first = Rivalry(conflict, revision: "a1", saves: [])
+        let first = ConflictView(conflict, revision: "a1", saves: [])
         #expect(first.rivals.map(\.key) == ["g1", "h1"] && first.base(of: first.rivals[0]) == "b")
         conflict.apply(first.resolution(of: first.rivals[0], into: "m1", at: now), by: "a")
         // The daemon repeats its notice of the fork.
         conflict.add([text("a1", at: 3, from: "b"), text("g1", at: 1, from: "b")])
-        let second = Rivalry(conflict, revision: "m1", saves: [])
+        let second = ConflictView(conflict, revision: "m1", saves: [])
         #expect(second.rivals.map(\.key) == ["h1"] && second.base(of: second.rivals[0]) == "b")
         conflict.apply(second.resolution(of: second.rivals[0], into: "m2", at: now), by: "a")
         #expect(!conflict.isOpen)
@@ -81,18 +81,18 @@ import Testing
 
     @Test func `a resolution that arrives before its conflict ends it all the same`() {
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
-        let rivalry = Rivalry(conflict(fork), revision: "g1", saves: [])
+        let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var late = conflict()
-        late.apply(rivalry.resolution(of: fork[0], into: "m", at: now), by: "g")
+        late.apply(view.resolution(of: fork[0], into: "m", at: now), by: "g")
         late.add(fork)
         #expect(!late.isOpen)
     }
 
     @Test func `a text that she has saved since is not ended by a colleague's merge`() {
         let fork = [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")]
-        let rivalry = Rivalry(conflict(fork), revision: "g1", saves: [])
+        let view = ConflictView(conflict(fork), revision: "g1", saves: [])
         var own = conflict(fork, [text("a2", at: 3, from: "a1"), fork[1]])
-        own.apply(rivalry.resolution(of: fork[0], into: "m", at: now), by: "g")
+        own.apply(view.resolution(of: fork[0], into: "m", at: now), by: "g")
         #expect(own.texts.map(\.key) == ["a2", "m"])
     }
 
@@ -100,7 +100,8 @@ import Testing
         let conflict = conflict(
             [text("a1", at: 1, from: "b"), text("g1", at: 2, from: "b")],
             [text("a2", at: 3, from: "g1", "b"), text("g2", at: 4, from: "g1", "b")])
-        #expect(Rivalry(conflict, revision: "g2", saves: []).rivals.map(\.key) == ["a1", "a2"])
+        #expect(
+            ConflictView(conflict, revision: "g2", saves: []).rivals.map(\.key) == ["a1", "a2"])
         #expect(Set(conflict.neededRevisions).isSuperset(of: ["a1", "a2", "g1", "b"]))
     }
 

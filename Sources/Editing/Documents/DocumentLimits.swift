@@ -6,6 +6,8 @@ package enum DocumentLimits {
     static let resolvedTexts = 256
     /// The earlier revisions that a text of a conflict remembers.
     static let lineage = 64
+    /// The merges of an article that are remembered, for the ancestry of later conflicts.
+    static let merges = 16
 
     /// A file must be unchanged for this long before it is read: a save takes several steps.
     package static let settle = Duration.milliseconds(250)

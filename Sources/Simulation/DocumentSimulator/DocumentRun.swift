@@ -11,6 +11,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
     case oneWriter = "D6"
     case unsavedIsKept = "D7"
     case conflictStays = "D8"
+    case trueBase = "D9"
 
     /// A seed that has found this invariant's planted bug. The search begins there.
     package var plantedSeed: UInt64 {
@@ -22,7 +23,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .noGhostLock: 4
         case .oneWriter: 241
         case .unsavedIsKept: 18
-        case .conflictStays: 1
+        case .conflictStays, .trueBase: 1
         }
     }
 
@@ -37,6 +38,7 @@ package enum DocumentInvariant: String, CaseIterable, Sendable {
         case .oneWriter: "an agent's copy is not compared with the file"
         case .unsavedIsKept: "the language server asks again whether a text is unsaved"
         case .conflictStays: "each notice of a conflict ends the earlier texts"
+        case .trueBase: "saves are told apart by their hashes alone"
         }
     }
 }
@@ -71,6 +73,8 @@ package struct DocumentRun: Sendable {
     }
 
     package let result: Result
+    /// For each rival at rest whose true base that machine has kept: whether it can be merged.
+    package let offers: [Bool]
     package let violation: (invariant: DocumentInvariant, text: String)?
 
     /// Plays the steps, lets the office come to rest, and checks the invariants.
@@ -87,6 +91,7 @@ package struct DocumentRun: Sendable {
         result = office.result
         office.comeToRest()
         violation = office.violation
+        offers = office.record.offers
     }
 
     /// Removes steps for as long as the scenario violates the same invariant.

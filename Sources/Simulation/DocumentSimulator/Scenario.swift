@@ -39,6 +39,10 @@ package struct Scenario: Hashable, Sendable {
         case restartDaemon, restartWatcher, restartServer
         /// The daemon says goodbye, and is back at once.
         case upgradeDaemon
+        /// Undoes the program's last saved change, so that the next save has an earlier hash.
+        case revert
+        /// Accepts the merge that Byline offers.
+        case merge
     }
 
     package struct Step: Hashable, Sendable {
@@ -76,7 +80,10 @@ package struct Scenario: Hashable, Sendable {
             .open, .open, .open, .type, .type, .type, .save, .save, .save, .close, .close,
         ]
         let acts =
-            work + work + Act.allCases.filter { $0 != .upgradeDaemon && pick([true, false]) }
+            work + work
+            + Act.allCases.filter {
+                ![.upgradeDaemon, .revert, .merge].contains($0) && pick([true, false])
+            }
         let programs = (0..<pick([2, 2, 3])).map { _ in pick(Program.allCases) }
         var machine = 0
         let steps = (0..<pick([20, 40, 80])).map { _ in
@@ -87,6 +94,46 @@ package struct Scenario: Hashable, Sendable {
         }
         self.init(pick(Storage.allCases), programs, steps)
         (isQuorum, timing) = (pick([true, false, false, false]), seed)
+    }
+}
+
+extension Scenario {
+    /// A scenario that ends in conflicts: editors whose programs leave markers work in turn, then
+    /// apart, and then go on after Syncthing has brought their texts together.
+    package init(conflictSeed seed: UInt64) {
+        var random = SplitMix64(seed: seed)
+        func pick<Item>(_ items: [Item]) -> Item {
+            items[Int.random(in: items.indices, using: &random)]
+        }
+        let programs = (0..<pick([2, 2, 2, 3])).map { _ in
+            pick([Program.vim, .vim, .nano, .emacs, .libreOffice])
+        }
+        let edits = pick([[Act.type], [.type, .type, .revert]])
+        var steps: [Step] = []
+        func perform(_ acts: [Act], on machine: Int) {
+            steps += acts.enumerated().map { Step(machine, $1, after: $0 == 0 ? 22_000 : 2_000) }
+        }
+        func sitting(saves: Int) -> [Act] {
+            [.open] + (0..<saves).flatMap { _ in [pick(edits), .saveAnyway] }
+        }
+        let everybody = Array(programs.indices)
+        if pick([true, false]) {
+            perform(sitting(saves: pick([1, 2])) + [.close], on: pick(everybody))
+        }
+        perform(sitting(saves: pick([0, 1, 2])) + pick([[], [.close]]), on: pick(everybody))
+        perform([.home], on: 0)
+        steps += everybody.dropFirst(2).map { Step($0, .home) }
+        for machine in everybody.shuffled(using: &random) {
+            perform(sitting(saves: pick([1, 2, 3, 5])) + pick([[], [.close]]), on: machine)
+        }
+        steps += everybody.filter { $0 != 1 }.map { Step($0, .home) }
+        for _ in 0..<pick([0, 1, 2]) {
+            perform(
+                pick([[], [], [.reload], [.merge]]) + sitting(saves: pick([1, 2])),
+                on: pick(everybody))
+        }
+        self.init(.syncthing, programs, steps)
+        timing = seed
     }
 }
 

@@ -27,6 +27,9 @@ struct DocumentsCommand: ParsableCommand {
     @Flag(name: .long, help: "Print every act, file operation, request and alert.")
     var trace = false
 
+    @Flag(name: .long, help: "Play editors who work apart, and count the merges that are offered.")
+    var conflicts = false
+
     @Flag(name: .long, help: "Search for the planted bugs.")
     var planted = false
 
@@ -39,15 +42,20 @@ struct DocumentsCommand: ParsableCommand {
 
     func run() throws {
         if planted { return try findPlantedBugs() }
-        let failures = (seed..<seed + seeds).count { !passes($0) }
-        Output.lines(["\(seeds) seeds, \(failures) failed"])
+        var offers: [Bool] = []
+        let failures = (seed..<seed + seeds).count { !passes($0, adding: &offers) }
+        Output.lines([
+            "\(seeds) seeds, \(failures) failed; \(offers.count { $0 }) of \(offers.count) "
+                + "texts with a kept base can be merged"
+        ])
         if failures > 0 { throw ExitCode(1) }
     }
 
-    private func passes(_ seed: UInt64) -> Bool {
-        var scenario = Scenario(seed: seed)
+    private func passes(_ seed: UInt64, adding offers: inout [Bool]) -> Bool {
+        var scenario = conflicts ? Scenario(conflictSeed: seed) : Scenario(seed: seed)
         if shrink { scenario = DocumentRun.shrink(scenario) }
         let run = DocumentRun(scenario, trace: trace ? { Output.lines([$0]) } : nil)
+        offers += run.offers
         guard let (invariant, text) = run.violation else { return true }
         Output.lines(
             ["seed \(seed): \(invariant.rawValue) \(text)"] + (shrink ? ["\(scenario)"] : []))
@@ -57,7 +65,8 @@ struct DocumentsCommand: ParsableCommand {
     private func findPlantedBugs() throws {
         for bug in DocumentInvariant.allCases {
             let found = (bug.plantedSeed..<bug.plantedSeed + Self.plantedSeeds).first {
-                DocumentRun(Scenario(seed: $0), bug: bug).violation?.invariant == bug
+                let scenario = bug == .trueBase ? Scenario(conflictSeed: $0) : Scenario(seed: $0)
+                return DocumentRun(scenario, bug: bug).violation?.invariant == bug
             }
             Output.lines([
                 "\(bug.rawValue), \(bug.plantedBug): "

@@ -70,6 +70,7 @@ extension DocumentRunner {
             {
                 records.revert = revert(of: last)
             }
+            records.merges = services.conflicts.conflict(of: article)?.merges ?? []
             return .lookedUp(records)
         case .check(let claim, let revision):
             let body = LockRequest { ($0.claim, $0.revision) = (claim, revision) }

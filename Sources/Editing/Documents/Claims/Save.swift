@@ -67,8 +67,9 @@ extension Document {
         // editors if a colleague has saved from the same base.
         guard lookUp() == .done else { return .waiting }
         let isRecorded = revisions?.saves?.contains { $0.revision == save.revision } == true
-        let isStillDue = !isRecorded || save.isRevert == true && lastSave?.revision == save.base
-        return isStillDue ? .done : forgetSave()
+        // A return to an earlier text has a recorded revision, but is a new save.
+        let undoesLastSave = lastSave?.revision == save.base && save.base != save.revision
+        return !isRecorded || undoesLastSave ? .done : forgetSave()
     }
 
     private mutating func announce(_ save: Save, under lock: Lock, age: Duration) -> Progress {

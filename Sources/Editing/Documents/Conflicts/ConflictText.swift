@@ -14,6 +14,8 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package var directory: String?
     /// The revisions that it is known to be made from, its base first.
     var lineage: [String]?
+    /// The records behind ``lineage``. The conflict takes them over when the text is added.
+    var ancestry: Ancestry?
     /// What it is called while its author is unknown.
     var name: String?
     /// Whether it is listed only because the article had it beside a conflict file.
@@ -26,20 +28,19 @@ package struct ConflictText: Codable, Hashable, Sendable {
     package init(_ save: Revision) {
         self.init(save.revision, author: "\(save.by)", at: save.at)
         lineage = save.base.map { [$0] }
+        ancestry = Ancestry([save])
     }
 
     /// The text with a revision, as the recorded saves show it.
     ///
     /// - Parameter base: what it was made from, if its own save is not recorded.
     package init(_ revision: String?, madeFrom base: String? = nil, among saves: [Revision]) {
-        let index = saves.lastIndex { $0.revision == revision }
-        self = index.map { Self(saves[$0]) } ?? Self(revision)
-        var (found, next) = ([String](), lineage?.first ?? base)
-        while let step = next, step != revision, !found.contains(step) {
-            found.append(step)
-            next = saves.last { $0.revision == step }?.base
-        }
-        lineage = found.isEmpty ? nil : found
+        self = saves.last { $0.revision == revision }.map(Self.init) ?? Self(revision)
+        var ancestry = Ancestry(saves)
+        if let revision, let base { ancestry.add(line: [revision, base]) }
+        self.ancestry = ancestry
+        lineage = nil
+        extendLineage(from: SaveGraph(ancestry))
     }
 
     /// What tells it from the other texts.
@@ -61,6 +62,12 @@ package struct ConflictText: Codable, Hashable, Sendable {
         if other.file != nil { (file, directory) = (other.file, other.directory) }
         if other.ancestors.count > ancestors.count { lineage = other.lineage }
         if !other.isOnlyTheFile { isBesideFile = nil }
+    }
+
+    /// Takes its lineage from a graph, if that shows more ancestors.
+    mutating func extendLineage(from graph: SaveGraph) {
+        let found = graph.lineage(of: key)
+        if found.count > ancestors.count { lineage = found }
     }
 
     /// Continues its lineage with that of a text that it was made from.

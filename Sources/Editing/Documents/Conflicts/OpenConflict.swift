@@ -8,18 +8,44 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     private var resolved: [String] = []
     /// Those of them that were merged or discarded. Before 0.10.0, they were not told apart.
     private var ended: [String]? = []
+    // These outlast the conflict, because a later one may descend from it. Nil before 0.11.0.
+    private var storedAncestry: Ancestry?
+    private var storedMerges: [Merge]?
+    /// The texts that have been listed, with only their authors.
+    private var authors: [ConflictText]?
 
     package init(of article: String) { self.article = article }
 
     package var isOpen: Bool { !texts.isEmpty }
     package var endedTexts: [String] { ended ?? resolved }
+    package var merges: [Merge] { storedMerges ?? [] }
+
+    private var ancestry: Ancestry {
+        storedAncestry ?? texts.reduce(into: Ancestry()) { $0.add(line: [$1.key] + $1.ancestors) }
+    }
+
+    /// The author of a text that is, or was, part of this conflict.
+    package func author(of revision: String) -> String? {
+        ((authors ?? []) + texts).last { $0.revision == revision && $0.author != nil }?.author
+    }
+
+    /// Combines its own records with the daemon's.
+    func graph(with saves: [Revision]) -> SaveGraph {
+        var all = ancestry
+        all.add(Ancestry(saves))
+        return SaveGraph(all, merges: merges)
+    }
 
     /// The revisions that a comparison or a merge may need.
     package var neededRevisions: [String] {
         let shared = texts.flatMap(\.ancestors).filter { revision in
             texts.count { $0.ancestors.contains(revision) } > 1
         }
-        return texts.compactMap(\.revision) + shared + texts.compactMap(\.lineage?.last)
+        let graph = graph(with: [])
+        let bases = texts.flatMap { one in
+            texts.compactMap { graph.commonBase(of: one.key, and: $0.key) }
+        }
+        return texts.compactMap(\.revision) + bases + shared + texts.compactMap(\.lineage?.last)
     }
 
     package func text(now: Timestamp) -> String {
@@ -43,6 +69,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         } else {
             guard !displaced.allSatisfy({ endedTexts.contains($0.key) }) else { return }
         }
+        remember(new)
         let earlier = texts
         let replaceable = earlier.map(\.key).filter { key in
             displaced.isEmpty || !new.contains { $0.key == key }
@@ -53,7 +80,48 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         let former = earlier.filter { old in
             old.isOnlyTheFile && !new.contains { $0.key == old.key }
         }
-        texts.removeAll(where: former.contains)
+        for text in former { removeUnlessOverwritten(text, by: new) }
+    }
+
+    /// Removes the article's former text, unless a displaced text has been saved over it.
+    ///
+    /// Ada's text displaces Grace's. Grace's window still has her own text, and she saves it again.
+    /// No file has Ada's text now, so the list must keep it.
+    private mutating func removeUnlessOverwritten(_ former: ConflictText, by new: [ConflictText]) {
+        guard let index = texts.firstIndex(of: former) else { return }
+        let isOverwritten = new.contains { current in
+            current.file == nil && !current.ancestors.contains(former.key)
+                && current.author != former.author
+                && new.contains { $0.file != nil && current.ancestors.contains($0.key) }
+        }
+        if isOverwritten { texts[index].isBesideFile = nil } else { texts.remove(at: index) }
+    }
+
+    /// Stores the ancestry and the authors of texts. The daemon keeps only the latest saves.
+    private mutating func remember(_ new: [ConflictText]) {
+        var all = ancestry
+        for text in new {
+            if let records = text.ancestry {
+                all.add(records)
+            } else {
+                all.add(line: [text.key] + text.ancestors)
+            }
+        }
+        all.trim(keeping: (texts + new).map(\.key))
+        storedAncestry = all
+        let named = (texts + new).filter { $0.author != nil }.map {
+            ConflictText($0.revision, author: $0.author)
+        }
+        authors = Self.limited((authors ?? []) + named, to: DocumentLimits.lineage)
+    }
+
+    /// Records a merge. This machine does so before it writes the result, so that its watcher
+    /// recognizes the new text.
+    package mutating func record(_ merge: Merge, by author: String) {
+        var result = ConflictText(merge.result, author: author)
+        result.lineage = [merge.file]
+        remember(merge.result == merge.file ? [] : [result])
+        storedMerges = Self.limited(merges + [merge], to: DocumentLimits.merges)
     }
 
     private mutating func add(_ text: ConflictText, replacing replaceable: [String]) {
@@ -61,6 +129,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
             return texts[index].learn(from: text)
         }
         var text = text
+        text.ancestry = nil
         for old in texts { text.inherit(from: old) }
         let sibling = texts.firstIndex { replaceable.contains($0.key) && areOneLine($0, text) }
         guard let sibling else { return texts.append(text) }
@@ -107,6 +176,7 @@ package struct OpenConflict: Codable, Hashable, Sendable {
 
     /// Takes note that a person has resolved a text, here or on another machine.
     package mutating func apply(_ resolution: Resolution, by author: String) {
+        if let merge = resolution.merge { record(merge, by: author) }
         end(resolution.ended)
         let isContinued = { (text: ConflictText) in
             resolution.continued.contains(text.key) && text.key != resolution.result
@@ -129,6 +199,11 @@ package struct OpenConflict: Codable, Hashable, Sendable {
     package mutating func move(to other: inout OpenConflict, from directory: String) {
         other.end(endedTexts)
         other.forget(resolved)
+        other.storedAncestry = other.ancestry
+        other.storedAncestry?.add(ancestry)
+        other.storedMerges = Self.limited(other.merges + merges, to: DocumentLimits.merges)
+        other.authors = Self.limited(
+            (other.authors ?? []) + (authors ?? []), to: DocumentLimits.lineage)
         for var text in texts where !other.endedTexts.contains(text.key) {
             if text.file != nil { text.directory = text.directory ?? directory }
             other.add(text, replacing: [])
@@ -159,8 +234,11 @@ package struct OpenConflict: Codable, Hashable, Sendable {
         resolved = Self.limited(resolved + keys)
     }
 
-    private static func limited(_ keys: [String]) -> [String] {
-        var seen: Set<String> = []
-        return keys.filter { seen.insert($0).inserted }.suffix(DocumentLimits.resolvedTexts)
+    /// The last items, without repetitions.
+    private static func limited<Item: Hashable>(
+        _ items: [Item], to count: Int = DocumentLimits.resolvedTexts
+    ) -> [Item] {
+        var seen: Set<Item> = []
+        return items.filter { seen.insert($0).inserted }.suffix(count)
     }
 }

@@ -13,4 +13,12 @@ package struct Resolution: Codable, Hashable, Sendable {
     /// The revision that the file has afterwards.
     package let result: String?
     package let at: Timestamp
+
+    /// Nil if the text was discarded, so that the file is unchanged.
+    package var merge: Merge? {
+        guard let result, let file = continued.first, result != file else { return nil }
+        // A text that equals the result is continued, and not ended.
+        let other = continued.contains(result) ? result : ended.first
+        return other.map { Merge(result: result, file: file, other: $0) }
+    }
 }

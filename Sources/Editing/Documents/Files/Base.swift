@@ -38,10 +38,18 @@ extension Document {
         Base(revision: revision, listed: isSafeToRead ? nil : ListedCopy(file.stamp, at: now))
     }
 
-    /// The recorded save of a colleague or an agent that has this revision.
+    /// The merge that has produced a revision.
+    func merge(into revision: String?) -> Merge? {
+        history.records?.merges.last { $0.result == revision }
+    }
+
+    /// The recorded save with this revision, if it has brought in somebody else's changes: a
+    /// colleague's save, an agent's, or this editor's merge.
     func othersSave(of revision: String?) -> Revision? {
         let save = ((revisions?.saves ?? []) + [lastSave]).last { $0?.revision == revision } ?? nil
-        return save.flatMap { !$0.by.isSelf || $0.by.agent != nil ? $0 : nil }
+        return save.flatMap {
+            !$0.by.isSelf || $0.by.agent != nil || merge(into: revision) != nil ? $0 : nil
+        }
     }
 
     /// Tells both editors that this one has saved over a text that the saved one was not made from.

@@ -52,6 +52,9 @@ package struct FileSigns: Sendable {
     package var ownRevisions: Set<String> = []
     /// If there are conflict files, the revisions that have been resolved.
     package var mergedRevisions: [String] = []
+    /// If there are conflict files, whether a program without a marker may have saved one of the
+    /// texts on this machine.
+    package var mayHaveUnseenSave = false
 
     package init(_ stamp: FileStamp?) { self.stamp = stamp }
 }

@@ -67,13 +67,13 @@ package enum Alert: Hashable, Sendable {
                 + "before you edit it"
         case .outdated(let save):
             let change =
-                save.map { "\($0.by) saved \(article) at \($0.at.minute(now: now))" }
+                save.map { "\($0.by) \($0.verb) \(article) at \($0.at.minute(now: now))" }
                 ?? "\(article) has changed"
             return
                 "\(change), and your window may have the older text; reload the file "
                 + "before you edit it"
         case .savedOverNewer(let save?):
-            return "you saved \(article) over the version that \(save.by) saved at "
+            return "you saved \(article) over the version that \(save.by) \(save.verb) at "
                 + "\(save.at.minute(now: now)), and your text may lack those changes; "
                 + "compare the two"
         case .savedOverNewer(nil):
@@ -115,6 +115,11 @@ package enum Alert: Hashable, Sendable {
         case .released: return "you no longer hold \(article)"
         }
     }
+}
+
+extension Revision {
+    /// A window is stale after its own editor's save only if that was a merge.
+    fileprivate var verb: String { by.isSelf && by.agent == nil ? "merged" : "saved" }
 }
 
 extension Alert.Source {

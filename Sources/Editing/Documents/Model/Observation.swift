@@ -94,6 +94,8 @@ package struct Records: Sendable {
     package var checkout: FileStamp?
     /// The file's stamp, if git has checked it out over this editor's last, uncommitted save.
     package var revert: FileStamp?
+    /// The article's recent merges, on this machine or another.
+    package var merges: [Merge] = []
 
     package init(lock: Lock?, revisions: RevisionList, arrived: String?) {
         (self.lock, self.revisions, self.arrived) = (lock, revisions, arrived)

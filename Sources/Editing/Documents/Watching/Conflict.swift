@@ -60,9 +60,7 @@ extension Document {
             emit(.storeConflict(conflict.texts))
         }
         for conflict in watch.writes.conflicts
-        where [conflict.displaced, conflict.current].contains(.thisEditor)
-            || !watch.own.programs.isEmpty
-        {
+        where concernsEditor(conflict) {
             let isMerged =
                 file.signs?.mergedRevisions.contains(conflict.file.revision ?? "") == true
             if !isMerged, watch.notices.markReported(.conflictFile(conflict.file.name)) {
@@ -70,6 +68,12 @@ extension Document {
             }
         }
         return .done
+    }
+
+    private func concernsEditor(_ conflict: Conflict) -> Bool {
+        let authors = [conflict.displaced, conflict.current]
+        let mayBeAuthor = authors.contains(.unknown) && file.signs?.mayHaveUnseenSave == true
+        return authors.contains(.thisEditor) || mayBeAuthor || !watch.own.programs.isEmpty
     }
 
     private func conflict(with other: ConflictFile) -> Conflict {

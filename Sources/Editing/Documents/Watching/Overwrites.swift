@@ -51,11 +51,14 @@ extension Document {
         guard !watch.notices.staleSaves.isEmpty else { return .done }
         guard lookUp() == .done else { return .waiting }
         for (notice, sender) in watch.notices.takeStaleSaves() {
-            let own = revisions?.saves?.last { $0.revision == notice.replaced && $0.by.isSelf }
-            guard let own else { continue }
-            storeConflict(
-                text(own.revision), text(notice.revision, by: "\(sender)", from: notice.base))
-            alert(.replaced(revision: own.revision, by: sender))
+            let merge = merge(into: notice.replaced)
+            let lost = [notice.replaced, merge?.file, merge?.other]
+            guard let replaced = notice.replaced,
+                revisions?.saves?.contains(where: { lost.contains($0.revision) && $0.by.isSelf })
+                    == true
+            else { continue }
+            storeConflict(text(replaced), text(notice.revision, by: "\(sender)", from: notice.base))
+            alert(.replaced(revision: replaced, by: sender))
         }
         return .done
     }

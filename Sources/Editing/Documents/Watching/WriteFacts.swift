@@ -15,7 +15,7 @@ struct WriteFacts: Hashable, Sendable {
     enum Verdict: Sendable {
         /// This editor saved it.
         case ownSave
-        /// It is what the holder has, or nothing can be said against it.
+        /// It is a recorded save, or no evidence shows that it ignored a lock.
         case expected
         /// It was written in spite of the lock.
         case overwrite
@@ -39,6 +39,8 @@ struct WriteFacts: Hashable, Sendable {
     var holderRecordsSaves = true
     /// No sync tool wrote it, and a colleague held the article at the last contact.
     var bypassesLastKnownLock = false
+
+    var isSaveByOwnProgram: Bool { verdict == .ownSave && isByOwnProgram == true }
 
     var verdict: Verdict {
         if isLastRevision { return .expected }

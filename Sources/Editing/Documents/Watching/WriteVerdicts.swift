@@ -1,86 +1,58 @@
 internal import BylineClient
 
-/// Judges what happens to the file: a save, the arrival of one, or a change in spite of the lock.
+/// Judges new content of the file: a save, the arrival of one, or a change in spite of the lock.
 extension Document {
-    mutating func compareWithLastScan() {
-        let stamp = file.signs?.stamp
-        // Without a hash, the kernel's report may be the only sign of a save.
-        guard stamp != file.stamp || !isSafeToRead && wasWrittenHere && stamp != nil else {
-            watch.writes.conclude()
-            watch.own.updatePrograms { [revision, now] in
-                $0.detectReload(
-                    stamp, revision: revision, at: now.monotonic)
-            }
-            return
+    mutating func judgeWrite(of new: FileContent, _ change: PendingChange, _ stamp: FileStamp)
+        -> Progress
+    {
+        if change.isByOwnProgram != true { attribute(stamp) }
+        let facts = facts(about: new, stamp)
+        if awaitsExplanation(of: change, facts) { return .done }
+        if mayBeCheckout(change, facts) { return ask(.git, .askGit) }
+
+        let old = file.content
+        let bases = watch.own.programs.map(\.base)
+        accept(new, isOwnSave: facts.isSaveByOwnProgram)
+        // After a save by the holder, the same overwrite is reported again.
+        if facts.isLastRevision { watch.notices.forgetChanges() }
+        let isRecordedOwnSave = facts.isLastRevision && lastSave?.by.isSelf == true
+        warnOfSaveUnderOldName(isOwnSave: facts.verdict == .ownSave || isRecordedOwnSave)
+        switch facts.verdict {
+        case .expected: handleExpectedWrite(over: old, facts)
+        case .ownSave: handleOwnSave(over: old, from: bases, change, facts)
+        case .overwrite: handleOverwrite(of: old, facts)
         }
-        scanAgain(within: DocumentLimits.busyPause)
-        watch.writes.updateChange(isMoving: false)
-        let earlier = watch.writes.change
-        guard earlier == nil || earlier?.stamp != stamp else { return }
-        // What was still waiting for its verdict is gone from the disk now.
-        keep(earlier?.content, because: earlier?.isByOwnProgram == true ? .saved : .conflicting)
-        let change = PendingChange(
-            stamp: stamp, at: now.monotonic, newsroom: earlier?.newsroom ?? newsroom,
-            ownClaim: isMine ? lock?.claim : watch.lock.lastOwnClaim,
-            unexplainedSince: earlier.flatMap {
-                $0.unexplainedSince ?? ($0.content == nil ? nil : $0.at)
-            })
-        watch.writes.beginChange(change)
+        compareWithHistory()
+        return .done
     }
 
-    /// Judges a change once it has settled.
-    mutating func judgeChange() -> Progress {
-        guard let change = watch.writes.change, !change.isMoving else { return .done }
-        let isUnfinished = watch.own.programs.contains {
-            $0.isSaving(change.stamp, over: file.stamp, at: now.monotonic)
-        }
-        if isUnfinished, age(of: change.at) < DocumentLimits.slowSave { return .done }
-        guard let stamp = change.stamp else {
-            return age(of: change.at) < DocumentLimits.flicker ? .done : judgeDisappearance(change)
-        }
-        guard age(of: change.at) >= DocumentLimits.settle else { return .done }
-        guard isSafeToRead else { return judgeUnreadWrite(change, stamp) }
-        guard let new = change.content else { return ask(.change, .read(isIdle: false)) }
-        return lookUp() == .done ? judgeWrite(of: new, change, stamp) : .waiting
+    // MARK: Before the verdict
+
+    /// Grace holds the article on a share, and saves. Ada's watcher sees the write before the
+    /// record of that save, so it waits for the record instead of raising an alarm.
+    private func awaitsExplanation(of change: PendingChange, _ facts: WriteFacts) -> Bool {
+        let isKnownLocalWrite = facts.origin == .local && !facts.hasReporter
+        if facts.verdict == .expected || isKnownLocalWrite { return false }
+        let waited = age(of: startOfWait(for: change))
+        if facts.holder == .colleague || facts.hasReporter { return waited < revisionDelay }
+        // The editor's own program updates its marker a moment after the file.
+        return facts.verdict == .overwrite && waited < DocumentLimits.flicker
     }
 
-    mutating func attachToPendingChange(_ content: FileContent?) {
-        guard let content else { return accept(nil) }
-        if content.stamp != watch.writes.change?.stamp {
-            watch.writes.updateChange(isMoving: true)
-        } else if content.digest != file.content?.digest {
-            watch.writes.updateChange(content: content)
-        } else {
-            // Only its times have changed, possibly in the middle of a save.
-            file.stamp = content.stamp
-            watch.writes.conclude()
-        }
+    /// Ada's script writes Grace's article every second. The wait counts from the first write, or it
+    /// would never end. It starts again with each write only if the writes may be the holder's.
+    private func startOfWait(for change: PendingChange) -> Duration {
+        let hasNewRecord = change.newsroom.lock?.lastRevision?.revision != lastSave?.revision
+        let holderWritesThisFile = isMine || !setup.isCopy
+        return hasNewRecord && holderWritesThisFile
+            ? change.at : change.unexplainedSince ?? change.at
     }
 
-    /// How long the holder's save may take to be recorded.
-    var revisionDelay: Duration {
-        lock?.mayBeSaving == true
-            ? DocumentLimits.windowRevisionDelay : DocumentLimits.revisionDelay
-    }
-
-    var origin: ChangeOrigin {
-        if watch.writes.activity.wasDownloaded == true { return .remote }
-        guard !watch.writes.activity.hasGap, file.signs?.tellsLocalChanges == true else {
-            return .unknown
-        }
-        if watch.writes.activity.wasChanged { return .local }
-        return watch.own.programs.contains(where: \.signs.bypassesWatch) ? .unknown : .remote
-    }
-
-    mutating func accept(_ new: FileContent?, isOwnSave: Bool = false) {
-        watch.own.updatePrograms { [now] in
-            $0.resetSignsOfSave(
-                new?.revision, isOwnSave: isOwnSave, at: now.monotonic)
-        }
-        (file.stamp, file.content) = (watch.writes.change?.stamp, new)
-        watch.writes.conclude()
-        // A file that is back can go again.
-        if file.stamp != nil { watch.notices.forget(.change(ChangeNotice.nothing)) }
+    /// Ada runs `git pull` while Grace holds the article. Only git can tell that from an overwrite.
+    private func mayBeCheckout(_ change: PendingChange, _ facts: WriteFacts) -> Bool {
+        let ignoresLock = facts.verdict == .overwrite && facts.holder == .colleague
+        return (ignoresLock || facts.bypassesLastKnownLock) && setup.isCopy
+            && change.isCheckout == nil
     }
 
     /// Notes whether one of the editor's programs can have written the file.
@@ -95,71 +67,47 @@ extension Document {
         watch.writes.updateChange(isByOwnProgram: isByOwnProgram)
     }
 
-    private mutating func judgeWrite(
-        of new: FileContent, _ change: PendingChange, _ stamp: FileStamp
-    ) -> Progress {
-        if change.isByOwnProgram != true { attribute(stamp) }
-        let facts = facts(about: new, stamp)
-        // The record of the save, or the sign of a save here, may be on its way.
-        let patience =
-            facts.holder == .colleague || facts.hasReporter
-            ? revisionDelay
-            : facts.verdict == .overwrite ? DocumentLimits.flicker : .zero
-        let isCertain = facts.origin == .local && !facts.hasReporter
-        // A program that keeps saving must not put the verdict off, unless it is the holder's.
-        let hasNoRecord = change.newsroom.lock?.lastRevision?.revision == lastSave?.revision
-        let since =
-            (hasNoRecord || setup.isCopy && !isMine ? change.unexplainedSince : nil) ?? change.at
-        guard facts.verdict == .expected || isCertain || age(of: since) >= patience else {
-            return .done
-        }
-        if facts.verdict == .overwrite && facts.holder == .colleague || facts.bypassesLastKnownLock,
-            setup.isCopy,
-            change.isCheckout == nil
+    // MARK: After the verdict
+
+    /// Grace's save arrives while Ada's window shows the text from before it. Ada's save is based on
+    /// her window's text, so Grace's text is kept, and both are notified.
+    ///
+    /// - Parameter bases: the base of each open program before this save.
+    private mutating func handleOwnSave(
+        over old: FileContent?, from bases: [String?], _ change: PendingChange, _ facts: WriteFacts
+    ) {
+        var base = old?.revision
+        if facts.isSaveByOwnProgram, case let loaded?? = bases.first { base = loaded }
+        let hasStaleWindow = bases.contains { $0 != old?.revision }
+        if hasStaleWindow || newsroom.obstacle != nil { keep(old, because: .replaced) }
+        if base != old?.revision, !watch.own.wasReportedOn, let save = othersSave(of: old?.revision)
         {
-            return ask(.git, .askGit)
+            reportStaleSave(over: save, from: base)
         }
-        let old = file.content
-        let isByProgram = facts.verdict == .ownSave && facts.isByOwnProgram == true
-        let base = (isByProgram ? watch.own.programs.first?.base : nil) ?? old?.revision
-        let hasMissedText = watch.own.programs.contains { $0.base != old?.revision }
-        accept(new, isOwnSave: isByProgram)
-        // After a save by the holder, the same overwrite would be news again.
-        if facts.isLastRevision { watch.notices.forgetChanges() }
-        warnOfSaveUnderOldName(
-            isOwnSave: facts.verdict == .ownSave
-                || facts.isLastRevision && lastSave?.by.isSelf == true)
-        switch facts.verdict {
-        case .expected: handleExpectedWrite(over: old, facts)
-        case .ownSave:
-            if hasMissedText || newsroom.obstacle != nil { keep(old, because: .replaced) }
-            if base != old?.revision, !watch.own.wasReportedOn,
-                let save = othersSave(of: old?.revision)
-            {
-                reportStaleSave(over: save, from: base)
-            }
-            queueOwnSave(
-                from: base, change, isByProgram: isByProgram, isKept: keep(new, because: .saved))
-        case .overwrite:
-            let isKept = keep(old, because: .replaced)
-            keep(new, because: .conflicting)
-            // A change by another program of the holder competes with nobody.
-            if facts.holder == .me
-                ? facts.origin == .remote || facts.isReported
-                : facts.origin == .local || setup.isCopy
-            {
-                let place = facts.origin == .local ? "this machine" : "another machine"
-                let name = facts.origin == .unknown ? "over it" : "on \(place)"
-                storeConflict(
-                    heldText(old?.revision), text(new.revision, called: "the text written \(name)"))
-            }
-            let notice = ChangeNotice(article: article, kind: .written, revision: new.revision)
-            raise(
-                notice, under: lock, from: facts.origin, isKept: isKept,
-                hasReporter: facts.hasReporter)
+        let isKept = keep(file.content, because: .saved)
+        queueOwnSave(from: base, change, isByProgram: facts.isSaveByOwnProgram, isKept: isKept)
+    }
+
+    /// Keeps both texts, and raises the alarm.
+    private mutating func handleOverwrite(of old: FileContent?, _ facts: WriteFacts) {
+        let isKept = keep(old, because: .replaced)
+        keep(file.content, because: .conflicting)
+        if isByAnotherEditor(facts) {
+            let place = facts.origin == .local ? "this machine" : "another machine"
+            let name = facts.origin == .unknown ? "over it" : "on \(place)"
+            storeConflict(
+                heldText(old?.revision), text(revision, called: "the text written \(name)"))
         }
-        compareWithHistory()
-        return .done
+        let notice = ChangeNotice(article: article, kind: .written, revision: revision)
+        raise(
+            notice, under: lock, from: facts.origin, isKept: isKept, hasReporter: facts.hasReporter)
+    }
+
+    /// Ada holds the article in Vim, and runs `sed` on it. She is warned, but there is no conflict,
+    /// because both texts are hers. The same write from Grace's machine is a conflict.
+    private func isByAnotherEditor(_ facts: WriteFacts) -> Bool {
+        if facts.holder == .me { return facts.origin == .remote || facts.isReported }
+        return facts.origin == .local || setup.isCopy
     }
 
     mutating func queueOwnSave(
@@ -200,6 +148,8 @@ extension Document {
         markAnnounced()
     }
 
+    // MARK: The facts
+
     private func facts(about new: FileContent, _ stamp: FileStamp) -> WriteFacts {
         let change = watch.writes.change
         // The lock may have ended right after the save, as under `byline edit`.
@@ -210,8 +160,10 @@ extension Document {
         // An agent writes without a marker.
         if isHeldByAgent, facts.isByOwnProgram == false { facts.isByOwnProgram = nil }
         facts.isReported = watch.notices.has(.change(new.revision))
-        facts.isLastRevision = lastSave?.revision == new.revision
         let isKnown = revisions?.known.contains(new.revision) == true
+        // A merge records its save a moment after it has written the file.
+        let isNewMerge = !isKnown && merge(into: new.revision) != nil
+        facts.isLastRevision = lastSave?.revision == new.revision || isNewMerge
         guard !wasMine, let lock = newsroom.colleaguesLock else {
             facts.bypassesLastKnownLock =
                 !wasMine && newsroom.obstacle != nil && setup.recognizesArrivals && !isKnown

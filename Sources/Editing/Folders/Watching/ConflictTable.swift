@@ -14,12 +14,33 @@ struct ConflictTable {
     private var entries: [String: Entry] = [:]
     private var known: Set<String> = []
     private var newest: [String] = []
+    /// The documents that programs on this machine have written since `start`.
+    private var written: Set<String> = []
+    private let start = Duration.wallClock
 
     /// The paths of the documents that have a conflict file.
     var documents: Set<String> { Set(entries.values.map(\.document)) }
 
     func files(of document: String) -> [ConflictFile] {
         entries.values.filter { $0.document == document }.map(\.file).sorted { $0.name < $1.name }
+    }
+
+    mutating func recordLocalWrite(of path: String) {
+        let (directory, name) = Path.split(path)
+        written.insert(Path.join(directory, FileName.original(ofConflict: name) ?? name))
+    }
+
+    /// Whether one of a document's texts may be from this machine. Without the kernel's reports,
+    /// that is assumed once for each recent conflict file.
+    ///
+    /// - Parameter listed: the names of the conflict files that were found earlier.
+    func mayHaveSaved(_ document: String, listed: [String], isPolled: Bool) -> Bool {
+        written.contains(document)
+            || entries.values.contains {
+                $0.document == document && !listed.contains($0.file.name)
+                    && (isPolled || $0.stamp.modified < start)
+                    && .wallClock - $0.stamp.modified < DocumentLimits.staleness
+            }
     }
 
     /// Reads those that are new or have changed.

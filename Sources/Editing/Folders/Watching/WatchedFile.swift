@@ -85,8 +85,11 @@ final class WatchedFile {
         signs.conflictFiles = folder.conflicts.files(of: path)
         if !signs.conflictFiles.isEmpty {
             let versions = folder.context.versions.versions(of: document.article)
-            signs.mergedRevisions =
-                runner.services.conflicts.conflict(of: document.article)?.endedTexts ?? []
+            let stored = runner.services.conflicts.conflict(of: document.article)
+            signs.mergedRevisions = stored?.endedTexts ?? []
+            signs.mayHaveUnseenSave = folder.conflicts.mayHaveSaved(
+                path, listed: stored?.texts.compactMap(\.file) ?? [],
+                isPolled: folder.tree?.isPolled != false)
             signs.ownRevisions = Set(versions.filter { $0.reason == .saved }.map(\.revision))
         }
         scan.file = signs

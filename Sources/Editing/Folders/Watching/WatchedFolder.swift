@@ -121,6 +121,9 @@ final class WatchedFolder {
         let doubtful = table.markers.filter { $0.value.marker == nil || tree.isOnNetwork }.keys
         table.refresh(markers.union(doubtful).union(probes.map(\.markerPath)))
         findPrograms(opened: Set(reported.filter(\.value.wasOpened).keys))
+        for (path, activity) in reported where activity.changes.wasDownloaded == false {
+            conflicts.recordLocalWrite(of: path)
+        }
         conflicts.update(tree.conflictFiles, in: folder, listings: listings)
         for path in conflicts.documents { watch(path) }
         for (old, new) in tree.takeMoves() {

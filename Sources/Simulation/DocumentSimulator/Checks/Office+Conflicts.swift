@@ -15,16 +15,17 @@ extension Office {
     /// The editors look at each text of their conflicts in turn, and discard it.
     func resolveConflictsAtRest() {
         guard scenario.storage != .smb, !record.hasMoved, texts.edition == 0 else { return }
+        for machine in machines { countOffers(on: machine) }
         for machine in machines {
-            while violation == nil, let rivalry = rivalry(on: machine),
-                let rival = rivalry.rivals.first
+            while violation == nil, let view = conflictView(on: machine),
+                let rival = view.rivals.first
             {
-                checkBase(of: rival, in: rivalry)
-                let resolution = rivalry.resolution(of: rival, at: Timestamp(since1970: clock.wall))
+                checkBase(of: rival, in: view, on: machine)
+                let resolution = view.resolution(of: rival, at: Timestamp(since1970: clock.wall))
                 for other in machines {
                     let listed = other.conflict.texts
-                    other.conflict.apply(resolution, by: rivalry.current.author ?? "")
-                    check(listed, on: other, wereSeenIn: [rival, rivalry.current])
+                    other.conflict.apply(resolution, by: view.current.author ?? "")
+                    check(listed, on: other, wereSeenIn: [rival, view.current])
                 }
                 record.resolved.append(Texts.text(of: rival.revision) ?? 0)
                 guard machine.conflict.texts.contains(rival) else { continue }
@@ -33,23 +34,14 @@ extension Office {
         }
     }
 
-    func rivalry(on machine: Machine) -> Rivalry? {
+    func conflictView(on machine: Machine) -> ConflictView? {
         guard let state = machine.state, let article = try? ArticleID(Directory.article) else {
             return nil
         }
-        return Rivalry(
+        return ConflictView(
             machine.conflict,
             revision: machine.directory.text(of: Directory.article).map(Texts.revision),
-            saves: ProgramView(state).revisions(of: article).saves ?? [])
-    }
-
-    /// A merge from a text that one side lacks would undo changes.
-    private func checkBase(of rival: ConflictText, in rivalry: Rivalry) {
-        guard let base = Texts.text(of: rivalry.base(of: rival)) else { return }
-        for side in [rival, rivalry.current].compactMap({ Texts.text(of: $0.revision) })
-        where !texts.leads(base, to: side) && !hasUnseenOrigin(side) {
-            fail(.conflictStays, "the text \(side) would be merged as if it were made from \(base)")
-        }
+            saves: revisions(of: article, in: ProgramView(state)).saves ?? [])
     }
 
     private func check(_ listed: [ConflictText], on machine: Machine, wereSeenIn: [ConflictText]) {
@@ -68,7 +60,7 @@ extension Office {
     }
 
     /// Whether a text was made from one that no program with a marker or a report has written.
-    private func hasUnseenOrigin(_ text: Int) -> Bool {
+    func hasUnseenOrigin(_ text: Int) -> Bool {
         record.writes.contains {
             texts.leads($0.text, to: text) && ($0.author == .git || !$0.isObserved)
         }

@@ -17,6 +17,8 @@ struct Record {
         let replaced: Int?
         /// Whether every watcher and daemon was running.
         let isObserved: Bool
+        /// The indexes of the writes that its text was made from.
+        let parents: [Int]
     }
 
     var writes: [Write] = []
@@ -24,6 +26,9 @@ struct Record {
     var permissions: [Permission] = []
     var forks = 0
     var hasMoved = false
+    /// Whether an editor has returned to an earlier text.
+    var hasReverted = false
+    var offers: [Bool] = []
     /// The texts of conflicts that an editor has seen and discarded.
     var resolved: [Int] = []
     /// When a machine last slept, travelled or restarted something.
@@ -67,7 +72,11 @@ extension Office {
         scenario.storage == .smb && one.map(texts.size) == other.map(texts.size)
     }
 
-    func noteWrite(of text: Int, to name: String, on machine: Machine, by author: Record.Author) {
+    /// - Parameter parents: the writes that the text was made from; by default, that of the file.
+    func noteWrite(
+        of text: Int, to name: String, on machine: Machine, by author: Record.Author,
+        from parents: [Int]? = nil
+    ) {
         let isLegitimate = machines.allSatisfy { other in
             other.lock(of: name).map {
                 $0.holder.member == machine.member && ($0.holder.agent != nil) == (author == .agent)
@@ -77,6 +86,7 @@ extension Office {
             Record.Write(
                 text: text, name: name, machine: machine.index, author: author, at: now,
                 isLegitimate: isLegitimate,
-                replaced: machine.directory.text(of: name), isObserved: machine.watcher != nil))
+                replaced: machine.directory.text(of: name), isObserved: machine.watcher != nil,
+                parents: parents ?? [write(in: machine.directory.files[name])]))
     }
 }

@@ -40,7 +40,7 @@ extension SimulatedClient {
         case .lookUp:
             var records = machine.state.map(ProgramView.init).map {
                 Records(
-                    lock: $0.lock(of: article), revisions: $0.revisions(of: article),
+                    lock: $0.lock(of: article), revisions: office.revisions(of: article, in: $0),
                     arrived: machine.arrivals[name])
             }
             if isCheckedOut, records?.arrived != records?.revisions.last?.revision {
@@ -51,6 +51,7 @@ extension SimulatedClient {
             {
                 records?.revert = machine.directory.files[name]?.stamp
             }
+            records?.merges = machine.conflict.merges
             reply(.lookedUp(records))
         case .check(let claim, _):
             guard case .current = machine.state?.locking.check(article, ProgramView.claimID(claim))

@@ -142,6 +142,8 @@ final class SimulatedWatcher {
         scan.file?.activity.hasGap = !hadFolder
         scan.file?.tellsLocalChanges = !machine.storage.isCopy
         scan.file?.conflictFiles = conflictFiles(of: file.name)
+        scan.file?.mergedRevisions = machine.conflict.endedTexts
+        scan.file?.mayHaveUnseenSave = machine.acts.contains(.sed)
         scan.file?.ownRevisions = Set(
             machine.office.record.saves(on: machine).filter(machine.versions.contains).map(
                 Texts.revision))

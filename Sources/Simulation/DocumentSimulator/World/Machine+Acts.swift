@@ -30,6 +30,8 @@ extension Machine {
         case .restore: restore()
         case .type, .typeOver: program?.type(keepsSize: act == .typeOver)
         case .save, .saveAnyway: program?.save(isForced: act == .saveAnyway)
+        case .revert: program?.revert()
+        case .merge: merge()
         case .reload: program?.reload()
         case .writeOther: program?.writeOther()
         case .agentClaims, .agentWaits:

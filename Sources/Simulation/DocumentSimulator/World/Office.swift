@@ -71,7 +71,11 @@ final class Office {
     }
 
     func fail(_ invariant: DocumentInvariant, _ text: String) {
-        guard violation == nil else { return }
+        // These checks identify a save by its text, which a return to an earlier text defeats.
+        let needsDistinctTexts = [
+            .savedIsTrue, .noTextIsLost, .noFalseAlarm, .oneWriter, .conflictStays,
+        ].contains(invariant)
+        guard violation == nil, !(needsDistinctTexts && record.hasReverted) else { return }
         violation = (invariant, "at \(Int(now / .milliseconds(1))) ms: \(text)")
         trace?("\(invariant.rawValue) \(text)")
     }
@@ -91,10 +95,10 @@ final class Office {
     }
 
     private func rivals(on machine: Machine) -> [DocumentRun.Rival] {
-        guard let rivalry = rivalry(on: machine) else { return [] }
-        return rivalry.rivals.map {
+        guard let view = conflictView(on: machine) else { return [] }
+        return view.rivals.map {
             DocumentRun.Rival(
-                text: Texts.text(of: $0.revision), base: Texts.text(of: rivalry.base(of: $0)),
+                text: Texts.text(of: $0.revision), base: Texts.text(of: view.base(of: $0)),
                 label: $0.label(now: Timestamp(since1970: clock.wall)))
         }
     }

@@ -84,13 +84,24 @@ final class SimulatedProgram {
     }
 
     func type(keepsSize: Bool) {
+        let office = machine.office
+        change { keepsSize ? office.texts.overtype($0) : office.texts.make(from: $0) }
+    }
+
+    func revert() {
+        let office = machine.office
+        guard !isDirty else { return }
+        office.record.hasReverted = true
+        change { office.texts.parent(of: $0) ?? office.texts.make(from: $0) }
+    }
+
+    private func change(_ edit: (Int) -> Int) {
         guard !isReadOnly else { return }
         guard kind != .emacs || isDirty || !Self.isTaken(markerName, on: machine) else { return }
         // Emacs asks before the first change of a buffer whose file has changed.
         if kind == .emacs, !isDirty { reload() }
         let (wasDirty, wasChanged) = (isDirty, exchange(&hasEverChanged, with: true))
-        text =
-            keepsSize ? machine.office.texts.overtype(text) : machine.office.texts.make(from: text)
+        text = edit(text)
         (isViewer, lastTyped) = (false, machine.office.now)
         isUnprotectedByChoice =
             isUnprotectedByChoice
@@ -118,7 +129,8 @@ final class SimulatedProgram {
 
     private func write(then done: @escaping () -> Void) {
         let onDisk = machine.directory.text(of: name)
-        machine.office.noteWrite(of: text, to: name, on: machine, by: .program)
+        let base = machine.office.write(of: loaded, by: kind == .window ? nil : loadedTime)
+        machine.office.noteWrite(of: text, to: name, on: machine, by: .program, from: [base])
         let backup = name + "~"
         let recreate = [FileOperation.create(name), .write(name)]
         let moveToBackup = onDisk == nil ? [] : [FileOperation.rename(name, backup)]

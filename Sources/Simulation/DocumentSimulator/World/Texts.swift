@@ -22,6 +22,8 @@ struct Texts {
         return text
     }
 
+    func parent(of text: Int) -> Int? { parents[text].first }
+
     func edition(of text: Int) -> Int { editions[text] }
 
     /// Whether `later` is `text`, or was made from it.

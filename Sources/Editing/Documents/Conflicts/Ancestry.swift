@@ -1,0 +1,63 @@
+internal import BylineClient
+
+/// The records of which save was made from which. ``SaveGraph`` answers questions about them.
+struct Ancestry: Codable, Hashable, Sendable {
+    /// One save. It has no stamp if no daemon has recorded it.
+    struct Record: Codable, Hashable, Sendable {
+        let save: Revision.Reference
+        var base: Revision.Reference?
+        /// The base of the first save of its run.
+        var origin: Revision.Reference?
+    }
+
+    /// Oldest first.
+    private(set) var records: [Record] = []
+
+    init(_ saves: [Revision] = []) {
+        for save in saves {
+            add(
+                Record(
+                    save: .init(save.revision, stamp: save.stamp, run: save.run),
+                    base: save.base.map { .init($0, stamp: save.baseStamp) }, origin: save.origin))
+        }
+    }
+
+    /// Adds saves that are known only by their revisions. Each was made from the next in the list.
+    mutating func add(line revisions: [String]) {
+        for (revision, base) in zip(revisions, revisions.dropFirst()).reversed()
+        where revision != base {
+            add(Record(save: .init(revision), base: .init(base)))
+        }
+    }
+
+    mutating func add(_ other: Ancestry) { for record in other.records { add(record) } }
+
+    /// Drops the records that add nothing to the ancestry of these revisions, and then the oldest.
+    mutating func trim(keeping revisions: [String]) {
+        // One record of a run is enough to tell the origin of all its saves.
+        var runs: Set<String> = []
+        let others = records.filter { record in
+            !revisions.contains(record.save.revision)
+                && record.save.run.map { runs.insert($0).inserted } != false
+        }
+        let kept = Set(others.suffix(DocumentLimits.lineage))
+        records.removeAll { !revisions.contains($0.save.revision) && !kept.contains($0) }
+    }
+
+    /// A save without the lock is first known by its revision and base, and may be recorded later.
+    private mutating func add(_ new: Record) {
+        let known = records.firstIndex { old in
+            old.save.revision == new.save.revision && old.base?.revision == new.base?.revision
+                && (old.save.stamp == new.save.stamp || old.save.stamp == nil
+                    || new.save.stamp == nil)
+        }
+        guard let known else { return records.append(new) }
+        if records[known].save.stamp == nil { records[known] = new }
+    }
+}
+
+/// A save that has combined two texts.
+package struct Merge: Codable, Hashable, Sendable {
+    /// The revisions of the merged text, of the file before the merge, and of the other text.
+    package let result, file, other: String
+}

@@ -1,0 +1,138 @@
+package import BylineClient
+
+/// A conflict as seen from the text that the file has now.
+package struct ConflictView: Sendable {
+    package let article: String
+    /// The file's text. Its revision is nil if that is unknown.
+    package let current: ConflictText
+    /// The texts that the editor must resolve, her own first.
+    package private(set) var rivals: [ConflictText] = []
+    /// All listed texts except the file's.
+    private let others: [ConflictText]
+    private let conflict: OpenConflict
+    private let graph: SaveGraph
+
+    /// - Parameters:
+    ///   - revision: that of the file.
+    ///   - saves: the article's recorded saves.
+    package init(_ conflict: OpenConflict, revision: String?, saves: [Revision]) {
+        let graph = conflict.graph(with: saves)
+        var texts = conflict.texts
+        for index in texts.indices { texts[index].extendLineage(from: graph) }
+        var current = ConflictText(revision, among: saves)
+        current.extendLineage(from: graph)
+        if let listed = texts.first(where: { $0.revision == revision }), revision != nil {
+            current.learn(from: listed)
+        }
+        for text in texts { current.inherit(from: text) }
+        current.file = nil
+        current.name = current.name ?? "the article's text"
+
+        article = conflict.article
+        self.conflict = conflict
+        self.graph = graph
+        self.current = current
+        others = texts.filter { $0.key != revision && !conflict.endedTexts.contains($0.key) }
+        let open = others.filter(isRival)
+        // A script overwrites Ada's text. The records take its text for a successor of hers, which
+        // leaves no rival. She must still decide on her text.
+        let all = open.isEmpty ? others.suffix(1) : open
+        rivals = all.filter(\.isOwn) + all.filter { !$0.isOwn }
+    }
+
+    // MARK: Which texts are rivals
+
+    private func isRival(_ text: ConflictText) -> Bool {
+        if text.file != nil { return !isContinuedByItsAuthor(text) }
+        return !text.isOnlyTheFile && !hasSuccessor(text) && !isFileEditedUnseen
+    }
+
+    /// Syncthing moves Grace's text into a conflict file, and she saves again from the same window.
+    /// Her new text includes the displaced one, so only the new one competes with Ada's.
+    private func isContinuedByItsAuthor(_ text: ConflictText) -> Bool {
+        text.author != nil
+            && (others + [current]).contains { later in
+                later.author == text.author && later.ancestors.contains(text.key)
+                    && !text.ancestors.contains(later.key)
+            }
+    }
+
+    /// Ada's first save competes with Grace's, and Ada saves again. Her second text replaces her
+    /// first as Grace's rival.
+    private func hasSuccessor(_ text: ConflictText) -> Bool {
+        (others + [current]).contains { conflict.hasLed(text, to: $0) }
+    }
+
+    /// Ada's text is in the file, and Grace's in a conflict file. A program without a marker then
+    /// changes the file. Assume that it began with Ada's text, which is therefore no rival.
+    private var isFileEditedUnseen: Bool {
+        current.lineage == nil && others.count == conflict.texts.count
+            && others.count { $0.file == nil } == 1
+    }
+
+    // MARK: Resolving a rival
+
+    /// The revision of the last save that both the file and a rival descend from.
+    ///
+    /// It is nil if that seems to be the rival itself. The texts would not compete if that were
+    /// true, and a merge from there would drop all the rival's changes.
+    package func base(of rival: ConflictText) -> String? {
+        let base = graph.commonBase(of: current.key, and: rival.key)
+        return base == rival.key ? nil : base
+    }
+
+    /// Such as "1 of 2"; nil for the only rival.
+    package func position(of rival: ConflictText) -> String? {
+        guard rivals.count > 1, let index = rivals.firstIndex(where: { $0.key == rival.key }) else {
+            return nil
+        }
+        return "\(index + 1) of \(rivals.count)"
+    }
+
+    /// The result of discarding a rival, or of merging it with the file's text into a new revision.
+    package func resolution(of rival: ConflictText, into result: String? = nil, at time: Timestamp)
+        -> Resolution
+    {
+        let result = result ?? current.revision
+        let remaining = rivals.map(\.key).filter { $0 != rival.key }
+        let fileLine = ([current.key] + current.ancestors).filter { !$0.isEmpty && $0 != rival.key }
+        let rivalLine = [rival.key] + rival.ancestors.prefix { !fileLine.contains($0) }
+        // With the last rival, all other texts have led to the result.
+        let rest = others.filter { remaining.isEmpty && !rivalLine.contains($0.key) }
+        let ended = rivalLine + rest.filter { $0.file != nil }.map(\.key)
+        let continued =
+            fileLine + rest.map(\.key).filter { !fileLine.contains($0) }
+            + rivalLine.filter { $0 == result }
+        return Resolution(
+            article: article, ended: ended.filter { !remaining.contains($0) && $0 != result },
+            continued: continued.filter { !remaining.contains($0) }, result: result, at: time)
+    }
+
+    /// The texts whose conflict files a merge makes obsolete: the rival, and earlier texts of the
+    /// two authors.
+    package func textsEnded(byMerging rival: ConflictText, _ resolution: Resolution)
+        -> [ConflictText]
+    {
+        [rival]
+            + others.filter {
+                $0.file != nil && $0.key != rival.key && resolution.ended.contains($0.key)
+            }
+    }
+
+    /// Whether a revision is one of the conflict's texts.
+    func lists(_ revision: String) -> Bool { conflict.texts.contains { $0.revision == revision } }
+}
+
+extension OpenConflict {
+    /// Whether a text is known to be made from another one.
+    ///
+    /// Grace's program leaves no marker, and saves her text over Ada's. The records then take Ada's
+    /// text for its base. So they are not believed while Grace has another text in the conflict.
+    func hasLed(_ text: ConflictText, to later: ConflictText) -> Bool {
+        let hasOtherStart = texts.contains {
+            $0.author == later.author && $0.author != text.author && $0.key != later.key
+                && !$0.isOnlyTheFile && !later.ancestors.contains($0.key)
+        }
+        return later.ancestors.contains(text.key) && !hasOtherStart
+    }
+}

@@ -1,0 +1,74 @@
+package import BylineClient
+
+/// Where a text of a conflict is on this machine.
+package enum TextPlace: String, Codable, Sendable {
+    case file, conflictFile, version
+    /// It is only on a colleague's machine.
+    case colleague
+}
+
+/// Why the result of a merge or a comparison must not replace the article.
+package enum ReplacementRefusal: Error, Hashable, Sendable {
+    /// The editor's own program may have unsaved changes.
+    case unsavedWindow
+    case openOutside(FolderReport.OpenOutside)
+    /// A colleague's save is still on its way, and would be overwritten.
+    case lacks(Revision)
+    /// The file is no longer the text from which the result was made.
+    case fileChanged
+}
+
+/// Why no merge can be tried.
+package enum MissingBase: Error, Sendable { case unknown, notKept }
+
+/// Decides when an article is overwritten. `kept` is the revisions of this machine's versions.
+extension ConflictView {
+    package func place(of text: ConflictText, kept: Set<String>) -> TextPlace {
+        if text.file != nil { return .conflictFile }
+        if text.revision == current.revision { return .file }
+        return kept.contains(text.key) ? .version : .colleague
+    }
+
+    /// The rival to resolve next. One that is on this machine comes first.
+    package func nextRival(kept: Set<String>) -> ConflictText? {
+        rivals.first { place(of: $0, kept: kept) != .colleague } ?? rivals.first
+    }
+
+    /// The revision from which a rival can be merged on this machine.
+    package func mergeBase(of rival: ConflictText, kept: Set<String>) throws(MissingBase) -> String
+    {
+        guard let base = base(of: rival) else { throw .unknown }
+        guard base == current.revision || kept.contains(base) else { throw .notKept }
+        return base
+    }
+
+    /// Whether discarding a rival also ends it for colleagues. The editor cannot have read a text
+    /// that is not on her machine.
+    package func sharesDiscarding(of rival: ConflictText, kept: Set<String>) -> Bool {
+        place(of: rival, kept: kept) != .colleague
+    }
+
+    /// Ada's unsaved window would save over the merged text, so she must save it first.
+    package func checkWindows(under lock: Lock?) throws(ReplacementRefusal) {
+        if let lock, lock.isEditorsOwn, lock.changes?.state.isUnsaved == true {
+            throw .unsavedWindow
+        }
+    }
+
+    /// Ada's file lacks Grace's last save. That is expected if the save is a text of the conflict.
+    /// Otherwise Ada must wait for it.
+    package func checkCopy(_ permission: Permission?) throws(ReplacementRefusal) {
+        switch permission {
+        case .openOutside(let outside): throw .openOutside(outside)
+        case .lacks(let save) where !lists(save.revision): throw .lacks(save)
+        default: break
+        }
+    }
+
+    /// Grace's next save arrives while Ada reads the result, which then lacks that save.
+    ///
+    /// - Parameter revision: the file's revision at another moment, or a prefix of it.
+    package func checkFile(is revision: String) throws(ReplacementRefusal) {
+        guard current.key.hasPrefix(revision) else { throw .fileChanged }
+    }
+}

@@ -1,0 +1,158 @@
+internal import BylineClient
+
+/// The saves of one article, each linked to those that it was made from.
+///
+/// A revision can occur twice. If Ada adds a sentence and then cuts it, her second save has the
+/// first text's hash. A base that is known only by its revision may therefore be one of several
+/// saves, and the graph links to all of them.
+struct SaveGraph {
+    /// The indexes of the saves that one parent may be.
+    private typealias Link = [Int]
+    /// A parent that is known only by its revision.
+    private typealias NamedParent = (child: Int, revision: String)
+
+    private var saves: [Revision.Reference] = []
+    /// For each save: the link to its base and, for a merge, the link to the other text.
+    private var parents: [[Link]] = []
+
+    init(_ ancestry: Ancestry, merges: [Merge] = []) {
+        var origins: [String: Revision.Reference] = [:]
+        var bases: [Int: Revision.Reference] = [:]
+        for record in ancestry.records {
+            addSaves(mentionedIn: record)
+            let index = add(record.save)
+            if let run = record.save.run { origins[run] = record.origin }
+            bases[index] = record.base
+        }
+        var named: [NamedParent] = []
+        for (index, save) in saves.enumerated() {
+            if let previous = previousInRun(of: save) {
+                parents[index] = [[previous]]
+            } else if let base = save.run.flatMap({ origins[$0] }) ?? bases[index] {
+                if let parent = self.index(of: base) {
+                    parents[index] = [[parent]]
+                } else {
+                    named.append((index, base.revision))
+                }
+            }
+        }
+        for merge in merges {
+            let results = indexes(of: merge.result)
+            let index = merge.result == merge.other ? results.last : results.first
+            if let index { named.append((index, merge.other)) }
+        }
+        link(named)
+    }
+
+    // MARK: Questions
+
+    /// The revisions that a text was certainly made from, its base first.
+    func lineage(of revision: String) -> [String] {
+        var found: [String] = []
+        var link = latestSaves(of: revision)
+        // A faulty record could close a cycle.
+        for _ in saves.indices {
+            guard link.count == 1, let base = parents[link[0]].first else { break }
+            link = base
+            let name = saves[link[0]].revision
+            if name != revision, !found.contains(name) { found.append(name) }
+        }
+        return found
+    }
+
+    /// The revision of the last save that both texts descend from. It is nil if the records show no
+    /// such save, or allow two with different texts.
+    func commonBase(of one: String, and other: String) -> String? {
+        let sides = [one, other].map(latestSaves)
+        let possible = sides.map { reach(from: $0) { _, _ in true } }
+        let common = possible[0].intersection(possible[1])
+        let nearest = reach(from: sides[0] + sides[1]) { child, _ in !common.contains(child) }
+            .intersection(common).sorted()
+        // After a merge, one path ends at the merged text, and the other at that merge's own base.
+        let certain = sides.map { $0.count == 1 ? certainAncestors(of: $0[0]) : [] }
+        let superseded = nearest.filter { save in certain.allSatisfy { $0.contains(save) } }
+            .flatMap { certainAncestors(of: $0).subtracting([$0]) }
+        let revisions = nearest.filter { !superseded.contains($0) }.map { saves[$0].revision }
+        return Set(revisions).count == 1 ? revisions[0] : nil
+    }
+
+    /// The saves with a revision, without those that have led to another of them.
+    private func latestSaves(of revision: String) -> Link {
+        let all = indexes(of: revision)
+        return all.filter { save in
+            !all.contains { $0 != save && certainAncestors(of: $0).contains(save) }
+        }
+    }
+
+    /// The result includes the save itself.
+    private func certainAncestors(of save: Int) -> Set<Int> {
+        reach(from: [save]) { _, link in link.count == 1 }
+    }
+
+    private func reach(from start: [Int], follows: (_ child: Int, Link) -> Bool) -> Set<Int> {
+        var reached: Set<Int> = []
+        var pending = start
+        while let save = pending.popLast() {
+            guard reached.insert(save).inserted else { continue }
+            pending += parents[save].filter { follows(save, $0) }.joined()
+        }
+        return reached
+    }
+
+    // MARK: Construction
+
+    private func indexes(of revision: String) -> [Int] {
+        saves.indices.filter { saves[$0].revision == revision }
+    }
+
+    /// Only a stamp identifies a save.
+    private func index(of save: Revision.Reference) -> Int? {
+        guard let stamp = save.stamp else { return nil }
+        return saves.firstIndex { $0.stamp == stamp && $0.revision == save.revision }
+    }
+
+    @discardableResult
+    private mutating func add(_ save: Revision.Reference) -> Int {
+        if let known = index(of: save) {
+            if saves[known].run == nil { saves[known] = save }
+            return known
+        }
+        saves.append(save)
+        parents.append([])
+        return saves.count - 1
+    }
+
+    /// Adds a record's origin and base, whose own records this machine may have missed.
+    private mutating func addSaves(mentionedIn record: Ancestry.Record) {
+        if let origin = record.origin, origin.stamp != nil { add(origin) }
+        guard let base = record.base, base.stamp != nil, base.stamp != record.origin?.stamp else {
+            return
+        }
+        add(.init(base.revision, stamp: base.stamp, run: record.save.run))
+    }
+
+    private func previousInRun(of save: Revision.Reference) -> Int? {
+        guard let run = save.run, let stamp = save.stamp else { return nil }
+        return saves.indices.filter { saves[$0].run == run && saves[$0].stamp ?? 0 < stamp }
+            .max { saves[$0].stamp ?? 0 < saves[$1].stamp ?? 0 }
+    }
+
+    /// Links each child to every save with its parent's revision, except its own descendants.
+    private mutating func link(_ named: [NamedParent]) {
+        let exact = parents
+        var links: [Link] = []
+        // The texts that existed before their first record.
+        var originals: [String: Int] = [:]
+        for (child, revision) in named.reversed() {
+            let link = indexes(of: revision).filter { !certainAncestors(of: $0).contains(child) }
+            if link.isEmpty { originals[revision] = add(.init(revision)) }
+            parents[child].append(link)
+            links.append(link)
+        }
+        // An original is also a candidate for the links that were made before it was found.
+        parents.replaceSubrange(exact.indices, with: exact)
+        for ((child, revision), link) in zip(named, links.reversed()) {
+            parents[child].append(Set(link + [originals[revision]].compactMap(\.self)).sorted())
+        }
+    }
+}

@@ -1,0 +1,87 @@
+import BylineClient
+import DocumentSimulator
+import TestSupport
+import Testing
+
+@testable import Documents
+
+/// Ada and Grace use Vim and Syncthing. A text is numbered when it is typed; the first is 0.
+@Suite struct MergeBaseTests {
+    private func saves(_ count: Int, on machine: Int) -> [Step] {
+        steps(machine, [.open] + (0..<count).flatMap { _ in [.type, .save] } + [.close], 25_000)
+    }
+
+    private func merges(_ result: DocumentRun.Result) -> [[[Int?]]] {
+        result.rivals.map { $0.map { [$0.text, $0.base] } }
+    }
+
+    /// A daemon remembers 32 saves of an article.
+    @Test(.slow, arguments: [2, 40])
+    func `texts are merged from their last common save, however often each was saved`(count: Int) {
+        let result = play(
+            .syncthing, [.vim, .vim], saves(1, on: 0), ada(.home), saves(count, on: 0),
+            saves(count, on: 1), ada(.home))
+        #expect(merges(result) == [[[count + 1, 1]], [[count + 1, 1]]])
+    }
+
+    @Test func `a sentence that Ada added and then cut is part of the base`() {
+        let result = play(
+            .syncthing, [.vim, .vim], saves(1, on: 0), ada(.home),
+            ada(.open, .revert, .save, .type, .save, .close), saves(1, on: 1), ada(.home))
+        #expect(merges(result) == [[[2, 1]], [[2, 1]]])
+    }
+
+    @Test func `after Grace saves her displaced text again, her rival is Ada's text`() {
+        let result = play(
+            .syncthing, [.vim, .vim], ada(.home), grace(.open, .type, .save), saves(1, on: 0),
+            ada(.home), grace(.type, .saveAnyway))
+        #expect(merges(result) == [[[2, 0]], [[2, 0]]])
+    }
+
+    @Test(arguments: [Scenario.Program.vim, .neovim])
+    func `a save from a window that predates her own merge is a conflict`(program: Scenario.Program)
+    {
+        let result = play(
+            .syncthing, [.vim, program], ada(.home), saves(1, on: 0), grace(.open, .type, .save),
+            ada(.home), grace(.merge), grace(.type, .saveAnyway))
+        #expect(result.texts(of: 1).last?.contains("over the version that you merged") == true)
+        #expect(result.texts(of: 0).last?.contains("over your version") == true)
+        #expect(merges(result)[1] == [[3, 2]])
+    }
+
+    @Test func `a conflict between programs without markers notifies only their two editors`() {
+        let result = play(
+            .syncthing, [.vim, .vim, .vim], ada(.home, .sed), grace(.sed), ada(.home))
+        #expect(result.alerts.map { $0.map(\.event) } == [[.fileChanged], [.fileChanged], []])
+    }
+
+    // MARK: Records without stamps
+
+    private func graph(_ lines: [String]..., merges: [Merge] = []) -> SaveGraph {
+        SaveGraph(lines.reduce(into: Ancestry()) { $0.add(line: $1) }, merges: merges)
+    }
+
+    @Test func `the base is unknown if the records allow two texts for it`() {
+        #expect(
+            graph(["a3", "b", "a1", "b"], ["g1", "a1"]).commonBase(of: "a3", and: "g1") == nil)
+        #expect(graph(["a3", "b", "a1", "b"], ["g1", "b"]).commonBase(of: "a3", and: "g1") == "b")
+    }
+
+    @Test func `a text that continues a merged text is merged from that text`() {
+        let merge = Merge(result: "m", file: "a1", other: "g1")
+        let graph = graph(["m", "a1", "b"], ["g2", "g1", "b"], merges: [merge])
+        #expect(graph.commonBase(of: "m", and: "g2") == "g1")
+    }
+
+    @Test func `a missed save of an older daemon is not taken for an earlier one with its hash`() {
+        let steps: [(String, UInt64, String, UInt64?)] = [
+            ("a1", 1, "b", nil), ("g1", 2, "a1", 1), ("a3", 3, "b", 2),
+        ]
+        let saves = steps.map { revision, stamp, base, baseStamp in
+            var save = Revision(revision: revision, by: .ada, at: Timestamp(milliseconds: 0))
+            (save.stamp, save.base, save.baseStamp) = (stamp, base, baseStamp)
+            return save
+        }
+        #expect(SaveGraph(Ancestry(saves)).commonBase(of: "a3", and: "g1") == nil)
+    }
+}
